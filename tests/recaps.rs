@@ -18,9 +18,9 @@ struct Attack {
 }
 
 const COMPLETENESS: &str = "If an entry is committed in one term, every leader of a later term has it.";
-const SLOW_MESSAGES: &str = "Slow messages can delay a cluster, but they never make it wrong.";
+const SLOW_MESSAGES: &str = "Slow messages can delay a cluster, but they never cause a wrong result.";
 const WAYS_BACK: &str =
-    "Once more than half of the servers are lost for good, every way back can lose confirmed writes.";
+    "Once more than half of the servers are lost for good, every way to recover can lose confirmed writes.";
 
 const ATTACKS: &[Attack] = &[
     // Only two disks get the entry, one of them slowly. Both servers crash, and the third runs first.
@@ -267,7 +267,7 @@ fn a_claim_has_the_condition_without_which_a_run_refutes_it() {
             "servers 3; elect S1; wait 50ms; cut S2 S3 -> S1; request set x 1; wait 20s; expect C1 waits and S2 reaches 2",
         ),
         (
-            "unless it is in a later term",
+            "unless the receiver is already in a later term",
             "servers 3; option election-timeout 5s..6s; cut S3 <-> all; campaign S3; wait 10ms; campaign S3; elect S1; \
              heal S1 -> S3; wait 200ms; expect S3 is candidate and S3 said refused-stale-leader and S1 leads",
         ),

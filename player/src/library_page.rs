@@ -56,9 +56,7 @@ impl LibraryPage {
             | LibraryPage::Paper
             | LibraryPage::End => "",
             LibraryPage::Recaps => translatable("Recaps of all chapters, ready to print for an exam."),
-            LibraryPage::Practice => {
-                translatable("Each question uses a new cluster, and they get harder.")
-            }
+            LibraryPage::Practice => translatable("Each question uses a new cluster, and they get harder."),
             LibraryPage::Questions => translatable("From forums and bug trackers, each with its lesson."),
             LibraryPage::Study => translatable("Compare your answers with those of 45 students."),
             LibraryPage::Search => translatable("Type a word, such as snapshot, or ask a question."),

@@ -90,9 +90,7 @@ pub const SERVER: &[Named<Host>] = &[
     named("commit", "its commit index", |host| index(host, raft::State::commit_index)),
     named("applied", "the index of the last applied entry", |host| index(host, raft::State::last_applied)),
     named("log", "the index of the last entry in its log", |host| host.log().last_index().to_string()),
-    named("vote", "the server it voted for in its current term, or `none`", |host| {
-        text::server(host.vote())
-    }),
+    named("vote", "the server it voted for in its current term, or `none`", |host| text::server(host.vote())),
 ];
 
 /// An index that a server keeps in memory.

@@ -114,8 +114,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
 fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     let world = player.world();
     if player.run.director().warnings().next().is_some() {
-        let why =
-            translated("Raft can never reach this starting state, so its guarantees don't apply.");
+        let why = translated("Raft can never reach this starting state, so its guarantees don't apply.");
         return Some((translated("? impossible start"), why));
     }
     let trace = world.setup().trace.as_ref().filter(|_| world.is_replaying())?;

@@ -115,7 +115,7 @@ async fn step_shows_a_refused_vote_with_its_comparison_and_goes_back_from_there(
         cards.push(card());
     }
     for words in
-        ["Vote for me in term 1.", "Is my vote free?", "votedFor = S", "No: I voted for S", "RequestVote 2"]
+        ["Vote for me in term 1.", "Can I still vote?", "votedFor = S", "No: I voted for S", "RequestVote 2"]
     {
         assert!(card().contains(words), "{}", card());
     }

@@ -168,7 +168,7 @@ test("the adversary finds what random faults don't, and the legacy check still p
   const firstOnly = `if (entries.length && log[prevLogIndex + 1]?.term !== entries[0].term) log.length = prevLogIndex + 1;
     log.push(...entries.slice(log.length - prevLogIndex - 1));`;
   for (const [name, text, expected] of [
-    ["all", changed(RAFT, " || args.term !== currentTerm", ""), /request of an earlier.*\n.*an adversary/],
+    ["all", changed(RAFT, " || args.term !== currentTerm", ""), /request (of|from) an earlier.*\n.*an adversary/],
     ["7", solution(7, "===", ">="), /don't fit its log/],
     ["8", firstOnly, /conflicts with the leader's log/],
   ]) {
@@ -208,7 +208,7 @@ test("all of Raft names a vote that arrives twice, a sort of numbers as texts, a
     "const n = [lastIndex(), ...Object.values(matchIndex)].sort()[2];\nif (commitIndex < n && log[n].term === currentTerm) commitIndex = n;";
   assert.match(
     judge("all", changed(RAFT, solution(10), median), { runs: 100 }).output,
-    /sorts numbers as texts[^]*You set commitIndex in line \d+\./,
+    /sorts numbers as strings[^]*You set commitIndex in line \d+\./,
   );
   assert.match(whole('"votedFor", ', "", "null", "-1").output, /You set onDisk in line 10\.[^]*votedFor \d → -1/);
 });

@@ -54,7 +54,7 @@ test("a follower that stays behind is led to its own call, unless it is right to
 
 test("an exception that the code has caught there is shown", () => {
   for (const clause of ["catch", "catch (error)"])
-    assert.match(outputOf("  commit();", `  try { comit(); } ${clause} {}`), /has caught an exception.*comit is not defined/);
+    assert.match(outputOf("  commit();", `  try { comit(); } ${clause} {}`), /caught an exception.*comit is not defined/);
 });
 
 test("a wrong vote shows both last entries, and doesn't blame the vote", () => {

@@ -9,7 +9,7 @@ const isOfEarlierTerm = ({ reply, args, before }) => reply && args.term < before
 
 /** The words of a hint, and a call that proves them: on the server that is blamed, or on `any`. */
 const PROOFS = [
-  [/put its own entry|entry has taken this index/, losesEntry],
+  [/put its own entry|replaced this request's entry|entry has taken this index/, losesEntry],
   [
     /leads again/,
     ({ before, after }, at, calls) => after?.state === "leader" && before?.state !== "leader" && calls.slice(0, at).some(losesEntry),
@@ -29,10 +29,10 @@ const PROOFS = [
     "any",
   ],
   [/taken a newer snapshot/, ({ name, args, before }) => name === "onInstalled" && args.leaderCommit < before.lastIncludedIndex],
-  [/state machine has gone on/, ({ after }) => after?.lastIncludedIndex < after?.lastApplied],
+  [/state machine has changed since/, ({ after }) => after?.lastIncludedIndex < after?.lastApplied],
   [/first attempt|was executed before|never got the first answer|A repeated "set"/, isRepeat, "any"],
   [/A heartbeat from before the read|rely on a lease/, ({ command }) => command?.type === "get"],
-  [/(a|its) request (of|in) an earlier|belongs to an earlier election/, isOfEarlierTerm],
+  [/a request (of|from) an earlier|belongs to an earlier election/, isOfEarlierTerm],
   [/was overtaken/, ({ name, args, before }) => name === "AppendEntries" && lastNew(args) < before.log.length],
   [/log may have grown/, ({ name, args, before }) => name === "onAppended" && lastNew(args) < before.log.length],
   [/keeps saying no|refusal is late/, ({ reply }) => reply?.success === false],

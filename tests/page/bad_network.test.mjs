@@ -60,7 +60,7 @@ test("a whole copy outlasts bad answers and a full disk during an update, and a 
   await tools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: usage + 500_000 });
   await page.goto(`${host.url}manual/`);
   await check(page);
-  await says(page, "can't store the new version");
+  await says(page, "can't store the update");
   await opensOffline("a full disk");
 
   await tools.send("Storage.overrideQuotaForOrigin", { origin });

@@ -181,6 +181,6 @@ test("a link that is cut by accident doesn't end a lesson", async () => {
   for (let steps = 0; steps < 16; steps += 1) await next();
   const { cut, scenario } = await state(page);
   assert.deepEqual([cut, scenario.over, scenario.failures], [[], true, []]);
-  await page.locator(".guide", { hasText: "You predicted 0 of 1 answers." }).waitFor();
+  await page.locator(".guide", { hasText: "You got 0 of 1 predictions right." }).waitFor();
   assert.deepEqual(errors, []);
 });

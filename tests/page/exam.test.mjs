@@ -8,7 +8,7 @@ const { open, stop } = await start();
 after(stop);
 
 const says = (page, text) => appears(page, page.getByText(text).filter({ visible: true }).first());
-const field = (page) => page.getByLabel("Or paste them");
+const field = (page) => page.getByLabel("Or paste the logs");
 
 test("with the keyboard alone, a visitor pastes logs, plays their history to these logs, and comes back", async () => {
   const { page, errors } = await open("learn/");

@@ -108,7 +108,7 @@ test("what happened can be traced back to the event that decided it, also in the
 
 test("every state that can be reached from here is visited, and a way to break a property is told", async () => {
   for (const [flaw, result] of [
-    ["", /^[\d,]+ states, up to \d+ steps away\. Within these limits, no property can be broken\. .+ can be elected\.$/],
+    ["", /^[\d,]+ states, up to \d+ steps away\. Within these limits, no guarantee can be broken\. .+ can be elected\.$/],
     ["flaw vote-twice\n", /^Election Safety can be broken in \d+ steps\./],
   ]) {
     const { page, errors, close } = await open("?seed=1&servers=3&panels=experiments&paused");
@@ -126,7 +126,7 @@ test("every state that can be reached from here is visited, and a way to break a
 test("the first click on “Try every order” finds out who can be elected from here", async () => {
   const { page, errors } = await open("?seed=1&panels=experiments&paused");
   await control(page, "explore").click();
-  const found = /^[\d,]+ states, .* no property can be broken\. S1, S2, S3, S4 and S5 can be elected\.$/;
+  const found = /^[\d,]+ states, .* no guarantee can be broken\. S1, S2, S3, S4 and S5 can be elected\.$/;
   await page.locator("section:last-child .acts ~ p").getByText(found).waitFor();
   await shows(page, (root) => root.querySelector('[data-control="explore"]'));
   assert.deepEqual(errors, []);

@@ -81,7 +81,7 @@ test("on a phone the steps stack, and keys remove one, bring it back and add a m
   assert.ok(await page.locator(".figure-preview").isVisible());
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  assert.match((await captions(page))[0], /^The servers have just started, without a leader\./);
+  assert.match((await captions(page))[0], /^The servers just started and have no leader yet\./);
 });
 
 test("an own question is handed over as a file, which starts under Canvas's policy, and prints all steps", async () => {

@@ -37,11 +37,11 @@ test("a write on the smaller side is overwritten, and its tick survives a new vi
   const page = await play(LAPTOP);
   await control(page, "part").click();
   await control(page, "send").click();
-  await says(page, "and needs a majority. S1 leads term 2.");
+  await says(page, "including itself. S1 leads term 2.");
   await control(page, "send").click();
-  await says(page, "Your write x←8 still waits at S3.");
+  await says(page, "Your write x←8 is still waiting at S3.");
   assert.equal(await page.locator(".client .outcome").textContent(), "x←9 ✓");
-  await appears(page, page.locator(".episode-list > :last-child", { hasText: "Your write x←8 waits at S3." }));
+  await appears(page, page.locator(".episode-list > :last-child", { hasText: "Your write x←8 is waiting at S3." }));
   assert.match(await page.locator(".copies").last().textContent(), /x←8: 2 of 5, can't be committed/);
   await control(page, "heal-all").click();
   await says(page, "Your write x←8 was overwritten.");
@@ -66,7 +66,7 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   await page.locator("[data-try=stale-read] input").tap();
   await page.locator(".tries > button").tap();
   await control(page, "part").tap();
-  await says(page, "hasn't heard of the new term");
+  await says(page, "hasn't heard about the new term");
   await server(page, (await state(page)).leader).tap();
   await named(page, "Send here").tap();
   await page.locator(".knows [data-control=close]").tap();
@@ -74,7 +74,7 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   await server(page, 3).tap();
   await named(page, "Read here").tap();
   await page.locator(".knows [data-control=close]").tap();
-  await says(page, "S3 answered “x = 7”, although x←8 was already done.");
+  await says(page, "S3 answered “x = 7”, but the write x←8 had already completed.");
   assert.deepEqual([(await state(page)).playing, await page.locator("td.harmed").count()], [false, 1]);
   await named(page, "Replay with the rule").press("Enter");
   await says(page, "Split the network → Send x←8");
@@ -82,7 +82,7 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   assert.equal((await state(page)).playing, false);
   // The button has kept the focus, and is now “Play on”.
   await page.keyboard.press("Enter");
-  await says(page, "Your read waits at S3.With the rule: ");
+  await says(page, "Your read is waiting at S3.With the rule: ");
 });
 
 test("by keyboard alone, a visitor commits a value of their own, cuts a link, and lets a server depose the leader", async () => {
@@ -104,7 +104,7 @@ test("by keyboard alone, a visitor commits a value of their own, cuts a link, an
   await enter("[data-control=cut-off]");
   await says(page, "S4 asks for votes, but can't win.");
   await enter("[data-control=heal-all]");
-  await says(page, "S4 couldn't hear the leader S3, so it began a higher term.");
+  await says(page, "S4 couldn't hear the leader S3, so it started a new term.");
 });
 
 test("a laptop shows ten entries with their commands", async () => {

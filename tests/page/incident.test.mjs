@@ -69,7 +69,7 @@ test("lines can be pasted onto the page, or into the field for them", async () =
   await bring(page, filesOf("form-text-3.1")[0].buffer.toString());
   await headline(page, "No leader for 13.6 s: 264a9568 reached no majority.");
   await control(page, "incident-close").click();
-  await page.getByLabel("Lines of a log").fill(filesOf("form-kubectl")[0].buffer.toString());
+  await page.getByLabel("Paste log lines").fill(filesOf("form-kubectl")[0].buffer.toString());
   await headline(page, "etcd-cp-3 became leader at 05:03:35");
 });
 

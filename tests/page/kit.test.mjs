@@ -74,7 +74,7 @@ test("what the kit lacks says so", async () => {
   const { page, errors } = await visit(`${KIT}?at=teach/`);
   await ready(page);
   await control(page, "save-kit").click();
-  await page.getByText("doesn't have that download").waitFor();
+  await page.getByText("doesn't include that download").waitFor();
   assert.deepEqual([await page.locator(".audience img").count(), await page.locator(".audience .art").count()], [0, 1]);
   for (const link of await page.locator("a[href]").evaluateAll((links) => links.map(({ href }) => href))) {
     assert.ok(link.startsWith(KIT) && (await fetch(link)).ok, link);
@@ -107,7 +107,7 @@ test("if a download for the HTML file fails, the dialog says so, and the next cl
   await embedFigure(page);
   await page.route("**/standalone.js", (route) => route.abort(), { times: 1 });
   await control(page, "save-page").click();
-  await page.locator("dialog").getByText("Can't make the file").waitFor();
+  await page.locator("dialog").getByText("Can't create the file").waitFor();
   assert.equal((await downloaded(page, "save-page")).suggestedFilename(), "raft-a-title.html");
 });
 

@@ -215,10 +215,10 @@ test("a file that the host has changed isn't blamed on the connection, in a down
   await open(page, `${host.url}offline/`);
   host.files.set("manual/index.html", "Minified");
   await page.locator("#store").click();
-  await says(page, "a file arrived changed");
+  await says(page, "a file was altered in transit");
   host.deploy();
   await page.reload();
-  await says(page, "its files arrive changed");
+  await says(page, "files were altered during download");
 });
 
 /** A new tab of a visitor who has stored a page, at whose port `cargo xtask serve` now answers. */
@@ -294,13 +294,13 @@ test("a full cache is reported, and the site works as without one", async () => 
   await page.goto(`${host.url}learn/election-first/`);
   await ready(page);
   await elapse(page, 1_500);
-  await says(page, "no room to store");
+  await says(page, "doesn't have enough space");
   await named(page, "Close").click();
   await page.goto(`${host.url}learn/log-figure-8/`);
   await lessonWorks(page, "log-figure-8");
   await page.goto(`${host.url}offline/`);
   await page.locator("#store").click();
-  await says(page, "no room to store");
+  await says(page, "doesn't have enough space");
 });
 
 test("no embed, frame or single file registers the worker", async () => {

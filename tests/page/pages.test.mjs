@@ -176,7 +176,7 @@ test("the search finds Raft and Paxos, the glossary and the manual, but no answe
   ]) {
     await page.locator(".searching input").fill(words);
     await page.locator(`raft-manual li:first-child a[href="${site.url}${path}"]`).waitFor();
-    assert.equal(await page.getByText("No lesson has these words").isVisible(), false);
+    assert.equal(await page.getByText("No lessons match").isVisible(), false);
   }
   await page.locator(".searching input").fill("can the term number overflow");
   await page.locator(".lessons a").first().getByText("when a term overflows").waitFor();

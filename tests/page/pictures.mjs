@@ -105,7 +105,7 @@ const PICTURES = [
   ["course", "course/replication.html", LAPTOP, async (page) => {
     await page.locator("#repair").scrollIntoViewIfNeeded();
     await page.waitForFunction(() => document.getElementById("repair").state, null, { polling: 50 });
-    await named(page, "S3 copies the entry of S1").click();
+    await named(page, "S3 copies S1’s entry").click();
     await appears(page, page.locator("p.answer", { hasText: "Entries 1 and 2, which match." }));
     await page.locator("#repair-title").evaluate((title) => scrollBy({ top: title.getBoundingClientRect().top - 32, behavior: "instant" }));
   }],

@@ -59,7 +59,7 @@ test("a scenario is stepped through, edited, corrected and run, with the keyboar
     await holds(page, (state) => !state.playing);
   }
   assert.deepEqual((await scenario(page)).failures, []);
-  await page.locator(".guide", { hasText: "You predicted 0 of 1 answers" }).waitFor();
+  await page.locator(".guide", { hasText: "You got 0 of 1 predictions right" }).waitFor();
   const end = (await state(page)).digest;
   await page.keyboard.press("PageUp");
   await holds(page, ({ scenario }) => scenario.sentence < scenario.sentences || !scenario.over);

@@ -110,7 +110,7 @@ test("the first result of a lesson stays when the student repeats it", async () 
   assert.deepEqual([first.core.score.raw, first.suspend_data], ["100", code]);
   await page.reload();
   await launch("basics-1-crash");
-  await sco.getByRole("status").filter({ hasText: "Your first result stays" }).waitFor();
+  await sco.getByRole("status").filter({ hasText: "only your first result counts" }).waitFor();
   assert.notEqual(await play(lesson, "That x has no value"), code);
   await sco.getByRole("status").filter({ hasText: "Points: 0 of 1. You have repeated this lesson." }).waitFor();
   assert.equal(await copiedCode(page, sco), code);
@@ -243,7 +243,7 @@ test("students are told if their result can't be stored", async () => {
   await sco.getByRole("status").filter({ hasText: "Copy the completion code before you leave." }).waitFor();
   assert.equal(await copiedCode(page, sco), code);
   await page.goto(`${LMS}scorm.html?scenario=basics-1-crash`);
-  await page.getByRole("status").filter({ hasText: "There is no learning platform" }).waitFor();
+  await page.getByRole("status").filter({ hasText: "No learning platform was found" }).waitFor();
   const codeWithoutPlatform = await play(page.frameLocator("iframe"), "That x is 7");
   // A platform's frame may block the clipboard.
   await page.evaluate(() => {

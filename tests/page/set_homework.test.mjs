@@ -322,7 +322,7 @@ test("a cut link is reported", async () => {
 test("a link that inflates beyond the limit of a scenario is refused", async () => {
   const { page } = await newPage(browser);
   await page.goto(`${site.url}homework.html#do=~${deflateRawSync("#".repeat(20e6)).toString("base64url")}&number=4711`);
-  await page.getByText("a scenario in it has more than 1 MB").waitFor();
+  await page.getByText("one of its scenarios is larger than 1 MB").waitFor();
 });
 
 test("a remote gets through the plan for a lecture, and a reload comes back to the same view", async () => {

@@ -152,9 +152,9 @@ test("a pin is compared at the starting moment, and differences are reported", a
   };
   await check(pin(leader, term), []);
   await check(pin(leader, 9), [
-    `This moment has changed since the page was written, because Raft Playground was updated: the term was 9 then and is ${term} now`,
+    `This moment has changed since the page was written, because Raft Playground was updated: the term was 9 and is now ${term}`,
   ]);
-  await check("2-x", ["pin=2-x: it has format 2, and this version of Raft Playground only knows 1"]);
+  await check("2-x", ["pin=2-x: it uses format 2, but this version of Raft Playground only supports 1"]);
 });
 
 test("a link in the settings opens like one in the address", async () => {

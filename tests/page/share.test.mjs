@@ -212,7 +212,7 @@ test("if a link is too long, a file works instead, and can be chosen or dropped"
   await drag(dropped.page, "drop", "title Dropped\nservers 3\nwait 1s\ncrash S1\n");
   await holds(dropped.page, (state) => state.servers.length === 3);
   await drag(dropped.page, "drop", "a letter to grandmother");
-  await notice(dropped.page, "Can't open some.raft-session: the playground doesn't know what it is.").waitFor();
+  await notice(dropped.page, "Can't open some.raft-session: the playground doesn't recognize its format.").waitFor();
   assert.deepEqual([...errors, ...chosen.errors, ...dropped.errors], []);
   for (const visit of [{ close }, chosen, dropped]) await visit.close();
 });

@@ -94,7 +94,7 @@ test("a saved run shows its seed, and a mistake without consequences", async () 
   const args = { term: 1, candidateId: "S1", lastLogIndex: 0, lastLogTerm: 0 };
   const late = { ...state, event: "RequestVote", from: "S2", args, reply: { term: 2, voteGranted: false } };
   await bring(page, "drop", "seed-86.jsonl", [{ run: "seed 86", servers: 3 }, state, late].map((line) => JSON.stringify(line)).join("\n"));
-  await page.getByText("Line 3: S1 stays in term 1, but S2's reply has term 2. This does no harm").waitFor();
+  await page.getByText("Line 3: S1 stays in term 1, but S2's reply has term 2. This is harmless").waitFor();
   assert.equal(await page.locator('[data-show="seed"]').innerText(), "86");
   assert.equal(await page.getByText("Every decision follows Raft.").count(), 0);
 });

@@ -95,7 +95,7 @@ test("a beginner shares a moment with a line of their own, and the reader sees b
   await shows(page, (root) => root.querySelector("dialog input").value);
   assert.deepEqual(await page.locator("dialog button:visible").allTextContents(), ["", "Copy link", "Embed", "Make a figure"]);
   const without = await link.inputValue();
-  await page.getByLabel("A line for the reader").fill("Who is <b>next</b>?");
+  await page.getByLabel("A note for the reader").fill("Who is <b>next</b>?");
   await shows(page, (root, without) => root.querySelector("dialog input").value !== without, without);
   const reader = await open((await link.inputValue()).replace(/.*(?=#)/, ""), { firstVisit: true });
   await notice(reader.page, "The sender writes: “Who is <b>next</b>?”").waitFor();

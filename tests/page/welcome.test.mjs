@@ -27,7 +27,7 @@ for (const viewport of [
 ]) {
   test(`a stranger reads what Raft is for, and chooses between two buttons, at ${viewport.width} px`, async () => {
     const { page, errors, button } = await firstVisit({ viewport });
-    await page.getByText("Raft is a way to keep the same data on several servers").waitFor();
+    await page.getByText("Raft keeps the same data on several servers").waitFor();
     for (const name of ["Learn Raft", "Let me play"]) {
       const box = await button(name).boundingBox();
       assert.ok(box.y + box.height <= viewport.height && box.height >= 44, `${name} is in sight`);
@@ -43,7 +43,7 @@ for (const viewport of [
 test("on the start page, a tap crashes a server right there, and the next one restarts it", async () => {
   const { page, errors } = await firstVisit();
   await page.locator('[data-server="4"]').click();
-  await appears(page, page.locator(".narration", { hasText: /S4 has crashed. The cluster goes on/ }));
+  await appears(page, page.locator(".narration", { hasText: /S4 has crashed. The cluster works/ }));
   await page.locator('[data-server="4"]').click();
   await holds(page, ({ servers }) => servers[3].running);
   assert.equal(await page.locator(".frame.welcome").count(), 1);

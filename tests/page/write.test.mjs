@@ -89,7 +89,7 @@ test("an error in JavaScript names the learner's line, and so does an endless lo
   assert.match((await write(page, "\nreturn votedfor;")).message, new RegExp(`^Line ${first + 1}: .*votedfor`));
   assert.match((await write(page, "return 1 +* 2;")).message, new RegExp(`^Line ${first}: SyntaxError`));
   assert.match((await write(page, "if (term) {\nreturn true;")).output, /A \} is missing/);
-  assert.match((await write(page, "while (true) {}")).output, new RegExp(`never comes to its end[^]*loop in line ${first}`));
+  assert.match((await write(page, "while (true) {}")).output, new RegExp(`never finishes[^]*loop in line ${first}`));
   // It takes years, without any loop.
   await editor(page).fill('/(a+)+b/.test("a".repeat(99));');
   await editor(page).press("Control+Enter");

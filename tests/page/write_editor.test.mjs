@@ -122,7 +122,7 @@ test("a stale tab doesn't overwrite a newer text, and keeps its own as another v
   // A frozen tab misses the event, as this one does with its own write.
   await page.evaluate(() => localStorage.setItem("raft-playground write", JSON.stringify({ 1: { text: "// newer" } })));
   await editor(page).fill("// stale");
-  await page.getByText("Another tab has a newer version").waitFor();
+  await page.getByText("Loaded a newer version from another tab").waitFor();
   assert.equal(await textIn(page), "// newer");
   await button(page, "Earlier version").click();
   assert.equal(await textIn(page), "// stale");
@@ -176,5 +176,5 @@ test("a part that passed an earlier check says so, and doesn't keep a later exer
   await result(page);
   const { result: verdict, output } = await write(page, EXERCISES[6].solution);
   assert.equal(verdict, "passed");
-  assert.match(output, /not together with your parts of earlier exercises: S\d restarts its election timer/);
+  assert.match(output, /fails with your code from earlier exercises: S\d restarts its election timer/);
 });

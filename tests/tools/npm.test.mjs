@@ -123,7 +123,7 @@ test("it works after an esbuild build with the files from the README; without a 
   await page.goto(site.url);
   await aLeader(page);
   await page.locator("[data-control=share]").click();
-  await page.getByText("its author has not set page").waitFor();
+  await page.getByText("the author of this page hasn't set").waitFor();
   assert.deepEqual(errors, []);
 });
 

@@ -31,9 +31,7 @@ export function loadFailureScreen(language, { message, isWriteRaft, isNetworkErr
 export function panicScreen(language, { message, seed, session, goBack, startAgain }) {
   const tr = translatorFor(language);
   const aboutSeed = seed === undefined ? "" : tr(" The seed of this run is #.").replace("#", seed);
-  const advice = goBack
-    ? tr("You can undo your last action or save your work as a file.")
-    : tr("You can save your work as a file.");
+  const advice = goBack ? tr("You can undo your last action or save your work as a file.") : tr("You can save your work as a file.");
   return screen(language, tr("The playground has stopped"), [
     paragraph(tr("This is a bug in Raft Playground, not your mistake.") + aboutSeed),
     ...(session ? [paragraph(advice)] : []),

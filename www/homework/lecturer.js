@@ -116,11 +116,14 @@ function renderReview({ file, text, mistakes, doubts }) {
       {},
       lines.map((line) => element("li", {}, [line])),
     );
-  if (mistakes.length) return [element("p", { className: "error" }, [element("b", {}, [`Students won't be able to complete ${file}:`])]), list(mistakes)];
+  if (mistakes.length)
+    return [element("p", { className: "error" }, [element("b", {}, [`Students won't be able to complete ${file}:`])]), list(mistakes)];
   const buttons = SAMPLE_NUMBERS.map((number) =>
     element("button", { type: "button", onclick: () => preview(number, { text }) }, [`Student ${number}`]),
   );
-  const warning = doubts.length ? [element("p", {}, [element("b", {}, [`${file} may not be correct for every student's variant:`])]), list(doubts)] : [];
+  const warning = doubts.length
+    ? [element("p", {}, [element("b", {}, [`${file} may not be correct for every student's variant:`])]), list(doubts)]
+    : [];
   return [
     ...warning,
     element("p", {}, [doubts.length ? "Preview as" : `${file} works. Preview as`]),

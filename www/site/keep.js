@@ -89,9 +89,7 @@ function follow({ host, isWanted = false }) {
 /** The sentence for a failure of the cache. @param {string} name of the error */
 export function failureText(name, isOfUpdate = false) {
   if (isOfUpdate)
-    return tr(
-      "You're seeing an older version because this device can't store the update. Free up some space or remove the offline copy.",
-    );
+    return tr("You're seeing an older version because this device can't store the update. Free up some space or remove the offline copy.");
   return name === "QuotaExceededError"
     ? tr("This device doesn't have enough space for all of Raft Playground. Until you free some up, parts of it won't work offline.")
     : tr("This browser can't store Raft Playground, so it won't work offline.");

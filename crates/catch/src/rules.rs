@@ -6,9 +6,11 @@ use sim::{ServerAction, Setting};
 
 const NO_VIOLATION: &str =
     translatable("say what you expect from the servers or clients instead, such as `expect S1 leads`");
-const NO_REASON: &str =
-    translatable("check what the servers do, not why: a test can't see the reasons inside another Raft implementation");
-const NO_FLAW: &str = translatable("a test can't switch flaws on or off: it runs once without the flaw and once with it");
+const NO_REASON: &str = translatable(
+    "check what the servers do, not why: a test can't see the reasons inside another Raft implementation",
+);
+const NO_FLAW: &str =
+    translatable("a test can't switch flaws on or off: it runs once without the flaw and once with it");
 const NO_TRACE: &str =
     translatable("a test can't replay a log, because the servers in it don't decide anything");
 const NO_QUESTION: &str = translatable("a test can't contain questions");

@@ -48,12 +48,12 @@ fn broken_guarantees_flaws_reasons_and_logs_are_not_allowed() {
     refused("elect S1\nexpect no violation", "line 2, column 11: “violation”: say what you expect");
     refused("never violation quorum\nwait 1s", "line 1, column 7: “violation”: say what");
     refused("goal violation quorum\nexpect a leader", "line 1, column 6: “violation”: say what");
-    refused("expect S1 said started", "line 1, column 11: “said”: say what the servers do");
+    refused("expect S1 said started", "line 1, column 11: “said”: check what the servers do");
     refused("servers 3\nflaw vote-twice\nexpect a leader", "line 2, column 1: “flaw”: a test can't");
     refused("elect S1\ntry flaw S2 vote-twice off\nexpect a leader", "line 2, column 5: “flaw”: a test");
     refused("servers 3\nflaw S2 vote-twice\nexpect a leader", "line 2, column 1: “flaw”: a test can't");
     refused("expect refused flaw vote-twice", "line 1, column 16: “flaw”: a test can't");
-    refused("ask Who?\ndecide which server leads\nexpect a leader", "line 1, column 1: a test has no");
+    refused("ask Who?\ndecide which server leads\nexpect a leader", "line 1, column 1: a test can't contain");
     let log = r#"trace {"server":1,"state":"candidate","currentTerm":1,"votedFor":1}"#;
     refused(&format!("servers 3\n{log}\nexpect a leader"), "line 2, column 1: “trace”: a test can't");
     refused("elect S1\nexpekt a leader", "line 2, column 1: “expekt”");
@@ -109,8 +109,9 @@ fn only_the_expectation_catches_and_not_a_line_before_it() {
     let early = "servers 3\nrequest set x 1\nuntil all value x 1\nexpect a leader";
     let verdict_text = verdict_text(Flaw::TruncateOnStaleAppend, early);
     assert!(
-        verdict_text
-            .starts_with("the run on the broken servers ends before your expectation: line 3: timed out"),
+        verdict_text.starts_with(
+            "the run on the broken servers stops before it reaches your expectation: line 3: timed out"
+        ),
         "{verdict_text}"
     );
 }

@@ -86,6 +86,7 @@ impl NamedLogs {
             .enumerate()
             .filter(|(place, name)| !name.eq_ignore_ascii_case(&id(*place).to_string()));
         let pairs: Vec<String> = others.map(|(place, name)| format!("{name} → {}", id(place))).collect();
-        (!pairs.is_empty()).then(|| tr!("The servers are renamed when you play a run or share a link: {}.", list(&pairs)))
+        (!pairs.is_empty())
+            .then(|| tr!("The servers are renamed when you play a run or share a link: {}.", list(&pairs)))
     }
 }

@@ -239,7 +239,10 @@ impl Logs {
         } else if terms.contains(&0) {
             terms::zero_term()
         } else if Logs::HIGHEST_TERM < logs.highest_term() {
-            tr!("A term can be at most {} here. Subtract the same number from every term.", Logs::HIGHEST_TERM)
+            tr!(
+                "A term can be at most {} here. Subtract the same number from every term.",
+                Logs::HIGHEST_TERM
+            )
         } else if Logs::MAX_TERMS < terms.len() {
             tr!("The entries can have at most {} different terms here.", Logs::MAX_TERMS)
         } else {

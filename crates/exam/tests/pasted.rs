@@ -29,12 +29,12 @@ fn texts_from_slides_spreadsheets_chats_and_code_are_read_or_refused() {
 #[test]
 fn a_word_with_one_number_becomes_a_server_only_with_a_remark() {
     let remarks = Logs::left_out_of("Alice: 1 1\nBob: 1 2\nScore: 3");
-    assert_eq!(remarks, ["“Score: 3” is read as a server with one entry. If it isn't one, delete it."]);
+    assert_eq!(remarks, ["“Score: 3” is read as a server with one entry. If it isn't a server, delete it."]);
 }
 
 #[test]
 fn a_first_row_that_counts_gets_a_remark_unless_it_is_named_like_the_others() {
-    assert!(Logs::left_out_of("k 1 2 3\nA 1 1 2\nB 1 1\nC 1 1 3")[0].contains("If it has the indexes"));
+    assert!(Logs::left_out_of("k 1 2 3\nA 1 1 2\nB 1 1\nC 1 1 3")[0].contains("If it lists the indexes"));
     assert!(Logs::left_out_of("A 1 2 3\nB 1 1\nC 1 1 3").is_empty());
 }
 
@@ -335,7 +335,9 @@ fn a_damaged_text_is_refused_with_its_line_or_has_logs_that_a_link_keeps() {
                 [read(&logs.to_string()), read(&logs.lines())],
                 [logs.to_string(), logs.to_string()]
             ),
-            Err(error) => assert!(error.line.is_some() || error.message.starts_with("Write a log"), "{text}"),
+            Err(error) => {
+                assert!(error.line.is_some() || error.message.starts_with("Write one log"), "{text}")
+            }
         }
     }
 }

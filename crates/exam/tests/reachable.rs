@@ -80,7 +80,7 @@ fn undecided(servers: usize, terms: u64, entries: usize) -> Vec<String> {
 fn a_server_that_can_not_have_led_has_passed_no_entry_on() {
     let logs: Logs = "S1 term 3: 1 2\nS2 term 2: 1 1\nS3 term 3: 1 1".parse().unwrap();
     let Verdict::Impossible(proof) = logs.verdict() else { panic!("{:?}", logs.verdict()) };
-    assert!(proof.explanation_for(&logs).contains("No server got them from S2 afterwards"));
+    assert!(proof.explanation_for(&logs).contains("No server can have received them from S2 later"));
 }
 
 #[test]

@@ -59,7 +59,7 @@ fn an_election_that_cannot_be_won_says_why() {
     );
     fails(
         "elect S1\nelect S1 term 2",
-        "line 2: S1 leads already, and leaders have no election timer: crash it or choose another server",
+        "line 2: S1 is already the leader, and leaders have no election timer: crash it or choose another server",
     );
 }
 

@@ -117,7 +117,7 @@ fn a_repair_of_a_follower_that_has_lost_entries_is_promised_only_if_it_comes() {
                 said[0] += 1;
                 assert!(length(&now) < length(&later), "{lines}");
             }
-            if says("never sends those again") {
+            if says("won't resend them") {
                 said[1] += 1;
                 assert_eq!(length(&now), length(&later), "{lines}");
                 assert!(

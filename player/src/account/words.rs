@@ -164,9 +164,7 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
         }
         Obstacle::KeepsDoomedEntry => tr!("{server} still has the entry, but it can never be committed."),
         Obstacle::LostEntries => {
-            tr!(
-                "{server} lost entries that it had confirmed. This leader only resends them in a snapshot."
-            )
+            tr!("{server} lost entries that it had confirmed. This leader only resends them in a snapshot.")
         }
     }
 }

@@ -265,7 +265,10 @@ mod tests {
             ),
             ("partition S1 S2 | S3 S4 | S5", "No side of the split has a majority."),
             ("partition S1 S2 S3 | S4 S5; timeout S5", "S1 leads term 1. Some links are cut"),
-            (&format!("{write}; wait 100ms; crash S2; restart S2"), "S1 leads term 1. S2 doesn't know what is committed"),
+            (
+                &format!("{write}; wait 100ms; crash S2; restart S2"),
+                "S1 leads term 1. S2 doesn't know what is committed",
+            ),
             (
                 &format!("{write}; wait 100ms; crash S2; wipe S2; restart S2"),
                 "S1 leads term 1. S2 lost entries",

@@ -15,8 +15,7 @@ impl Player {
         }
         self.set_playing(false);
         self.run.set_out_to_next_decision();
-        let not_found =
-            Some(tr!("No decisions are pending. Send a request or change something"));
+        let not_found = Some(tr!("No decisions are pending. Send a request or change something"));
         self.continue_jump(Jump { not_found, opens_decision: true, ..Jump::default() });
         // A search in vain returns through a keyframe, which must not be seen.
         if let Motion::Jumping(jump) = std::mem::take(&mut self.playback.motion) {

@@ -113,9 +113,7 @@ fn check(file: &str) -> Result<(), String> {
     // Editors and chat programs drop the last newline. Then the last line is whole if it means something.
     let unended = file.rsplit('\n').next().filter(|line| !line.trim().is_empty());
     if lines < 2 {
-        Err(tr!(
-            "Nothing was loaded: the file is empty or incomplete. Save it again on the other device."
-        ))
+        Err(tr!("Nothing was loaded: the file is empty or incomplete. Save it again on the other device."))
     } else if lines < promised.unwrap_or(0) || unended.is_some_and(|line| !has_meaning(line)) {
         Err(damaged(lines + usize::from(unended.is_none())))
     } else {

@@ -203,9 +203,7 @@ fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)>
         ),
         Reason::ChangedMembership { index, membership, .. } if membership.is_joint() => (
             tr!("{s} writes both the old and the new member list into entry {index}"),
-            tr!(
-                "Now {s} needs a majority of each list, so the new servers alone can't decide anything."
-            ),
+            tr!("Now {s} needs a majority of each list, so the new servers alone can't decide anything."),
         ),
         _ => return None,
     })

@@ -94,10 +94,7 @@ const SCENES: &[(Scene, Control)] = &[
         Scene::For(Audience::Lecturers),
         button("for-lecturers", "I teach", "See material for lectures and homework").always(),
     ),
-    (
-        Scene::Incident,
-        button("incident", "Your logs", "Find an incident in your cluster's logs").always(),
-    ),
+    (Scene::Incident, button("incident", "Your logs", "Find an incident in your cluster's logs").always()),
     (Scene::Plan, button("plan", "Your plan", "Plan a cluster").always()),
     (Scene::Exam, button("exam", "Your logs", "Draw your own logs").always()),
     (Scene::Frame, button("back-to-cluster", "Go back", "Go back to the cluster").always()),

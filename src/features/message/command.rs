@@ -15,10 +15,7 @@ commands! {
 
 const MESSAGE_ACTIONS: &[(MessageAction, Control)] = &[
     (MessageAction::Deliver, button("deliver", "Deliver", "Deliver now").help("Deliver it now").keys(&["i"])),
-    (
-        MessageAction::Hold,
-        button("hold", "Hold", "Hold").help("Hold it until you release it").keys(&["f"]),
-    ),
+    (MessageAction::Hold, button("hold", "Hold", "Hold").help("Hold it until you release it").keys(&["f"])),
     (
         MessageAction::Release,
         button("release", "Release", "Release").help("Let the held message continue").keys(&["f"]),

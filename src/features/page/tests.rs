@@ -63,7 +63,7 @@ fn only_actions_of_the_visitor_are_shown_as_theirs() {
     assert_eq!(
         theirs,
         [
-            "You did this. It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost."
+            "You did this. It keeps the term, vote and log that are on its disk. Its commit index and timers are lost."
         ]
     );
 }

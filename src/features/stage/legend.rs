@@ -24,16 +24,12 @@ const SYMBOLS: [Symbol; 7] = [
         draw_host(player, Status::Candidate)
     }),
     (translatable("Crashed server."), |player| draw_host(player, Status::Crashed)),
-    (translatable("A log entry on its way to a follower."), |player| {
-        draw_flight(player, Kind::Entry)
-    }),
+    (translatable("A log entry on its way to a follower."), |player| draw_flight(player, Kind::Entry)),
     (translatable("Messages described in the text above the picture have labels."), |player| {
         draw_flight(player, Kind::Request)
     }),
     (
-        translatable(
-            "Other messages are dots. Click one to see its fields and its name in the Raft paper.",
-        ),
+        translatable("Other messages are dots. Click one to see its fields and its name in the Raft paper."),
         |player| draw_flight(player, Kind::Yes),
     ),
 ];

@@ -91,7 +91,7 @@ fn the_end_of_a_short_path_leads_into_a_longer_one() {
     let mut page = reader(&finished(Path::Story), "finish/");
     assert!(
         shown(&page).contains("What you can do now")
-            && shown(&page).contains("Go on with the 30-minute path")
+            && shown(&page).contains("Continue with the 30-minute path")
     );
     update(&mut page, scenarios::Command::Extend(Path::Short));
     assert_eq!(page.screen.route(&page.player), Route::parse("learn/election-you-terms/").unwrap());

@@ -139,7 +139,7 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
     check(
         SessionSource::File,
         "buy milk",
-        "Can't open this file: the playground doesn't know what it is. You can open a scenario, ",
+        "Can't open this file: the playground doesn't recognize its format. You can open a scenario, ",
     );
     let mailed = format!("Hi, this is my session:\n{text}");
     check(

@@ -99,7 +99,7 @@ fn check(name: &str, value: &str) {
                 assert_ne!(screen.detail(&player), Detail::Tools);
             }
         }
-        ("at", "the address of a place of the site") => Route::all().into_iter().for_each(check_place),
+        ("at", "the path of a page on the site") => Route::all().into_iter().for_each(check_place),
         ("at", "learn/" | "tools/world/") => check_place(Route::parse(value).expect(value)),
         ("for", "a number") => check_student("4711"),
         ("for", "a user name: letters") => check_student("ada"),
@@ -112,11 +112,11 @@ fn check(name: &str, value: &str) {
             let texts = shown(&open("plan=members:eastus,westus,westeurope,uksouth,japaneast"));
             assert_eq!(texts.iter().filter(|text| *text == "Region of a member").count(), 5);
         }
-        ("plan", "nothing for the example") => assert_eq!(open("plan").player.scene, Scene::Plan),
+        ("plan", "empty for the example") => assert_eq!(open("plan").player.scene, Scene::Plan),
         ("logs", "logs from Copy link") => {
             assert!(shown(&open("logs=1,1/1,2/1,3")).join(" ").contains("can't occur"))
         }
-        ("logs", "nothing for the example") => assert_eq!(open("logs").player.scene, Scene::Exam),
+        ("logs", "empty for the example") => assert_eq!(open("logs").player.scene, Scene::Exam),
         ("link", "a link from the Share dialog") => check_link("https://raft.example/%23"),
         ("link", "the part after its #") => check_link(""),
         ("start", "2.4s" | "2400ms") => assert_eq!((now_us(&open(query)), passes_us(query)), (2_400_000, 0)),
@@ -174,7 +174,7 @@ fn check(name: &str, value: &str) {
         }
         ("panels", "all") => assert_eq!(panels_in("all"), Panels::ALL.map(|(name, ..)| name)),
         ("panels", "none") => assert_eq!([panels_in("none"), panels_in("stage")], [[""; 0]; 2]),
-        ("panels", "names of panels") => {
+        ("panels", "panel names") => {
             for (name, panel, _) in Panels::ALL {
                 assert_eq!(panels_in(name), [name]);
                 // At first there is nothing to compare, and the logs aren't in the drawer.
@@ -185,7 +185,7 @@ fn check(name: &str, value: &str) {
                 }
             }
         }
-        ("panels", "each with a - before it to hide it") => {
+        ("panels", "with a - prefix to hide a panel") => {
             for (name, ..) in Panels::ALL {
                 assert!(!is_drawn(&format!("-{name}"), name), "{name}");
             }
@@ -195,13 +195,13 @@ fn check(name: &str, value: &str) {
                 assert_eq!(is_refused(&mut with_leader(value), command), value == "none", "{id}");
             }
         }
-        ("controls", "ids and groups of controls") => check_controls(""),
-        ("controls", "each with a - before it to lock it") => check_controls("-"),
+        ("controls", "control ids and groups") => check_controls(""),
+        ("controls", "with a - prefix to lock one") => check_controls("-"),
         ("write", "the number of an exercise") => in_browser("write", "?write=7"),
         ("write", "all") => in_browser("write", "?write=all"),
         ("write", "all-python") => in_browser("write_python", "?write=all-python"),
         ("write", "store") => in_browser("write_beyond", "?write=store"),
-        ("write", "nothing for the next one") => in_browser("settings", "?write`"),
+        ("write", "empty for the next one") => in_browser("settings", "?write`"),
         ("theme", "auto" | "light" | "dark") => in_browser("settings", &format!("check(\"{value}\"")),
         ("lang", "en" | "zh") => in_browser("settings", query),
         _ => panic!("no case checks this value"),

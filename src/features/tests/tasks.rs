@@ -216,7 +216,7 @@ fn every_task_whose_timers_wait_says_so_until_the_reader_acts() {
         wait(&mut page, 5);
         let (world, text) = (page.player.world(), shown(&page));
         let waits = world.hosts().iter().any(|host| crate::features::stage::timers::is_long(world, host));
-        let notes = ["Here, timers wait for you:", "Here, no server asks", "timers are very long here"];
+        let notes = ["In this task, you choose which", "Here, no server asks", "timers are very long here"];
         assert_eq!(notes.iter().any(|note| text.contains(note)), waits, "{}", lesson.name);
     }
 }

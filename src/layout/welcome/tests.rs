@@ -88,14 +88,14 @@ fn is_true(sentence: &str, subject: Option<ServerId>, run: &Experiment) -> bool 
         |id: ServerId| host(id).log().term_at(last).is_some_and(|term| run.judges().is_committed(last, term));
     match pattern.as_str() {
         "S copies each write to the others" => are(Status::Leader) && running == 5,
-        "S is the leader" | "S leads now" | "S has won the election" => are(Status::Leader),
+        "S is the leader" | "S leads now" | "S won the election" => are(Status::Leader),
         "The gray dots are its heartbeats" | "What if it crashes" => {
             subject.is_some_and(|id| host(id).status() == Status::Leader)
         }
         "It has every write that was saved" => subject.is_some_and(has_saved_writes),
         "S has crashed" | "S have crashed" => are(Status::Crashed),
         "S is back" | "S is running again" => host(servers[0]).server().is_some(),
-        "The leader sends S what it has missed" => {
+        "The leader sends S what it missed" => {
             let leader = world.leader().map(host);
             leader.is_some_and(|leader| host(servers[0]).log().end() != leader.log().end())
         }
@@ -105,17 +105,17 @@ fn is_true(sentence: &str, subject: Option<ServerId>, run: &Experiment) -> bool 
             let could_win = |id: &ServerId| scenario::could_win(world, *id) == Some(true);
             are(Status::Candidate) && !servers.iter().any(could_win)
         }
-        "The cluster goes on as long as its leader reaches a majority"
+        "The cluster works as long as its leader can reach a majority"
         | "The others are still a majority" => has_leader && has_majority,
         "There is no leader" | "The first server whose timer runs out asks for votes" => !has_leader,
         "S asks for votes" | "S ask for votes" => are(Status::Candidate),
-        "With the votes of a majority, a candidate becomes the leader" => has_majority,
-        "The vote has split, so there is no winner" => !has_leader,
+        "A candidate needs votes from a majority to become the leader" => has_majority,
+        "The vote is split, so there is no winner" => !has_leader,
         "The servers will try again" => has_majority && !has_leader,
-        "S has heard of a later election, and stepped down" => !are(Status::Leader),
+        "S heard about a newer election and stepped down" => !are(Status::Leader),
         "Only N of N servers are running" | "Only N of N servers is running" => numbers == [running, 5],
         "Without a majority, nobody can win an election, and no new write gets through" => !has_majority,
-        "No server is running" | "A crash by itself clears only the memory, not the disk" => running == 0,
+        "No server is running" | "A crash alone erases memory, but not the disk" => running == 0,
         _ => false,
     }
 }

@@ -24,14 +24,14 @@ const SEND = "            self.send(peer, AppendEntries(";
 // biome-ignore format: one line for each
 export const MISTAKES = [
   [
-    [/has voted for S\d.*refuses when it is asked again/, "not in (None, args.candidate_id)", "is not None"],
+    [/voted for S\d.*refuses when asked again/, "not in (None, args.candidate_id)", "is not None"],
     [/forgets its vote/, "        self.voted_for = args.candidate_id\n", ""],
     [/Raft forbids\nIt is already in term/, "if args.term < self.current_term:", "if False:"],
   ],
   [
     [/In a new term, the server hasn't voted yet/, "term\n            self.voted_for = None\n", "term\n"],
-    [/stays a candidate\nA higher term/, 'None\n            self.state = "follower"\n', "None\n"],
-    [/Take on only a term that is higher/, "if term > self.current_term", "if term != self.current_term"],
+    [/stays a candidate\nA server that sees a higher term/, 'None\n            self.state = "follower"\n', "None\n"],
+    [/Adopt a term only if it is higher/, "if term > self.current_term", "if term != self.current_term"],
   ],
   [
     [/starts an election, but stays in term/, "        self.current_term += 1\n", ""],
@@ -40,7 +40,7 @@ export const MISTAKES = [
     [/leader of term \d+ without a majority\n.*voters of an earlier election/, "self.votes = {self.me}", "self.votes.add(self.me)"],
   ],
   [
-    [/leader of term \d+ without a majority\n.*has got a no.*reply.vote_granted/, " or not reply.vote_granted", ""],
+    [/leader of term \d+ without a majority\n.*got a no.*reply.vote_granted/, " or not reply.vote_granted", ""],
     [/Compare args.term with current_term/, '"candidate" or args.term != self.current_term', '"candidate"'],
     [/Count the voters/, ...COUNTING("self.votes = [self.me]", "self.votes.append(peer)")],
     [/without a majority\nIt has 2 of the 3 votes/, "self.is_majority(len(self.votes))", "len(self.votes) >= len(self.peers) // 2"],

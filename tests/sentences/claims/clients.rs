@@ -18,7 +18,7 @@ impl Claims<'_> {
                 let was = self.before(s).map(|server| server.state().log().clone());
                 let reaches =
                     was.is_some_and(|was| index <= was.last_index() && was.term_at(index).is_none());
-                self.says("does not have the same entry there", !reaches || keeps_suffix);
+                self.says("doesn't have the snapshot's last entry", !reaches || keeps_suffix);
             }
             Reason::SentSnapshot { index, offset, .. } => {
                 let snapshot = self.after(s).state().snapshot();

@@ -138,7 +138,10 @@ export class Outline extends Source {
     const lines = this.text.split("\n");
     const sorting = variable === "commitIndex" ? ownLines.filter((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(lines[line - 1])) : [];
     return sorting.length
-      ? { line: sorting[0], text: tr(`⟦Line ${sorting[0]}⟧ sorts numbers as strings, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`) }
+      ? {
+          line: sorting[0],
+          text: tr(`⟦Line ${sorting[0]}⟧ sorts numbers as strings, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`),
+        }
       : undefined;
   }
 

@@ -38,7 +38,9 @@ export function requestOf(server, to, name, givenArgs) {
   }
   if (!RPCS.has(name) && typeof code[name] !== "function") {
     throw new Violation(
-      tr(`\`send\` needs "RequestVote", "AppendEntries" or the name of one of your functions as its second argument, but got ${quoted(name)}.`),
+      tr(
+        `\`send\` needs "RequestVote", "AppendEntries" or the name of one of your functions as its second argument, but got ${quoted(name)}.`,
+      ),
     );
   }
   const args = server.copy(givenArgs);

@@ -99,8 +99,7 @@ export class Server {
     const detail = tr('It lists the variables that survive a crash by their names in quotes, such as `["commitIndex"]`.');
     if (!Array.isArray(names)) throw new Violation(tr(`\`onDisk\` must be a list, but it is ${quoted(names)}.`), { detail });
     const index = names.findIndex((name) => typeof name !== "string" || !Object.hasOwn(this.code, name));
-    if (0 <= index)
-      throw new Violation(tr(`\`onDisk\` has ${quoted(names[index])}, which isn't a top-level variable.`), { detail });
+    if (0 <= index) throw new Violation(tr(`\`onDisk\` has ${quoted(names[index])}, which isn't a top-level variable.`), { detail });
     return [...names];
   }
 

@@ -205,9 +205,7 @@ function onInstalled(peer, args, reply) {
       {
         change: ["  if (args.term !== currentTerm) return;\n", ""],
         kinds: ["MatchFromRefusal"],
-        reply: tr(
-          "The follower refused a request from an earlier term, and this is its reply. Compare `args.term` with `currentTerm`.",
-        ),
+        reply: tr("The follower refused a request from an earlier term, and this is its reply. Compare `args.term` with `currentTerm`."),
       },
       {
         change: ["args.lastIncludedIndex", "lastIncludedIndex"],
@@ -229,9 +227,7 @@ function onInstalled(peer, args, reply) {
         change: ["data: snapshot", "data: saveState()"],
         kinds: ["WrongData"],
         reason: "Ahead",
-        reply: tr(
-          "`data` and `lastIncludedIndex` must match. The state machine has changed since the snapshot, so send `snapshot`.",
-        ),
+        reply: tr("`data` and `lastIncludedIndex` must match. The state machine has changed since the snapshot, so send `snapshot`."),
       },
     ],
   },
@@ -383,9 +379,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
         change: ["if (session && ", 'if (command.type === "add" && session && '],
         kinds: ["AppliedTwice"],
         reason: "Set",
-        reply: tr(
-          'A repeated "set" is unsafe too: it undoes what another client wrote in between. Check every write for a repeat.',
-        ),
+        reply: tr('A repeated "set" is unsafe too: it undoes what another client wrote in between. Check every write for a repeat.'),
       },
       {
         change: ["if (session && ", "if (session?.result !== undefined && "],

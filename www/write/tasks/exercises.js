@@ -140,9 +140,7 @@ export const EXERCISES = [
   },
   {
     lesson: "election-two-of-four",
-    why: tr(
-      "Replies can come late, twice, or not at all. A candidate must count only the servers that voted for it in this election.",
-    ),
+    why: tr("Replies can come late, twice, or not at all. A candidate must count only the servers that voted for it in this election."),
     task: tr(
       "Finish `onVote`. Collect the voters in the set `votes`, which already includes this server, and call `becomeLeader()` when `isMajority(votes.size)`.",
     ),
@@ -414,7 +412,9 @@ export const EXERCISES = [
         change: ["    nextIndex[peer] = Math.max(matchIndex[peer] + 1, args.prevLogIndex);\n", ""],
         kinds: ["Behind"],
         when: (_, { cause }) => cause === "onAppended",
-        reply: tr("The follower keeps saying no, and the leader keeps sending the same request. After a no, `nextIndex[peer]` must go back."),
+        reply: tr(
+          "The follower keeps saying no, and the leader keeps sending the same request. After a no, `nextIndex[peer]` must go back.",
+        ),
       },
     ],
   },

@@ -92,7 +92,10 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             text.reply(&entry, &tr!("{}, and that's enough.", on(agreed)));
         }
         for entry in agreed..=last {
-            text.reply(&entry, &tr!("{}, but {majority} are needed. Copies in memory don't count.", on(entry)));
+            text.reply(
+                &entry,
+                &tr!("{}, but {majority} are needed. Copies in memory don't count.", on(entry)),
+            );
         }
         text.reply(&0, &tr!("S{s} doesn't wait for every disk. A majority is enough."));
         add!(text, "decide S{s} commit");

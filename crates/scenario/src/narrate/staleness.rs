@@ -72,7 +72,9 @@ impl Staleness {
     pub fn explain(self, sentence: Sentence) -> Sentence {
         let detail = match self {
             Staleness::OldTerm => translated("The message is from an earlier term."),
-            Staleness::LateVote => translated("The answer is late: the server is no longer counting these votes."),
+            Staleness::LateVote => {
+                translated("The answer is late: the server is no longer counting these votes.")
+            }
             Staleness::LateRefusal => {
                 translated("It has already retried after this refusal, or has received a newer answer.")
             }

@@ -231,7 +231,9 @@ fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogInd
 /// Adds that an entry is committed, although all servers that knew it have crashed since.
 fn remembered(world: &World, index: LogIndex, term: Term, sentences: Vec<Sentence>) -> Vec<Sentence> {
     let headline = tr!("Entry {index} is committed, but every server that knew it has crashed");
-    let detail = translated("A leader that has the entry will commit it again, along with the first entry of its own term.");
+    let detail = translated(
+        "A leader that has the entry will commit it again, along with the first entry of its own term.",
+    );
     let forgotten = committed(world, index, Some(term), because(Rule::Leaders4, headline, detail));
     // Without a leader, there is nothing more to say.
     let rest = sentences.into_iter().filter(|_| newest_leader(world).is_some());

@@ -62,8 +62,9 @@ impl Episode {
         });
         let stored = (commit.is_none() && !stored_by.is_empty())
             .then(|| tr!("Servers that have stored it: {}.", servers(stored_by)));
-        let sent_again = (resends > 0)
-            .then(|| tr!("A follower hadn't confirmed the entry, so the leader resent it. Resends: {resends}."));
+        let sent_again = (resends > 0).then(|| {
+            tr!("A follower hadn't confirmed the entry, so the leader resent it. Resends: {resends}.")
+        });
         [self.delay_of_copies(), committed, stored, sent_again].into_iter().flatten()
     }
 

@@ -18,10 +18,8 @@ impl MessageCounts {
     /// The rows of a table, each with a name and a count: the kinds that were sent, the losses, and the share of each server.
     pub fn rows(&self, servers: ServerSet) -> Vec<(String, String)> {
         let kinds = MessageKind::ALL.map(|kind| (kind.plural(), self.of(kind)));
-        let losses = [
-            (translated("Lost in transit"), self.lost),
-            (translated("Dropped manually"), self.dropped),
-        ];
+        let losses =
+            [(translated("Lost in transit"), self.lost), (translated("Dropped manually"), self.dropped)];
         let counts = kinds.into_iter().chain(losses).filter(|(_, count)| *count > 0);
         let of_server = |server| {
             tr!("sent {}, received {}", thousands(self.sent_by(server)), thousands(self.received_by(server)))

@@ -30,8 +30,7 @@ impl Speaker<'_> {
             return Words::new(headline, tr!("{leader} can reach it now, and will send them."));
         }
         if self.episode.is_open() {
-            let rule =
-                tr!("{leader} finds the last entry they share and sends everything after it.");
+            let rule = tr!("{leader} finds the last entry they share and sends everything after it.");
             return Words::new(tr!("{follower} is catching up with the leader {leader}."), rule);
         }
         if !repair.is_complete {
@@ -161,10 +160,9 @@ impl Speaker<'_> {
             Some(Delivery::Lost { cause: LossCause::ReceiverCrashed }) => {
                 Words::new(tr!("{name} was lost."), tr!("Its receiver wasn't running."))
             }
-            Some(Delivery::Lost { .. }) => Words::new(
-                tr!("{name} was lost."),
-                tr!("Raft expects this: servers retry or time out."),
-            ),
+            Some(Delivery::Lost { .. }) => {
+                Words::new(tr!("{name} was lost."), tr!("Raft expects this: servers retry or time out."))
+            }
             Some(Delivery::Decided { server, reason }) => {
                 let decision = Words::of_sentence(text::reason(server, reason));
                 Words::new(tr!("{name} has arrived."), joined([decision.headline, decision.detail]))

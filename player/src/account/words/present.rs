@@ -83,10 +83,9 @@ fn unfinished_request(episode: &Episode, account: &Account, run: &Experiment) ->
             Some(tr!("{} was also committed, but you got no answer. What if you ask again?", name()))
         }
         (Fate::Waiting, Some(_)) => Some(tr!("{} is still waiting at {}.", name(), receipt.server)),
-        (_, Some((leader, Obstacle::EarlierTerm))) => Some(tr!(
-            "{} is from an earlier term. Send a new write so that {leader} can commit it.",
-            name()
-        )),
+        (_, Some((leader, Obstacle::EarlierTerm))) => {
+            Some(tr!("{} is from an earlier term. Send a new write so that {leader} can commit it.", name()))
+        }
         (_, Some((leader, Obstacle::LacksEntry))) => {
             Some(tr!("{} isn't in {leader}'s log. Send a new write to replace it.", name()))
         }

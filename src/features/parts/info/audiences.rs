@@ -245,7 +245,10 @@ fn from_raftscope() -> Html {
         ("C: a request to the leader", "Send"),
         ("A and T: align or spread the timers", "Align and Stagger, under Details"),
         ("Space, and the slider for time", "Space, and the timeline. Step goes to the next decision"),
-        ("F: fork, and discard the future", "Go back and do something else. The original run is kept as a branch"),
+        (
+            "F: fork, and discard the future",
+            "Go back and do something else. The original run is kept as a branch",
+        ),
     ];
     html! {
         <section>
@@ -285,7 +288,9 @@ fn way_to(
         // The playground in a single file has no other pages.
         Link(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },
-            Some(html! { <p>{ "This is only available when the playground is hosted on a web server." }</p> }),
+            Some(
+                html! { <p>{ "This is only available when the playground is hosted on a web server." }</p> },
+            ),
         ),
         Link(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
         WriteRaft => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),

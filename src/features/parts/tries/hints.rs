@@ -11,7 +11,9 @@ pub(super) fn hint(feat: Feat) -> &'static str {
         Feat::Commit => "Press Send.",
         Feat::NewLeader => "Crash the leader, and wait.",
         Feat::TwoLeaders => "Split the network, and wait.",
-        Feat::Overwritten => "Split the network and send a write. When there is a second leader, send another. Then heal.",
+        Feat::Overwritten => {
+            "Split the network and send a write. When there is a second leader, send another. Then heal."
+        }
         Feat::SplitVote => "Pause, crash the leader and time out three servers. Then press play.",
         Feat::CannotWin => {
             "Crash a follower and send a write. Then pause, restart the follower, time it out and press play."
@@ -24,7 +26,9 @@ pub(super) fn hint(feat: Feat) -> &'static str {
         Feat::FigureEight => {
             "Split the network and send a write. Cut off the new leader, send another write, crash that leader and heal. When a majority has the first write, pause and crash the current leader. Restart the other server and time it out until its term is the highest."
         }
-        Feat::LostWrite => "Switch the rule off. Split the network, send a write and wait for a second leader.",
+        Feat::LostWrite => {
+            "Switch the rule off. Split the network, send a write and wait for a second leader."
+        }
         _ => {
             "Switch the rule off and split the network. Tap the new leader and send a write. Then tap the old leader and read."
         }

@@ -49,7 +49,8 @@ const MISUSES = {
       value,
     }),
   early: () => new Violation(tr("`send` works only after the start, not in `__init__`.")),
-  peer: (value) => new Violation(tr(`\`send\` needs one of \`self.peers\` as its first argument, but got ${quotedRepr(value)}.`), { value }),
+  peer: (value) =>
+    new Violation(tr(`\`send\` needs one of \`self.peers\` as its first argument, but got ${quotedRepr(value)}.`), { value }),
   reply: () => new Violation(tr("`send` is only for requests. To reply to one, `return` the reply.")),
   request: (value, method) =>
     new Violation(tr(`\`send\` needs a request such as \`RequestVote(…)\` as its second argument, but got ${quotedRepr(value)}.`), {

@@ -99,9 +99,7 @@ fn no_reason_of_raft_is_given_while_one_server_lacks_a_rule() {
     let mut page = figure_of(
         "elect S1\nwait 100ms\nflaw S1 commit-without-quorum\npartition S1\nrequest C11 S1 set x 7\nwait 60ms",
     );
-    assert!(
-        captions(&mut page)[0].starts_with("This run switches a rule of Raft off on S1: a leader commits")
-    );
+    assert!(captions(&mut page)[0].starts_with("This run switches off a Raft rule on S1: a leader commits"));
     let step = editor(&mut page)
         .facts
         .iter()

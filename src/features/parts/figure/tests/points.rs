@@ -6,22 +6,29 @@ use pictures::Show;
 
 /// The scenes of the designs, each with what some step must say.
 const SCENES: [(&str, &[&str]); 14] = [
-    ("eyes", &["S3 reaches only 2 of 5", "S3 hasn't heard of the new term", "S2 commits x←9"]),
+    (
+        "eyes",
+        &[
+            "S3 needs a majority, but can reach only 2 of 5",
+            "S3 hasn't heard about the new term",
+            "S2 commits x←9",
+        ],
+    ),
     ("figure-7", &["S1 won term 8", "It had the votes of"]),
     (
         "figure-8d",
-        &["counts copies only for its own term", "x←2 was on a majority, yet a leader replaced it"],
+        &["counts copies only for its own term", "x←2 reached a majority, but a leader replaced it"],
     ),
     ("figure-8e", &["counts copies only for its own term", "x←2 is committed"]),
     ("joint", &["needs a majority of both the old and the new members"]),
     ("no", &["The logs of S1 and S5 are too old to win", "refuses to vote for S5"]),
-    ("one-way", &["S3 appends x←8", "can't hear the replies of a majority"]),
+    ("one-way", &["S3 appends x←8", "doesn't get replies from a majority"]),
     ("overwritten", &["S3 deletes x←8", "commits x←11"]),
     ("sides", &["S2 won term 2", "Nobody can win an election until a link heals"]),
     ("snapshot", &["S3 lacks entry 4"]),
-    ("stale", &["switches a rule of Raft off", "although x←8 was already done"]),
-    ("step", &["S4 asked for votes, too, but couldn't win", "S4 deletes x←8", "S1 commits x←11"]),
-    ("tie", &["the votes have split: 2 for S1 and 2 for S2"]),
+    ("stale", &["switches off a Raft rule", "but the write x←8 had already completed"]),
+    ("step", &["S4 also asked for votes, but couldn't win", "S4 deletes x←8", "S1 commits x←11"]),
+    ("tie", &["the votes are split: 2 for S1 and 2 for S2"]),
     ("timers", &["S1 starts an election"]),
 ];
 

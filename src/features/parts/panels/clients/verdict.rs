@@ -69,7 +69,8 @@ fn broken(contradiction: &Arc<Contradiction>, is_ahead: bool, on: &Callback<Comm
     let exchanges: Vec<Exchange> = contradiction.operations.iter().map(|asked| asked.exchange()).collect();
     let sentence = scenario::narrate_contradiction(&exchanges);
     let key = contradiction.misplaced.operation.key();
-    let unknown = || (tr!("No order of the operations on {key} can explain one of the answers"), String::new());
+    let unknown =
+        || (tr!("No order of the operations on {key} can explain one of the answers"), String::new());
     let (headline, detail) = sentence.map_or_else(unknown, |sentence| (sentence.headline, sentence.detail));
     let follow = |moment| click(clients::Command::Follow(contradiction.clone(), moment), on);
     let at = text::seconds(contradiction.moment.at);

@@ -21,7 +21,9 @@ pub(super) fn pointed(cx: &FeatureContext<State>) -> String {
 pub(super) fn note(diagram: &SpaceTime, layout: Layout, [all, drawn]: [usize; 2], gap: f64) -> String {
     if diagram.is_full() {
         let end = text::seconds(diagram.until().at);
-        return tr!("There are too many events to show, so the diagram ends at {end} s. Zoom in to see more.");
+        return tr!(
+            "There are too many events to show, so the diagram ends at {end} s. Zoom in to see more."
+        );
     }
     if all == drawn {
         return String::new();
