@@ -106,7 +106,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     let cuts: Vec<[Millis; 2]> =
         ends.as_chunks().0.iter().map(|&[one, two]| [one.min(two), one.max(two)]).collect();
     notes.extend(cuts.iter().map(|[from, to]| {
-        format!("These logs are so long that in one file, only the errors were read for {}. Open that part alone to see more.", clock.span(*from, *to))
+        format!("These logs are very long, so in one file only the errors were read for {}. Open that part separately to see more.", clock.span(*from, *to))
     }));
     proofs.sort_by_key(|proof| proof.at);
     remarks.sort_by_key(|remark| remark.at);
@@ -238,31 +238,31 @@ fn missing_data_notes(analysis: &Analysis, unassigned: usize) -> Vec<String> {
     let mut notes = Vec::new();
     let BlindSpots { terse, unmatched } = &analysis.blind_spots;
     if !terse.is_empty() {
-        notes.push(format!("Of {}, there are only warnings and errors. Wins, starts and shutdowns are logged at the level INFO.", analysis.names(terse)));
+        notes.push(format!("The logs have only warnings and errors from {}. Election wins, starts and shutdowns are logged at the INFO level.", analysis.names(terse)));
     }
     if !unmatched.is_empty() {
         notes.push(format!(
-            "At this level, no line says whether the given logs include {}, so a server may appear twice.",
+            "At this log level, we can't tell whether any of these logs came from {}, so a server may appear twice.",
             analysis.names(unmatched)
         ));
     }
     let absent: Vec<usize> =
         (0..analysis.members.len()).filter(|server| analysis.lacks_log(*server)).collect();
     if !absent.is_empty() {
-        notes.push(format!("There is no log of {}.", analysis.names(&absent)));
+        notes.push(format!("There is no log from {}.", analysis.names(&absent)));
     }
     if !analysis.unchecked_clocks.is_empty() {
         notes.push(format!(
-            "No line checks the clock of {}, so times are taken as they are.",
+            "Nothing in the logs lets us check the clock of {}, so the timestamps are used as they are.",
             analysis.names(&analysis.unchecked_clocks)
         ));
     }
     if analysis.proofs.iter().any(|proof| proof.at < proof.latest) {
-        notes.push("Some lines have only whole seconds.".to_owned());
+        notes.push("Some timestamps are only accurate to the second.".to_owned());
     }
     if 0 < unassigned {
         notes.push(format!(
-            "{} left out: in a file of several servers, it isn't clear whose they are. One file for each server says more.",
+            "{} ignored, because a file mixes several servers and doesn't say which one wrote each line. Use one file per server to see more.",
             count(unassigned, "line is", "lines are")
         ));
     }

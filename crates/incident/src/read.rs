@@ -317,13 +317,13 @@ impl ClusterLogs {
     #[must_use]
     pub fn advice(&self) -> Option<&'static str> {
         if self.has_untimed_lines {
-            Some("its lines have no times. Copy them with their times, or use kubectl logs --timestamps")
+            Some("its lines have no timestamps. Copy them with their timestamps, or use kubectl logs --timestamps")
         } else if let Some((_, advice)) = self.other_system {
             Some(advice)
         } else if !self.unread.is_empty() {
             Some("the archive is damaged, encrypted or too large. Unpack it first")
         } else if self.lines.iter().any(|line| line.group.library == Library::Tikv) {
-            Some("this log of TiKV has no line of Raft. TiKV prints them at the log level info")
+            Some("this TiKV log has no Raft messages. TiKV prints them at the log level info")
         } else {
             None
         }

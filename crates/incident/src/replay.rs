@@ -59,7 +59,7 @@ impl Insight {
             let source = if setup.is_timeout_logged { "as logged" } else { "the default, because the logs don't have it" };
             let library = if setup.is_hashicorp { "hashicorp/raft" } else { "etcd" };
             format!(
-                "Simulated with the options of {library}: the middle one of {RUNS} runs, with an election timeout of {} ({source}). A leader \
+                "Simulated with the options of {library}: the median of {RUNS} runs, with an election timeout of {} ({source}). A leader \
                  counts only while a majority follows it, so the figures differ from the logs. Faults last a minute at most.",
                 duration(setup.election_timeout)
             )

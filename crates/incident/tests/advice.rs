@@ -31,7 +31,7 @@ fn listed() -> [(&'static str, LogFiles, &'static [&'static str]); 5] {
     let quota = r#"Mar 04 10:05:00 a k3s[7]: {"level":"warn","msg":"alarm raised","alarm":"NOSPACE"}"#;
     [
         ("Otherwise, restore a snapshot", named("etcd-corrupt-wal").files, &["crc mismatch"]),
-        ("A removed member can't return", files_in("excerpts/removed-member"), &["removed"]),
+        ("A removed member can't rejoin", files_in("excerpts/removed-member"), &["removed"]),
         ("clients may have written there", named("etcd-cluster-id-mismatch").files, &["mismatch"]),
         ("etcdctl snapshot save", files_in("excerpts/quota"), &["exceeded", "NOSPACE"]),
         ("k3s etcd-snapshot save", pasted(quota), &["NOSPACE"]),

@@ -43,11 +43,11 @@ fn one_line_with_a_cause_gets_that_cause_and_a_next_step_for_its_product() {
         (of("nomad.raft", "x509: certificate is valid for a, not b"), "wrong name", "server.REGION.nomad"),
         (failure("cluster ID mismatch"), "cluster IDs differed", "--initial-cluster-token"),
         (k3s("bootstrap data already found and encrypted with different token"), "token", "server/token"),
-        (failure("no space left on device"), "disk was full", "Free space"),
-        (of("agent.server.raft", "no space left on device"), "disk was full", "directory of Raft"),
+        (failure("no space left on device"), "disk was full", "Free up space"),
+        (of("agent.server.raft", "no space left on device"), "disk was full", "Raft directory"),
         (failure("etcdserver: mvcc: database space exceeded"), "quota", "alarm disarm"),
         (failure("walpb: crc mismatch"), "corrupt", "restore a snapshot"),
-        (failure("the member has been permanently removed from the cluster"), "removed", "add it anew"),
+        (failure("the member has been permanently removed from the cluster"), "removed", "add the member again"),
         (failure("lookup kv-2: no such host"), "didn't resolve", "headless service"),
         (failure("connect: no route to host"), "no route", "firewall"),
         (of("nomad.raft", "Unrecognized msg type 41"), "another version", "Leave the data as it is"),
@@ -100,7 +100,7 @@ fn a_lost_lease_is_not_rafts_leader_and_is_blamed_on_a_slow_write_at_that_time()
     let alone = incident(lost);
     assert_eq!(
         alone.headline(),
-        "A Kubernetes controller lost its lease at 11:05:12: it couldn't renew it in time."
+        "A Kubernetes controller lost its lease at 11:05:12: it couldn't renew the lease in time."
     );
     assert!(alone.insights[alone.worst()].detail.starts_with("That isn't Raft's leader."));
     // Only this line has the time zone.
@@ -136,7 +136,7 @@ fn an_unknown_error_is_listed_and_only_raft_is_then_said_to_have_no_trouble() {
         let summary = incident.markdown(incident.worst(), None);
         assert!(
             summary.contains("gremlin")
-                && !summary.replace("no trouble of Raft", "").contains("no trouble")
+                && !summary.replace("no trouble with Raft", "").contains("no trouble")
                 && !summary.contains("don't say why"),
             "{summary}"
         );
@@ -202,7 +202,7 @@ fn a_restart_without_a_shutdown_is_called_no_more_than_that() {
     };
     assert_eq!(
         incident(&(life(0, 2) + &life(40, 3))).headline(),
-        "aaaaaaaa started again at 10:05:40, and had logged no shutdown."
+        "aaaaaaaa restarted at 10:05:40 without logging a shutdown."
     );
 }
 
@@ -233,7 +233,7 @@ fn the_summary_has_the_headline_the_next_step_and_its_lines() {
     let incident = logs.incident(logs.groups()[0], Naming::Own);
     let summary = incident.markdown(incident.worst(), Some(&logs));
     assert!(summary.starts_with(&format!("### {}\n\netcd, 2026-03-04", incident.headline())));
-    for part in ["**Next:** Free space", "\n    kv-1.log:", "UTC\n\n    {\"level\":\"fatal\""] {
+    for part in ["**Next:** Free up space", "\n    kv-1.log:", "UTC\n\n    {\"level\":\"fatal\""] {
         assert!(summary.contains(part), "{part}: {summary}");
     }
 }

@@ -139,7 +139,7 @@ fn a_start_that_only_systemd_logs_is_a_start() {
         for supervisor in [Supervisor::Systemd, Supervisor::OldSystemd] {
             let mut log = Log::new(product, supervisor, 1);
             log.request_stop("interrupt").shut_down().exit(1).wait(3_000).systemd("Started backup.service.");
-            assert!(says(&answer(&[&log]), "no start after that"), "{}", log.text);
+            assert!(says(&answer(&[&log]), "no restart after that"), "{}", log.text);
             assert!(says(&answer(&[log.systemd("Started <TITLE>.")]), "started it again"), "{}", log.text);
         }
     }
@@ -201,7 +201,7 @@ const TROUBLES: [Trouble; 19] = [
     (Etcd, r#"failed to save snapshot","local-member-id":"<ID>","error":"no space left on device"#, "disk was full", &["saved snapshot", READY]),
     (Nomad, r#"nomad.raft: failed to take snapshot: error="no space left on device""#, "disk was full", &["nomad.raft: snapshot complete up to: index=90"]),
     (Consul, "agent.server.raft: no known peers, aborting election", "no peers", &[SYNCED, "agent.server: New leader elected: payload=box-2"]),
-    (Nomad, "nomad.raft: not part of stable configuration, aborting election", "no voter", &["nomad: cluster leadership acquired"]),
+    (Nomad, "nomad.raft: not part of stable configuration, aborting election", "wasn't a voter", &["nomad: cluster leadership acquired"]),
     (Consul, "agent.server: Member has a conflicting expect value. All nodes should expect the same number.", "bootstrap_expect", &[SYNCED]),
     (Consul, "agent.server: Two nodes are in bootstrap mode. Only one node should be in bootstrap mode, not adding Raft peer.", "bootstrap mode", &["agent.server: New leader elected: payload=box-2"]),
     (Etcd, r#"failed to read WAL","error":"walpb: crc mismatch"#, "corrupt", &[READY]),
@@ -257,7 +257,7 @@ fn a_start_that_is_published_after_one_timeout_is_no_trouble() {
 raft2026/03/04 10:00:07 INFO: a1a1a1a1a1a1a1a1 became leader at term 6
 2026-03-04 10:00:07.700000 E | etcdserver: publish error: etcdserver: request timed out\n";
     let headline = |log: &str| read(&pasted(log)).unwrap().headline().to_owned();
-    assert!(headline(log).contains("couldn't finish its start"));
+    assert!(headline(log).contains("couldn't finish starting"));
     assert_eq!(
         headline(&format!("{log}2026-03-04 10:00:07.800000 I | {PUBLISHED}")),
         "The logs show no trouble: box-1 became leader at 10:00:07."

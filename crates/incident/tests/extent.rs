@@ -38,7 +38,7 @@ fn an_id_that_is_a_host_name_is_the_server_at_that_host() {
             incident.members.iter().map(|member| &member.name).collect::<Vec<_>>(),
             ["safe-1", "safe-2", "safe-3"]
         );
-        assert!(incident.notes.contains(&"There is no log of safe-2 and safe-3.".to_owned()));
+        assert!(incident.notes.contains(&"There is no log from safe-2 and safe-3.".to_owned()));
     }
 }
 

@@ -66,7 +66,7 @@ fn cause(incident: &Incident) -> Option<String> {
     (!is_unknown).then(|| {
         worst
             .headline
-            .replace(" of Raft", "")
+            .replace(" with Raft", "")
             .replace(" with status 1", "")
             .replace("only the quoted errors may", "the logs don't")
     })

@@ -11,12 +11,12 @@ const DAY: Millis = 86_400_000;
 /// Each kind of cause in `truth.txt`, and the words that name it.
 const CAUSES: [(&str, &[&str]); 15] = [
     ("none", &["no trouble"]),
-    ("stopped", &["had stopped", "shut down", "crashed", "logged no shutdown"]),
+    ("stopped", &["had stopped", "shut down", "crashed", "without logging a shutdown"]),
     // No line can tell a dead server from one whose network is gone.
     ("killed", &["lost contact with", "had no contact with"]),
     ("frozen", &["froze"]),
     ("slow", &["was slow"]),
-    ("cut", &["cut off", "didn't hear", "had not heard"]),
+    ("cut", &["cut off", "didn't hear"]),
     ("hands-over", &["handed over"]),
     ("removed", &["removed"]),
     ("wiped", &["lost its data", "lost their data"]),
@@ -58,7 +58,7 @@ impl Reality {
                 .then(|| (what.to_vec(), time(from, 0), time(to, DAY)))
         };
         let is_coarse =
-            read(&recording.files).unwrap().notes.iter().any(|note| note.contains("whole seconds"));
+            read(&recording.files).unwrap().notes.iter().any(|note| note.contains("accurate to the second"));
         Reality {
             facts: like.as_ref().unwrap_or(recording).truth.iter().filter_map(fact).collect(),
             names,
@@ -166,7 +166,6 @@ impl Reality {
             ("froze for", &["frozen", "slow"]),
             ("cut off", &["cut"]),
             ("didn't hear", &["cut"]),
-            ("had not heard", &["cut"]),
             ("handed over", &["hands-over"]),
             ("was removed", &["removed"]),
             ("crashed", &["stopped"]),
@@ -363,9 +362,9 @@ fn false_absence(recording: &Recording, incident: &Incident) -> Option<String> {
         };
         let goes_on = insight.kind == InsightKind::Outage
             || insight.headline.contains(" since ")
-            || insight.detail.contains("still goes on");
+            || insight.detail.contains("still ongoing");
         goes_on && wins_until(DAY)
-            || insight.detail.contains("no change of leader") && wins_until(insight.to % DAY)
+            || insight.detail.contains("no leader change") && wins_until(insight.to % DAY)
     };
     let mut texts = incident.notes.iter().chain(incident.insights.iter().map(|insight| &insight.advice));
     texts.find(misses_given_log).cloned().or(incident
@@ -384,7 +383,7 @@ fn with_only_warnings_the_answer_says_why_it_knows_less_and_nothing_false() {
         let claim = Reality::of(&recording).refutes(&incident).or(false_absence(&recording, &incident));
         let sees_leaders =
             incident.episodes.iter().any(|episode| matches!(episode.kind, EpisodeKind::Leads(_)));
-        let says_why = sees_leaders || incident.notes.iter().any(|note| note.contains("level INFO"));
+        let says_why = sees_leaders || incident.notes.iter().any(|note| note.contains("INFO level") || note.contains("level INFO"));
         let fault = claim.or((!says_why).then(|| "no word about the level".to_owned()));
         wrong.extend(fault.map(|fault| format!("{}: {fault}", recording.name)));
     }
@@ -398,7 +397,7 @@ fn the_oracle_notices_an_outage_that_is_said_to_go_on_and_a_log_that_is_said_to_
     assert!(right.insights[right.worst()].detail.ends_with("the end of the outage is unknown."));
     let lies: [fn(&mut Incident); 2] = [
         |it| it.insights[0].kind = InsightKind::Outage,
-        |it| it.notes.push("There is no log of 127.0.0.1:26101.".to_owned()),
+        |it| it.notes.push("There is no log from 127.0.0.1:26101.".to_owned()),
     ];
     for lie in lies {
         let mut wrong = right.clone();

@@ -45,7 +45,7 @@ fn if_the_logs_do_not_tell_the_cause_they_say_which_file_would() {
     let incident = read(&files[1..2]).unwrap();
     assert_eq!(
         incident.headline(),
-        "No leader for 13.6 s: node-2 reached no majority, and had no contact with node-1 and node-3."
+        "No leader for 13.6 s: node-2 couldn't reach a majority, and had no contact with node-1 and node-3."
     );
     assert_eq!(
         incident.insights[incident.worst()].advice,
@@ -117,7 +117,7 @@ fn tikv_says_who_deposed_a_leader_and_why_a_vote_was_refused() {
     ];
     assert_eq!(
         read(&pasted(&log.concat())).unwrap().headline(),
-        "peer 4 lost the lead at 05:00:30: peer 5 had not heard peer 4, and forced an election when it did again."
+        "peer 4 lost the lead at 05:00:30: peer 5 didn't hear from peer 4 for a while, and forced an election when contact resumed."
     );
 }
 
@@ -131,7 +131,7 @@ fn the_sentences_of_an_old_consul_are_read() {
         2018/09/28 20:52:15 [WARN] raft: Failed to contact quorum of nodes, stepping down"#;
     assert_eq!(
         read(&pasted(log)).unwrap().headline(),
-        "10.0.0.1 lost the lead at 20:52:15: 10.0.0.1 reached no majority, and had no contact with c and 10.0.0.2."
+        "10.0.0.1 lost the lead at 20:52:15: 10.0.0.1 couldn't reach a majority, and had no contact with c and 10.0.0.2."
     );
 }
 
@@ -151,7 +151,7 @@ fn lines_without_times_get_advice_and_other_programs_are_not_taken_for_a_cluster
         logs(&pasted("raft: 264a95685372689c became leader at term 4"))
             .advice()
             .unwrap()
-            .contains("no times")
+            .contains("no timestamps")
     );
     for text in [
         "2026/12/23 05:00:00 1 became leader at term 4",

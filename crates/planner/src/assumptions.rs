@@ -25,17 +25,16 @@ pub(crate) fn text(&Blueprint { product, timeouts, .. }: &Blueprint) -> String {
     let pre_vote = if timeouts.pre_vote {
         let older = format!("{} {major}.{}", product.program(), minor - 1);
         format!(
-            "Pre-Vote is on, which is the default only since {first}. For an older version, add it to your flags: “{older}”."
+            "Pre-Vote is on, as it is by default since {first}. If you run an older version, enter it in the flags field, for example “{older}”."
         )
     } else {
         format!("Pre-Vote is off, as it is by default before {first}.")
     };
     let measured = if product.runs_etcd() {
-        "The simulation was held against three members of etcd 3.4.16 with Pre-Vote: its outages are up to 12\u{a0}% too short."
+        "We compared the simulation with a real three-member cluster (etcd 3.4.16 with Pre-Vote). The simulated outages were up to 12\u{a0}% shorter."
     } else {
-        "The simulation has the timers and the lease of hashicorp/raft. Its outages were held against three servers of Nomad 1.11.3 \
-         and of Consul 1.7.3 on one machine, and are within 20\u{a0}% of theirs. Not measured: Vault, slow disks, and writes. \
-         A real leader writes to its disk before it sends, so add that time to a write."
+        "The simulation uses the timers and the lease of hashicorp/raft. We compared it with real three-server clusters (Nomad 1.11.3 and Consul 1.7.3) on one machine. The simulated outages were within 20\u{a0}% of the real ones. Not measured: Vault, slow disks, and writes. \
+         A real leader writes to its disk before it sends an entry, so add one disk write to each write time."
     };
     format!("{pre_vote} {measured}")
 }

@@ -219,7 +219,7 @@ impl<'a> Words<'a> {
         }
         let storage = self.0.windows(2).find(|pair| pair[0] == "storage" && pair[1] == "consul");
         if product == Product::Vault && storage.is_some() {
-            return Err("with this storage, Vault runs no Raft of its own: choose Consul".to_owned());
+            return Err("with Consul storage, Vault doesn't run Raft itself: choose Consul".to_owned());
         }
         // Real settings differ from ours in more letters.
         let is_mistyped = |word: &str| {
@@ -238,7 +238,7 @@ impl<'a> Words<'a> {
         };
         match self.0.iter().find_map(|word| Some((word, is_mistyped(word)?))) {
             Some((word, name)) => {
-                Err(format!("“{word}” is no setting. Did you mean {}?", name.replace("raft-", "raft_")))
+                Err(format!("“{word}” is not a setting. Did you mean {}?", name.replace("raft-", "raft_")))
             }
             None => Ok(()),
         }
@@ -257,7 +257,7 @@ pub(crate) fn read(product: Product, text: &str, reading: &mut Reading) -> Resul
         timeouts.pre_vote = product.first_with_pre_vote() <= version;
         take("version", format!("{} {major}.{minor}", product.program()));
     } else if let Some(at) = words.position("kubernetesVersion") {
-        take("kubernetesVersion", format!("{} is not taken: add the version of etcd itself", words.get(at)));
+        take("kubernetesVersion", format!("{} is ignored: add the version of etcd itself", words.get(at)));
     }
     let disabled = words.switch("raft_prevote_disabled")?.map(|is_disabled| !is_disabled);
     if let Some(is_on) = words.switch("pre-vote")?.or(disabled) {
@@ -274,7 +274,7 @@ pub(crate) fn read(product: Product, text: &str, reading: &mut Reading) -> Resul
         match values.into_iter().find(|value| *value != last) {
             None => Ok(Some((last, String::new()))),
             Some(other) if overrides => {
-                Ok(Some((last, format!(", because on one command line it overrides {other}"))))
+                Ok(Some((last, format!(", because it overrides {other} on the same command line"))))
             }
             Some(other) => Err(format!(
                 "{name} is both {other} and {last}, but a plan gives all members the same timeouts. Make a plan for each value"
@@ -319,11 +319,11 @@ pub(crate) fn read(product: Product, text: &str, reading: &mut Reading) -> Resul
                 product.write(timeouts)
             ));
         }
-        reading.push(["flags".to_owned(), "the defaults, because comments don't count".to_owned()]);
+        reading.push(["flags".to_owned(), "the defaults, because comments are ignored".to_owned()]);
     }
     for name in ["replicaCount", "replicas", "bootstrap_expect"] {
         let ignored = |at| {
-            [name.to_owned(), format!("{} is not taken: the members are those that you chose", words.get(at))]
+            [name.to_owned(), format!("{} is ignored: the plan uses the members that you chose", words.get(at))]
         };
         reading.extend(words.position(name).map(ignored));
     }

@@ -208,11 +208,11 @@ impl PlanForm {
             });
             let time = seconds.or(times::micros(text)).filter(|time| *time <= times::LONGEST);
             let time = time.ok_or_else(|| {
-                (field, format!("“{}” is no time up to 10 s: write {}", self.value(field), field.example()))
+                (field, format!("“{}” is not a time of 10 s or less: write something like {}", self.value(field), field.example()))
             })?;
             reading.extend(loose.as_ref().and_then(|loose| loose.note(time)));
             let why = match seconds {
-                _ if time < usual => ", because it can't be faster than the usual one".to_owned(),
+                _ if time < usual => ", because it can't be faster than the usual write".to_owned(),
                 Some(_) => format!(", because {text} looks like seconds. Otherwise write {text} ms"),
                 None => String::new(),
             };
@@ -278,7 +278,7 @@ impl PlanForm {
             let field = FormField::ALL.into_iter().find(|field| field.name() == name.trim());
             let unknown = || {
                 format!(
-                    "“{name}” is no part of a plan: use {}",
+                    "“{name}” is not a field of a plan: use {}",
                     FormField::ALL.map(FormField::name).join(", ")
                 )
             };

@@ -4,7 +4,7 @@ use crate::times::{exact, micros};
 
 const ABOUT: &str = "as if it were exact";
 const AT_MOST: &str = "its upper limit";
-const AT_LEAST: &str = "its lower limit: expect worse than these figures";
+const AT_LEAST: &str = "its lower limit: expect worse results";
 
 /// What may stand before a time, and how that is then taken. A word comes before any that it begins with.
 const BEFORE: [(&[&str], &str); 3] = [

@@ -67,7 +67,7 @@ impl Reader<'_> {
         if text.len() > MAX_BYTES {
             let limit = MAX_BYTES / 1_000;
             return Some(Err(format!(
-                "round trips with names may have up to {limit} KB. Keep only those between your sites"
+                "the list of named round trips is limited to {limit} KB. Keep only those between your sites"
             )));
         }
         Some(pairs)

@@ -32,7 +32,7 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
             }
         } else if has_failed(line) {
             return Err(format!(
-                "a ping has failed in {}. Repeat it, or write its round trip in ms",
+                "a ping failed in {}. Repeat it, or write its round trip in ms",
                 quoted(numbered)
             ));
         } else if line.contains('%') || line.starts_with("PING ") {
@@ -53,7 +53,7 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
     }
     match (unfinished, foreign.filter(|_| !has_summary)) {
         (Some((line, _)), _) => Err(no_summary(line)),
-        (_, Some(line)) => Err(format!("{} is no summary of ping. {ADVICE}", quoted(line))),
+        (_, Some(line)) => Err(format!("{} is not a ping summary. {ADVICE}", quoted(line))),
         _ if all.iter().any(|time| LONGEST < *time) => Err("a round trip can be 10 s at most".to_owned()),
         _ => Ok(folded(&all).unwrap_or(all)),
     }

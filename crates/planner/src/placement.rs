@@ -52,7 +52,7 @@ impl Placement {
         self.put(blueprint, &ends, &|one, two| between(pairs, &ends[one], &ends[two]).unwrap_or(0));
         self.note(blueprint, &ends, reading);
         if !strangers.is_empty() {
-            reading.push([list(&strangers), "not taken: no member or client is there".to_owned()]);
+            reading.push([list(&strangers), "ignored: no member or client is there".to_owned()]);
         }
         Ok(())
     }
@@ -147,7 +147,7 @@ impl Placement {
         for client in self.clients.iter().filter(|client| position(ends, client).is_none()) {
             reading.push([
                 format!("clients in {}", client.name),
-                "not taken: name a round trip from there to each site".to_owned(),
+                "ignored: enter a round trip from there to each site".to_owned(),
             ]);
         }
     }
@@ -165,7 +165,7 @@ impl Placement {
         {
             lines.push(format!("“{0} - {0}: 0.5 ms”", self.members[one].site_name(&self.members)));
         }
-        format!("{fault}. Write each round trip in a line with its two sites, such as {}", list(&lines))
+        format!("{fault}. Write each round trip on its own line with its two sites, such as {}", list(&lines))
     }
 }
 

@@ -141,7 +141,7 @@ impl Forecast {
         Some(PlanReport {
             headline: format!("{crash}. A write takes {}.", self.write_range()),
             cluster: format!(
-                "{}: {} in {}{distance}. A write to disk takes {}, and one in a hundred {}.",
+                "{}: {} in {}{distance}. A disk write usually takes {}, but one in a hundred takes {}.",
                 assumptions::program(blueprint),
                 members(blueprint.members.len()),
                 list(&sites),
@@ -157,8 +157,7 @@ impl Forecast {
             ],
             settings: self.studies.iter().map(|study| product.write(study.blueprint.timeouts)).collect(),
             method: format!(
-                "Simulated: {} crashes, and {} single writes for each figure, by clients that ask the leader. Load, \
-                 lost packets and pauses of the machines are not simulated, so leave a margin.",
+                "Simulated: {} crashes, and {} writes for each write time. Clients send one write at a time, directly to the leader. Load, packet loss and machine pauses are not simulated, so leave a margin.",
                 own.takeovers.len(),
                 self.writes.iter().map(Vec::len).max().unwrap_or(0),
             ),
@@ -189,14 +188,14 @@ impl Forecast {
                 [blueprint.site_of(leader).to_owned()].into_iter().chain(cells.iter().map(cell)).collect(),
             );
         }
-        let text = "The median, and in brackets the worst in a hundred. Any member may become the leader."
+        let text = "Each cell shows the median time, with the worst in 100 writes in parentheses. Any member may become the leader."
             .to_owned();
         ReportSection { topic: ReportTopic::Writes, title: "How long a write takes".to_owned(), rows, text }
     }
 
     fn crashes_section(&self) -> ReportSection {
         let (blueprint, all) = (self.blueprint(), &self.studies[0].takeovers);
-        let mut rows = vec![row(&["leader in", "median", "worst in 100", "leads next"])];
+        let mut rows = vec![row(&["leader in", "median", "worst in 100", "next leader"])];
         for leader in blueprint.leaders() {
             let is_there = |member, like| blueprint.are_together(member, like);
             let runs: Vec<Takeover> =
@@ -219,7 +218,7 @@ impl Forecast {
                 &next.join(", "),
             ]));
         }
-        let text = "From the crash until a new leader has committed an entry.".to_owned();
+        let text = "Measured from the crash until a new leader has committed an entry.".to_owned();
         ReportSection {
             topic: ReportTopic::Crashes,
             title: "How long there is no leader after a crash".to_owned(),
@@ -231,7 +230,7 @@ impl Forecast {
     fn settings_section(&self) -> ReportSection {
         let own = &self.studies[0];
         let mut rows =
-            vec![row(&["settings", "heartbeat, timeout", "after a crash", "needless changes of leader"])];
+            vec![row(&["settings", "heartbeat, timeout", "after a crash", "needless leader changes"])];
         for study @ Study { name, blueprint: Blueprint { timeouts, .. }, stability, .. } in &self.studies {
             let times =
                 format!("{}, {}", rounded(1_000 * timeouts.heartbeat), rounded(1_000 * timeouts.election));
@@ -239,10 +238,10 @@ impl Forecast {
         }
         let mut text = vec![match (own.stability.losses, own.without_disk.losses) {
             _ if own.stability.led == 0 => "With your settings, no leader is ever elected.".to_owned(),
-            (0, _) => "With your settings, no leader is lost while nothing fails.".to_owned(),
+            (0, _) => "With your settings, the leader stays in place unless something fails.".to_owned(),
             (all, rest) => {
                 let cause = if 2 * rest < all {
-                    "The disks are the cause: with fast ones, most of that stops"
+                    "The disks are the cause: fast disks would prevent most of these leader changes"
                 } else {
                     "Distance is the cause: faster disks don't help"
                 };
@@ -254,7 +253,7 @@ impl Forecast {
                     ),
                 };
                 format!(
-                    "With your settings, leaders are lost while nothing fails, and there is one {}\u{a0}% of the time. {cause}.{lease}",
+                    "With your settings, the cluster loses its leader even when nothing fails. It has a leader {}\u{a0}% of the time. {cause}.{lease}",
                     100 * own.stability.led / own.stability.length.max(1)
                 )
             }
@@ -262,19 +261,19 @@ impl Forecast {
         for other in &self.studies[1..] {
             let (from, to) = (own.outage(500), other.outage(500));
             let change = match quantile(&own.takeovers, 500).zip(quantile(&other.takeovers, 500)) {
-                _ if from == to => "the outage stays the same".to_owned(),
+                _ if from == to => "the outage after a crash stays the same".to_owned(),
                 None if other.takeovers.is_empty() => to,
-                None => format!("a crash leaves no leader for {to}"),
-                Some((before, after)) if after < before => format!("the outage shortens from {from} to {to}"),
-                _ => format!("the outage lengthens from {from} to {to}"),
+                None => format!("a crash leaves the cluster without a leader for {to}"),
+                Some((before, after)) if after < before => format!("the outage after a crash shrinks from {from} to {to}"),
+                _ => format!("the outage after a crash grows from {from} to {to}"),
             };
             let stability = match (own.stability.losses, other.stability.losses) {
                 _ if other.stability.led == 0 => "no leader is elected",
                 _ if own.stability.led == 0 => "a leader is elected",
-                (0, 0) => "no change of leader is prevented",
-                (_, 0) => "the needless changes stop",
-                (0, _) => "leaders change without need",
-                _ => "leaders still change without need",
+                (0, 0) => "the leader is just as stable",
+                (_, 0) => "the needless leader changes stop",
+                (0, _) => "the leader changes needlessly",
+                _ => "the leader still changes needlessly",
             };
             text.push(format!("With {}, {change}, and {stability}.", other.name));
         }
@@ -299,7 +298,7 @@ impl Forecast {
                     .filter(|sites| !sites.is_empty())
                     .unwrap_or("–".to_owned())
             }),
-            ("needless changes of leader", |plan| needless_changes(plan.studies[0].stability)),
+            ("needless leader changes", |plan| needless_changes(plan.studies[0].stability)),
         ];
         let mut rows = vec![row(&["figure", "your plan", name])];
         rows.extend(figures.map(|(figure, of)| row(&[figure, &of(self), &of(other)])));
@@ -317,7 +316,7 @@ pub(crate) fn members(number: usize) -> String {
 }
 
 fn assumptions_section(blueprint: &Blueprint, reading: Reading) -> ReportSection {
-    let head = (!reading.is_empty()).then(|| row(&["you entered", "taken as"]));
+    let head = (!reading.is_empty()).then(|| row(&["you entered", "interpreted as"]));
     ReportSection {
         topic: ReportTopic::Assumptions,
         title: "What this assumes".to_owned(),
@@ -376,7 +375,7 @@ pub(crate) fn failures_section(blueprint: &Blueprint, places: &[Place]) -> Repor
     };
     text += &zone_sentences(places, blueprint.fault_tolerance());
     if all % 2 == 0 {
-        text += &format!(" With {}, just as many may fail.", members(all - 1));
+        text += &format!(" A cluster of {} tolerates just as many failures.", members(all - 1));
     }
     if blueprint.is_by_ping {
         text += &format!(

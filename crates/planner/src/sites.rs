@@ -25,20 +25,20 @@ pub(crate) fn find(names: &[&str], reading: &mut Reading) -> Result<Vec<&'static
         let region = regions::nearest(name).ok_or_else(|| {
             if regions::has_count(name) {
                 return format!(
-                    "“{name}” is no region. Name a place once for each member: Paris,Paris,London"
+                    "“{name}” is not a region. Name a place once for each member: Paris,Paris,London"
                 );
             }
             let fault = if regions::is_of_cloud(&spelling) {
                 "has no near neighbour in our table"
             } else {
-                "is no region or city that we know"
+                "is not a region or city that we know"
             };
             let all = regions::regions().collect::<Vec<_>>().join(", ");
             format!(
-                "“{name}” {fault}. Paste what ping printed, or choose from {all}. These are Azure's regions"
+                "“{name}” {fault}. Paste the output of ping, or choose from {all}. These are Azure's regions"
             )
         })?;
-        let row = [name.to_owned(), format!("{region}, the nearest region in our table, which is Azure's")];
+        let row = [name.to_owned(), format!("{region}, the nearest Azure region in our table")];
         if spelling != region && !reading.contains(&row) {
             reading.push(row);
         }
@@ -54,7 +54,7 @@ pub(crate) fn check_apart(names: &[&str], regions: &[&str]) -> Result<(), String
         .find(|&(one, two)| regions[one] == regions[two] && places[one] != places[two])
     {
         Some((one, two)) => Err(format!(
-            "“{}” and “{}” are both nearest to {}, so our table doesn't have their distance. Paste what ping printed",
+            "“{}” and “{}” are both nearest to {}, so our table doesn't have their distance. Paste the output of ping",
             names[one], names[two], regions[one]
         )),
         None => Ok(()),

@@ -125,9 +125,9 @@ fn the_report_names_what_it_has_not_taken() {
     let lossy = LINUX.replace(" 0%", " 60%");
     for (fields, words) in [
         (&[(Ping, &*lossy)][..], "lost packets: up to 60 %"),
-        (&[(Flags, "replicaCount: 5\nelectionTimeout: 900")], "replicaCount: 5 is not taken"),
-        (&[(Flags, "kubernetesVersion: v1.20.4")], "v1.20.4 is not taken"),
-        (&[(Disk, "16 ms")], "16 ms, because it can't be faster than the usual one"),
+        (&[(Flags, "replicaCount: 5\nelectionTimeout: 900")], "replicaCount: 5 is ignored"),
+        (&[(Flags, "kubernetesVersion: v1.20.4")], "v1.20.4 is ignored"),
+        (&[(Disk, "16 ms")], "16 ms, because it can't be faster than the usual write"),
     ] {
         let text = section(fields, ReportTopic::Assumptions);
         assert!(text.contains(words), "{text}");
@@ -164,10 +164,10 @@ fn ping_is_read_by_its_numbers_in_any_language() {
 #[test]
 fn a_ping_that_failed_or_is_not_understood_is_named_before_and_after_a_good_one() {
     for (bad, why) in [
-        ("3 packets transmitted, 0 received, 100% packet loss, time 2003ms", "a ping has failed in line"),
-        ("3 packets transmitted, 0 packets received, 100.0% packet loss", "a ping has failed in line"),
+        ("3 packets transmitted, 0 received, 100% packet loss, time 2003ms", "a ping failed in line"),
+        ("3 packets transmitted, 0 packets received, 100.0% packet loss", "a ping failed in line"),
         ("ping: db3: Name or service not known", "db3: Name or service"),
-        ("Ping request could not find host db3. Please check the name and try again.", "a ping has failed"),
+        ("Ping request could not find host db3. Please check the name and try again.", "a ping failed"),
         ("Reply from 10.0.0.1: Destination host unreachable.\nLost = 0 (0% loss),", "has no summary"),
         ("64 bytes from db3: icmp_seq=1 ttl=64 time=240 ms", "has no summary"),
         ("London: 240 ms", "(“London: 240 ms”) is not understood"),
@@ -239,7 +239,7 @@ fn a_region_of_another_cloud_is_its_nearest_or_asks_for_a_ping() {
     }
     for members in ["us-east-1,me-south-1", "eu-central-1,eu-central-2"] {
         let (_, why) = form(&[(Members, members)]).read().unwrap_err();
-        assert!(why.contains("our table") && why.contains("Paste what ping printed"), "{why}");
+        assert!(why.contains("our table") && why.contains("Paste the output of ping"), "{why}");
         assert!(form(&[(Members, members), (Ping, "7")]).read().is_ok_and(|plan| plan.sites.len() == 2));
     }
 }
@@ -255,7 +255,7 @@ fn the_report_repeats_each_value_and_says_what_it_assumes() {
         "members 1 and 2: 0.4 ms",
         "members 1 and 3: 240 ms",
         "16 ms, because 0.016 looks like seconds",
-        "Pre-Vote is on, which is the default only since etcd 3.5",
+        "Pre-Vote is on, as it is by default since etcd 3.5",
         "etcd 3.4.16",
     ] {
         assert!(text.contains(words), "{words}: {text}");
@@ -405,5 +405,5 @@ fn members_with_different_timeouts_are_refused() {
     assert!(form(&[(Flags, "etcd --name a --election-timeout=5000\netcd --name b")]).read().is_err());
     let text =
         section(&[(Flags, "--election-timeout=900 --election-timeout=2000")], ReportTopic::Assumptions);
-    assert!(text.contains("on one command line it overrides 900"), "{text}");
+    assert!(text.contains("it overrides 900 on the same command line"), "{text}");
 }

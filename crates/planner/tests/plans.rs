@@ -38,8 +38,8 @@ fn at_150_ms_the_tuning_guide_lengthens_the_outage_and_prevents_nothing() {
     let report = report(&[(Ping, "150")]);
     let text = &report.sections[3].text;
     assert!(
-        text.contains("With etcd's tuning guide, the outage lengthens from")
-            && text.ends_with("no change of leader is prevented."),
+        text.contains("With etcd's tuning guide, the outage after a crash grows from")
+            && text.ends_with("the leader is just as stable."),
         "{text}"
     );
     assert_eq!(report.settings[1], "--heartbeat-interval=150 --election-timeout=1500");
@@ -54,7 +54,7 @@ fn needless_changes_are_blamed_on_distance_or_on_the_disks_and_longer_timeouts_s
         let text = report(&[field]).sections.remove(3).text;
         assert!(text.contains(cause), "{text}");
         assert!(
-            text.split("With longer timeouts").nth(1).unwrap().contains("the needless changes stop"),
+            text.split("With longer timeouts").nth(1).unwrap().contains("the needless leader changes stop"),
             "{text}"
         );
     }
@@ -73,7 +73,7 @@ fn a_region_with_a_majority_must_not_fail() {
     );
     assert_eq!(
         says("eastus, westus"),
-        "No member may fail: a majority needs all of them. With 1 member, just as many may fail."
+        "No member may fail: a majority needs all of them. A cluster of 1 member tolerates just as many failures."
     );
 }
 
@@ -108,7 +108,7 @@ fn a_wrong_field_is_named_with_what_to_write() {
         (Clients, "a,b,c,d,e,f", "name 1 to 5 regions"),
         (Ping, "Request timeout for icmp_seq 0", "Paste its last line"),
         (Ping, "1 2 3 4 5", "these are 5 round trips"),
-        (Disk, "fast", "write 2 ms"),
+        (Disk, "fast", "write something like 2 ms"),
         (Flags, "--election-timeout=long", "write milliseconds"),
         (Flags, "--heartbeat-interval=500", "at least five times"),
         (Flags, "raft_multiplier = 2", "nothing here changes the timing of etcd"),
@@ -155,7 +155,7 @@ fn beyond_its_lease_no_leader_of_nomad_lasts_and_a_higher_multiplier_helps() {
         "This cluster has no leader most of the time. A write takes longer than a leader lasts."
     );
     let text = &report.sections[3].text;
-    assert!(text.contains("lease of 500 ms") && text.ends_with("the needless changes stop."), "{text}");
+    assert!(text.contains("lease of 500 ms") && text.ends_with("the needless leader changes stop."), "{text}");
     assert_eq!(report.settings[1], "server { raft_multiplier = 2 }");
 }
 

@@ -40,7 +40,7 @@ const CERTIFICATE_FILES: &[(&str, &str)] = &[
     ("k3s", "k3s certificate check shows them, and k3s certificate rotate renews them."),
     (
         "etcd",
-        "In etcd, the files are those of --peer-cert-file and --peer-trusted-ca-file, and for clients --cert-file and --trusted-ca-file.",
+        "In etcd, the files are set by --peer-cert-file and --peer-trusted-ca-file, and for clients --cert-file and --trusted-ca-file.",
     ),
     (
         "Consul",
@@ -52,7 +52,7 @@ const CERTIFICATE_FILES: &[(&str, &str)] = &[
     ),
     (
         "Vault",
-        "Vault makes those of its cluster port itself, so look at its listener, at retry_join, and for a proxy that ends TLS.",
+        "Vault generates the certificates for its cluster port itself. Check its listener and retry_join settings, and look for a proxy that terminates TLS.",
     ),
 ];
 
@@ -77,38 +77,38 @@ pub(super) fn row(cause: Cause) -> Row {
             ("", "Give all servers the same CA, and certificates that it has signed."),
         ]),
         WrongName => link("wrong certificate", "a certificate had the wrong name", &[
-            ("", "Issue a certificate with each name and IP address that the server is reached by, or connects from."),
+            ("", "Issue a certificate with every name and IP address that the server uses for incoming or outgoing connections."),
         ]),
         CertificateRefused => link("refused certificate", "a certificate was refused", &[
-            ("", "The log of the other end says why: it has expired, is from another CA, or is missing."),
+            ("", "The log of the other end says why: the certificate has expired, is from another CA, or is missing."),
         ]),
         PlainHttp => link("TLS and plain", "one end spoke TLS, and the other didn't", &[
-            ("etcd", "Compare http:// and https:// in the peer URLs of all members, also in etcdctl member list, and in the endpoints of their clients."),
+            ("etcd", "Compare http:// and https:// in the peer URLs of all members (including those in etcdctl member list) and in the endpoints of their clients."),
             ("", "Compare the TLS settings of both ends, and http:// and https:// in their addresses."),
         ]),
         OtherCluster => link("other cluster ID", "the cluster IDs differed", &[
             ("", "One side was started as a new cluster, and these lines don't say which. Compare --initial-cluster, --initial-cluster-token and the data directories."),
         ]),
         Unresolved => link("name not found", "a name didn't resolve", &[
-            ("", "Look the name in these lines up on that server. In Kubernetes, a pod has its name only while it exists, and before it is ready only if its headless service has publishNotReadyAddresses."),
+            ("", "On that server, try to resolve the name in these lines. In Kubernetes, a pod's name resolves only while the pod exists. Until the pod is ready, its headless service also needs publishNotReadyAddresses."),
         ]),
         NoRoute => link("no route", "there was no route to the host", &[
             ("", "Check whether that machine is up and still has the address in these lines, and whether a firewall rejects the port."),
         ]),
         DiskFull => server("disk full", "couldn't write", "its disk was full", &[
-            ("", "Free space on that disk, but touch nothing in the directory of Raft. Then restart the server."),
+            ("", "Free up space on that disk, but don't touch the Raft directory. Then restart the server."),
         ]),
         Corrupt => server("corrupt data", "couldn't use its data", "its data was corrupt", &[
-            ("", "Make a copy of its data directory. If a majority runs, remove the member, move its data away, and add it anew. Otherwise, restore a snapshot."),
+            ("", "Make a copy of its data directory. If a majority is running, remove the member, move its data away, and add the member again. Otherwise, restore a snapshot."),
         ]),
         Removed | RemovedPeer => server("removed", "couldn't join", "it had been removed from the cluster", &[
-            ("", "Make a copy of its data directory. A removed member can't return with it, so move its data away, and add it anew."),
+            ("", "Make a copy of its data directory. A removed member can't rejoin with its old data, so move the data away, and add the member again."),
         ]),
         OwnCluster => server("own cluster", "ran as a cluster of its own", "it was started without data, and with another cluster ID", &[
             ("", "Stop it, and make a copy of its data directory: clients may have written there. Then remove the member, move its data away, and add it with --initial-cluster-state existing."),
         ]),
         Forced => server("own cluster", "began a cluster of its own", "it was started with --force-new-cluster", &[
-            ("", "Take that flag away before the next start. The other members are no longer in its cluster."),
+            ("", "Remove that flag before the next start. The other members are no longer in its cluster."),
         ]),
         WrongMembers => server("wrong members", "couldn't join", "its list of members was wrong", &[
             ("", "Its --name, --initial-advertise-peer-urls and --initial-cluster must agree with etcdctl member list. etcdctl member add prints them."),
@@ -120,32 +120,32 @@ pub(super) fn row(cause: Cause) -> Row {
             ("Vault", "Set its cluster_addr to an address that the others can reach."),
             ("", "Let it advertise an address that the others can reach."),
         ]),
-        NoSuchAddress => server("no such address", "couldn't listen", "its host didn't have the address that it should listen on", &[
+        NoSuchAddress => server("no such address", "couldn't listen", "its host didn't have the address that it was configured to listen on", &[
             ("", "Compare that address with ip addr. The network may not be up yet, the address may be that of a NAT, or it may have changed."),
         ]),
         PortInUse => server("port in use", "couldn't listen", "its port was already in use", &[
-            ("", "Find the process that has the port with ss -ltnp. It is often another instance of the same program."),
+            ("", "Find the process that is using the port with ss -ltnp. It is often another instance of the same program."),
         ]),
         Denied => server("no permission", "couldn't open a file", "it had no permission for a file", &[
-            ("", "Compare the owner and the mode of that file and its directories with the user of the process, and look for SELinux or a sandbox of systemd."),
+            ("", "Compare the owner and the mode of that file and its directories with the user of the process, and look for SELinux or a systemd sandbox."),
         ]),
         ReadOnly => server("read-only", "couldn't write", "a file was on a read-only file system", &[
-            ("", "Check the mount of that path, and ProtectSystem in its unit. After errors of a disk, the kernel also makes it read-only: see dmesg."),
+            ("", "Check the mount of that path, and ProtectSystem in its unit. The kernel also makes a file system read-only after disk errors: see dmesg."),
         ]),
         OtherVersion => server("other version", "couldn't use its data", "another version had written its data", &[
             ("", "Leave the data as it is. Start the version and edition that wrote it, which is usually the newer one."),
         ]),
         TwoBootstraps => server("own cluster", "didn't add another server", "both were in bootstrap mode, so each was a cluster of one", &[
-            ("", "Remove bootstrap, and give all servers the same bootstrap_expect, which is their number."),
+            ("", "Remove bootstrap, and give all servers the same bootstrap_expect: the number of servers."),
         ]),
         OtherExpect => server("other size", "didn't form a cluster", "the servers had different values of bootstrap_expect", &[
             ("", "Give all servers the same bootstrap_expect, and restart them."),
         ]),
-        NoPeers => server("no peers", "couldn't hold an election", "it knew no peers", &[
+        NoPeers => server("no peers", "couldn't hold an election", "it knew of no peers", &[
             ("Vault", "The cluster was never initialized, or this server has lost its data. Run vault operator init on one server, and check retry_join on the others."),
-            ("", "The cluster was never bootstrapped, or this server has lost its data. Check bootstrap_expect, that so many servers have joined, and the data directory."),
+            ("", "The cluster was never bootstrapped, or this server has lost its data. Check the data directory, and check that as many servers have joined as bootstrap_expect requires."),
         ]),
-        NoVoter => server("no voter", "couldn't hold an election", "it was no voter in its own configuration", &[
+        NoVoter => server("no voter", "couldn't hold an election", "it wasn't a voter in its own configuration", &[
             ("", "It was removed, isn't promoted yet, or has a new ID. Compare with operator raft list-peers."),
         ]),
         Sealed | StartsSealed => server("sealed", "took no part in Raft", "it was sealed", &[
@@ -158,14 +158,14 @@ pub(super) fn row(cause: Cause) -> Row {
             ("k3s", "Raise --etcd-arg quota-backend-bytes, or make a copy with k3s etcd-snapshot save and compact and defragment etcd. Then run etcdctl alarm disarm."),
             ("", "Raise --quota-backend-bytes, or make a copy with etcdctl snapshot save and compact and defragment each member. Then run etcdctl alarm disarm."),
         ]),
-        NoLeader => server("knows no leader", "couldn't serve requests", "it knew no leader", &[
+        NoLeader => server("knows no leader", "couldn't serve requests", "it knew of no leader", &[
             ("", "This is a symptom. Add the logs of all servers, from a few minutes before the first of these lines."),
         ]),
-        Unpublished => server("not ready", "couldn't finish its start", "its first write wasn't committed in time", &[
+        Unpublished => server("not ready", "couldn't finish starting", "its first write wasn't committed in time", &[
             ("", "A member that starts needs a majority. Start the other members, and check that no firewall blocks their peer port."),
         ]),
-        Lease => cluster("lease lost", "A Kubernetes controller lost its lease", "it couldn't renew it in time", &[
-            ("", "Add the logs of etcd and of the API server from that minute. The usual cause is a slow disk of etcd, or too little CPU or memory."),
+        Lease => cluster("lease lost", "A Kubernetes controller lost its lease", "it couldn't renew the lease in time", &[
+            ("", "Add the logs of etcd and of the API server from that minute. The usual cause is a slow etcd disk, or too little CPU or memory."),
         ]),
     }
 }
@@ -381,7 +381,7 @@ impl NamedCause {
         let what = match self.row.scope {
             Scope::Cluster => effect.to_owned(),
             Scope::Link if servers.is_empty() && peers.is_empty() => {
-                "Connections of a program failed".to_owned()
+                "A program's connections failed".to_owned()
             }
             Scope::Link if peers.is_empty() => format!("Connections of {names} failed"),
             Scope::Link => format!("{names} {effect} {}", analysis.names(&peers)),

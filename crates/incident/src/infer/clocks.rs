@@ -116,7 +116,7 @@ pub(super) fn align(
         );
         let by = duration(ahead.abs());
         Some(format!(
-            "The {what} of {} is {by} {how}, as the order of the votes shows. Its times are corrected.",
+            "The {what} of {} is {by} {how}, judging by the order of the votes. Its timestamps have been corrected.",
             member.name
         ))
     };

@@ -54,7 +54,7 @@ pub(super) fn lost_contacts(analysis: &Analysis) -> Vec<Episode> {
                 .iter()
                 .any(|failure| failure.link_error() == Some(LinkError::Refused))
                 .then_some(", whose port refused connections");
-            let back = again.map(|again| format!(" It heard from it again at {}.", analysis.time(again.at)));
+            let back = again.map(|again| format!(" Contact resumed at {}.", analysis.time(again.at)));
             let text = format!(
                 "At {}, {} had no contact with {}{}.{}",
                 analysis.time(first.at),

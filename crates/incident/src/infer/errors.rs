@@ -56,11 +56,11 @@ impl InsightsBuilder<'_> {
                 let (summary, advice) = match end.kind {
                     ClueKind::IsKilled => (
                         "it was killed",
-                        "Look in the system log for a lack of memory, a watchdog or a time limit.",
+                        "Look in the system log for an out-of-memory kill, a watchdog or a time limit.",
                     ),
                     ClueKind::Exits(_) => (
-                        "the logs show no new error of it before that",
-                        "Add its own lines from just before the exit.",
+                        "it logged no new error before that",
+                        "Add that server's own log from just before the exit.",
                     ),
                     _ => continue,
                 };
@@ -75,8 +75,8 @@ impl InsightsBuilder<'_> {
             };
             cause.summary = format!("{} {what}{when}{status}: {}.", analysis.name(server), cause.summary);
             let exits = (1 < deaths.len())
-                .then(|| format!("It exited {}, last at {}.", times(deaths.len()), analysis.time(to)));
-            let back = back.map(|back| format!("It ran again at {}.", analysis.time(back)));
+                .then(|| format!("It exited {}, most recently at {}.", times(deaths.len()), analysis.time(to)));
+            let back = back.map(|back| format!("It was running again at {}.", analysis.time(back)));
             let detail: Vec<String> = exits.into_iter().chain(back).collect();
             cause.lines.extend(lines(deaths.iter().copied()));
             let kind = if cause.is_exit { InsightKind::Failure } else { InsightKind::Cause };
@@ -102,11 +102,11 @@ impl InsightsBuilder<'_> {
             let (kind, summary) = match crashes.len() {
                 1 => (
                     InsightKind::Absent,
-                    format!("{name} started again{}, and had logged no shutdown.", analysis.at(from)),
+                    format!("{name} restarted{} without logging a shutdown.", analysis.at(from)),
                 ),
                 starts => (
                     InsightKind::Cause,
-                    format!("{name} started again {}, and had logged no shutdown.", times(starts)),
+                    format!("{name} restarted {} without logging a shutdown.", times(starts)),
                 ),
             };
             let advice = crash_advice(analysis, crashes).unwrap_or_default();
@@ -270,7 +270,7 @@ impl InsightsBuilder<'_> {
         let said = |unnamed: &str| {
             let who =
                 if first.servers.is_empty() { unnamed.to_owned() } else { analysis.names(&first.servers) };
-            let like = if 1 < first.count && group.said != first.message { ", or the like," } else { "" };
+            let like = if 1 < first.count && group.said != first.message { " or a similar message" } else { "" };
             format!("{who} logged “{}”{like} {}.", group.said, times(first.count))
         };
         let summary = match leader {

@@ -202,7 +202,7 @@ fn crash(analysis: &Analysis, life: &[Proof], start: &Proof) -> Option<Episode> 
             .iter()
             .any(|remark| is_sealed(remark, start.by) && Some(last.at + SECOND) < remark.at);
     let [name, from, to] = [analysis.name(start.by), &analysis.time(last.at), &analysis.time(start.at)];
-    let text = format!("{name} crashed between {from} and {to}: it started without a shutdown.");
+    let text = format!("{name} crashed between {from} and {to}: it restarted without logging a shutdown.");
     (has_run && is_new_process && !life.iter().any(Proof::is_end)).then(|| {
         Episode::new(EpisodeKind::Crashed, start.by, (last.at, start.at), text, lines([last, start]))
     })
@@ -267,7 +267,7 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
         (Some(ran), None) => format!(", ran again at {ran}, and stayed sealed"),
         (None, Some(_)) => format!(", and started again at {}", analysis.time(to)),
         (None, None) if is_restarted => ", and systemd started it again".to_owned(),
-        (None, None) => ". The logs show no start after that".to_owned(),
+        (None, None) => ". The logs show no restart after that".to_owned(),
     };
     let lines = lines(shutdown.into_iter().chain(missed).chain(start));
     Some(Episode {

@@ -21,7 +21,7 @@ use crate::time::{MINUTE, Millis, SECOND, at_least, duration};
 /// A campaign this long after a slow write may still follow from it.
 const AFTER_SLOW_WRITE: Millis = 5 * SECOND;
 
-const UNKNOWN_END: &str = "Wins are logged only at the level INFO, so the end of the outage is unknown.";
+const UNKNOWN_END: &str = "Election wins are logged only at the INFO level, so the end of the outage is unknown.";
 
 /// Collects insights, and reports each trouble once.
 pub(super) struct InsightsBuilder<'a> {
@@ -421,7 +421,7 @@ impl<'a> InsightsBuilder<'a> {
         }
         let next = self.successions.get(outage.succession.map_or(0, |index| index + 1));
         detail.push(match next.map(|next| next.leader) {
-            _ if outage.goes_on(analysis) => "The outage still goes on at the end of the logs.".to_owned(),
+            _ if outage.goes_on(analysis) => "The outage is still ongoing when the logs end.".to_owned(),
             _ if outage.is_open => UNKNOWN_END.to_owned(),
             None if analysis.hides_wins() => UNKNOWN_END.to_owned(),
             Some(next) => format!(
@@ -523,7 +523,7 @@ impl<'a> InsightsBuilder<'a> {
                 .iter()
                 .find(is_kept)
                 .and_then(|proof| proof.other);
-            let heard = heard.map_or("heard no leader".to_owned(), |leader| {
+            let heard = heard.map_or("heard from no leader".to_owned(), |leader| {
                 format!("heard nothing from the leader {}", analysis.name(leader))
             });
             let summary = format!("{name} {heard}, and asked for votes {times}{contact}.");
@@ -549,7 +549,7 @@ impl<'a> InsightsBuilder<'a> {
             format!(", although {} did", analysis.names(&others))
         };
         let cause = Diagnosis {
-            summary: format!("{name} didn't hear {leader_name} for {}{although}.", at_least(to - from)),
+            summary: format!("{name} didn't hear from {leader_name} for {}{although}.", at_least(to - from)),
             advice: format!("Look at the link between {name} and {leader_name}."),
             causes: distinct([server].into_iter().chain(leader)),
             faults: leader
@@ -568,14 +568,14 @@ impl<'a> InsightsBuilder<'a> {
         );
     }
 
-    /// *The logs show no change of leader*, if that is so and they show a leader.
+    /// *The logs show no leader change*, if that is so and they show a leader.
     fn calm_since(&self, from: Millis, to: Millis) -> &'static str {
         let is_calm =
             !self.successions.is_empty() && self.losses(from - SECOND, to + SECOND).next().is_none();
         if self.analysis.hides_wins() {
-            " Wins are logged only at the level INFO, so the leader may have changed."
+            " Election wins are logged only at the INFO level, so the leader may have changed."
         } else if is_calm {
-            " The logs show no change of leader then."
+            " The logs show no leader change at that time."
         } else {
             ""
         }
@@ -612,8 +612,8 @@ impl<'a> InsightsBuilder<'a> {
                     );
                 }
                 cause.advice = match analysis.library {
-                    Library::Hashicorp => "Check the data directory and its mount. A server without its data has forgotten its votes and entries, so if a majority loses it, committed writes may be gone.".to_owned(),
-                    _ => format!("{name} can't join again without its data. Check its data directory and its mount. If the data is gone, remove the member and add it anew."),
+                    Library::Hashicorp => "Check the data directory and its mount. A server without its data has forgotten its votes and entries, so if a majority of servers lose their data, committed writes may be gone.".to_owned(),
+                    _ => format!("{name} can't join again without its data. Check its data directory and its mount. If the data is gone, remove the member and add it again."),
                 };
                 InsightKind::LostData
             }
@@ -699,7 +699,7 @@ impl<'a> InsightsBuilder<'a> {
         };
         let longest = between(&analysis.proofs, from, to).iter().filter_map(waited).max();
         let when = longest
-            .map_or(analysis.at(from), |since| format!(" for {}, by {}", duration(since), analysis.time(to)));
+            .map_or(analysis.at(from), |since| format!(" for {}, as of {}", duration(since), analysis.time(to)));
         let summary = format!("{disconnected} had no contact with {name}{when}.");
         self.add(
             InsightKind::Absent,
@@ -737,7 +737,7 @@ impl<'a> InsightsBuilder<'a> {
     fn calm(&mut self) {
         let analysis = self.analysis;
         let has_errors = analysis.complaints.iter().any(|group| !group.alarm.is_explained);
-        let trouble = if has_errors { "no trouble of Raft" } else { "no trouble" };
+        let trouble = if has_errors { "no trouble with Raft" } else { "no trouble" };
         if let Some(worst) = self.insights.iter_mut().min_by_key(|insight| Reverse(insight.seriousness())) {
             let is_sealed =
                 analysis.named.iter().any(|named| named.cause == Cause::Sealed && named.is_lasting);
@@ -767,7 +767,7 @@ impl<'a> InsightsBuilder<'a> {
             ),
             None if analysis.proofs.is_empty() => (
                 format!(
-                    "The logs show {}, and don't say who leads.",
+                    "The logs show {}, but don't say which server is the leader.",
                     if analysis.complaints.iter().any(|group| Severity::Error <= group.alarm.severity) {
                         trouble
                     } else {
@@ -776,7 +776,7 @@ impl<'a> InsightsBuilder<'a> {
                 ),
                 analysis.remarks.iter().map(|remark| remark.line).collect(),
             ),
-            None => (format!("The logs show {trouble}, and don't say who leads."), lines(&analysis.proofs)),
+            None => (format!("The logs show {trouble}, but don't say which server is the leader."), lines(&analysis.proofs)),
         };
         let advice =
             "If there was trouble, add the logs of all servers from a few minutes before it.".to_owned();

@@ -234,7 +234,7 @@ impl<'a> LeaderLoss<'a> {
         Some(Diagnosis {
             troubles: vec![self.own(EpisodeKind::Removed, 2 * SECOND)?],
             summary: format!("{} was removed from the cluster", self.name),
-            advice: "Let a leader hand over before you remove it.".to_owned(),
+            advice: "Transfer leadership before you remove a leader.".to_owned(),
             causes: vec![self.leader],
             ..Diagnosis::default()
         })
@@ -284,13 +284,13 @@ impl<'a> LeaderLoss<'a> {
         let (last, first) =
             (troubles.iter().map(|crash| crash.from).max()?, troubles.iter().map(|crash| crash.to).min()?);
         let are_all = analysis.size(self.at) <= causes.len() && last < first;
-        let shared = if 1 < causes.len() { "Look for a power cut, or a host that they share." } else { "" };
+        let shared = if 1 < causes.len() { "Check whether they lost power or share a host." } else { "" };
         let since = troubles.iter().map(|crash| crash.from).min()?;
         Some(Diagnosis {
             effect: are_all
                 .then(|| format!("The whole cluster was down for up to {}", duration(self.until - since))),
             summary: format!(
-                "{} crashed, and started{} without a shutdown",
+                "{} crashed, and restarted{} without logging a shutdown",
                 analysis.names(&causes),
                 analysis.at(first)
             ),
@@ -404,13 +404,13 @@ impl<'a> LeaderLoss<'a> {
         let (first, name) = (rounds.first()?, self.analysis.name(other));
         let lost_contacts = [self.lost_contacts(true), self.lost_contacts(false)].concat();
         Some(Diagnosis {
-            summary: format!("{name} had not heard {}, and forced an election when it did again", self.name),
+            summary: format!("{name} didn't hear from {} for a while, and forced an election when contact resumed", self.name),
             advice: format!(
                 "Look at the link between {name} and {}. With pre-vote, the leader would have stayed.",
                 self.name
             ),
             detail: Some(format!(
-                "{name} had asked for votes in vain since {}.",
+                "{name} had been asking for votes without success since {}.",
                 self.analysis.time(first.at)
             )),
             causes: distinct([other, self.leader]),
@@ -445,7 +445,7 @@ impl<'a> LeaderLoss<'a> {
             format!(", and had no contact with {}", analysis.names(&silent))
         };
         Some(Diagnosis {
-            summary: format!("{} reached no majority{contact}", self.name),
+            summary: format!("{} couldn't reach a majority{contact}", self.name),
             advice: ask_for_logs(self.analysis, &others)
                 .unwrap_or(format!("Find out whether the others were down, or {} was cut off.", self.name)),
             troubles: analysis
@@ -505,7 +505,7 @@ impl<'a> LeaderLoss<'a> {
             detail: self
                 .analysis
                 .complaint(self.leader, self.at - 10 * SECOND, self.at + SECOND)
-                .map(|last| format!("{} logged “{}” then.", self.name, last.message.said)),
+                .map(|last| format!("{} logged “{}” at that time.", self.name, last.message.said)),
             troubles: self
                 .analysis
                 .troubles
@@ -579,7 +579,7 @@ pub(super) fn stopped<'a>(
 /// Why a server exited at this time.
 pub(super) fn exit_reason<'a>(analysis: &Analysis, server: usize, at: Millis) -> Diagnosis<'a> {
     let Some(last) = analysis.complaint(server, at - 2 * SECOND, at + SECOND) else {
-        return Diagnosis { summary: "it met a fatal error".to_owned(), ..Diagnosis::default() };
+        return Diagnosis { summary: "it hit a fatal error".to_owned(), ..Diagnosis::default() };
     };
     last_words(analysis, last)
 }
@@ -613,7 +613,7 @@ pub(super) fn ask_for_logs(analysis: &Analysis, servers: &[usize]) -> Option<Str
     let logs = if absent.len() == 1 { "log" } else { "logs" };
     if !absent.iter().all(|server| analysis.lacks_log(*server)) {
         return Some(format!(
-            "Look up {} in the list of members, and look at the system {logs} there. Log at the level INFO from now on.",
+            "Look up {} in the list of members, and look at the system {logs} there. Set the log level to INFO for next time.",
             analysis.names(&absent)
         ));
     }
@@ -629,7 +629,7 @@ pub(super) fn crash_advice(analysis: &Analysis, stops: &[&Episode]) -> Option<St
             .filter(|stop| stop.kind == EpisodeKind::Crashed || !analysis.was_shut_down(stop))
             .filter_map(|stop| stop.server),
     );
-    (!crashed.is_empty()).then(|| format!("The logs show no shutdown of {}: look in the system log for a crash, a lack of memory or a reboot.", analysis.names(&crashed)))
+    (!crashed.is_empty()).then(|| format!("The logs show no shutdown of {}: look in the system log for a crash, an out-of-memory kill or a reboot.", analysis.names(&crashed)))
 }
 
 /// What to look at for a slow disk or a freeze, and the fault that simulates it.
@@ -637,7 +637,7 @@ pub(super) fn stall_advice(analysis: &Analysis, trouble: &Episode, server: usize
     let name = analysis.name(server);
     if trouble.kind == EpisodeKind::StandsStill {
         let advice = format!(
-            "No slow disk is logged, so look for a pause of the machine or the process of {name}, swapping, or a CPU limit."
+            "No slow disk is logged, so check {name} for a paused machine or process, swapping, or a CPU limit."
         );
         return (advice, Fault::Pause(server));
     }
@@ -645,12 +645,12 @@ pub(super) fn stall_advice(analysis: &Analysis, trouble: &Episode, server: usize
     let longest =
         between(&analysis.own[server], trouble.from, trouble.to).iter().map(write).max().unwrap_or(0);
     let freeze = if trouble.lines.len() == 1 {
-        " A single slow write can also be a pause of the whole machine."
+        " A single slow write can also mean that the whole machine paused."
     } else {
         ""
     };
     (
-        format!("Look at what else uses the disk of {name}, and at its limit of operations.{freeze}"),
+        format!("Look at what else uses the disk of {name}, and at the disk's IOPS limit.{freeze}"),
         Fault::Disk(server, longest),
     )
 }

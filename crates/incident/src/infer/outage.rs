@@ -253,7 +253,7 @@ impl Outage {
             failures.retain(|failure| failure.link_error() == Some(LinkError::Refused));
             let (from, to) = (failures.first()?.at, failures.last()?.at);
             let text = format!(
-                "The port of {} refused connections from {} on.",
+                "The port of {} started refusing connections at {}.",
                 analysis.name(server),
                 analysis.time(from)
             );
@@ -334,7 +334,7 @@ impl Outage {
                 silent.iter().all(|server| gone(analysis, *server, self.view).is_some()),
             );
             cause.advice = match are_gone {
-                true => format!("Look at {there}, not at {here}. Find out why no process answers at {there}, and start what has stopped: a leader needs a majority. {}", cause.advice).trim_end().to_owned(),
+                true => format!("Look at {there}, not at {here}. Find out why no process answers at {there}, and restart whatever has stopped: a leader needs a majority. {}", cause.advice).trim_end().to_owned(),
                 false => format!("Find out whether {there} still run{}, and look at the network between there and {here}.", if silent.len() == 1 { "s" } else { "" }),
             };
             cause.faults.extend(

@@ -22,7 +22,7 @@ struct Unpacker<'a, F> {
 impl<F: FnMut(&str, Result<&[u8], String>)> Unpacker<'_, F> {
     fn file(&mut self, name: &str, bytes: &[u8], depth: u8) {
         if MAX_DEPTH < depth {
-            (self.each)(name, Err("it is packed too often".to_owned()));
+            (self.each)(name, Err("it has too many nested archives".to_owned()));
         } else if bytes.starts_with(b"\x1f\x8b") {
             self.packed(name, MultiGzDecoder::new(bytes), depth);
         } else if bytes.starts_with(formats::zip::MAGIC) {

@@ -128,7 +128,7 @@ impl PlanForm {
         let lost = |share| {
             [
                 "lost packets".to_owned(),
-                format!("up to {share} %, which is not simulated: expect worse than these figures"),
+                format!("up to {share} %, which is not simulated: expect worse results"),
             ]
         };
         reading.extend(ping::loss(self.value(FormField::Ping)).map(lost));

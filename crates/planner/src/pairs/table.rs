@@ -75,7 +75,7 @@ impl<'a> Table<'a> {
 
     pub(super) fn read(&self, reader: &mut Reader<'_>) -> Result<Vec<Pair>, String> {
         for caption in self.captions {
-            reader.note([quoted(*caption), "no round trip, because it is above the table".to_owned()]);
+            reader.note([quoted(*caption), "ignored, because it is above the table".to_owned()]);
         }
         let pairs = match self.layout {
             Layout::Pairs { ends, time: Some(time) } => self.read_pairs(ends, time, reader)?,
@@ -354,7 +354,7 @@ fn skips_summary(name: &str, reader: &mut Reader<'_>) -> bool {
     if is_summary {
         reader.note([
             name.to_owned(),
-            "not taken: it looks like a summary. If it is a site, name the members".to_owned(),
+            "ignored: it looks like a summary. If it is a site, name the members".to_owned(),
         ]);
     }
     is_summary
