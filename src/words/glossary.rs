@@ -151,7 +151,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "replicated state machine",
         &["replicated state machines"],
         Some("story-5-log"),
-        "Copies of a state machine on several servers. They apply the same log, so they reach the same data.",
+        "Copies of a state machine on several servers. They apply the same log, so they hold the same data.",
     ),
     word(
         "no-op",
@@ -199,7 +199,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "lease",
         &["leases"],
         Some("read-lease-drift"),
-        "A short time in which the leader answers reads on its own. It's only safe if the clocks are right.",
+        "A short period in which the leader answers reads without asking the followers. It relies on accurate clocks.",
     ),
     word(
         "check-quorum",
@@ -224,7 +224,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "commitIndex",
         &[translatable("commit index")],
         Some("log-you-sell"),
-        "The last entry that a server knows to be committed. Later entries may be committed without it knowing yet.",
+        "The last entry that a server knows to be committed. Later entries may already be committed, too.",
     ),
     word(
         "lastApplied",

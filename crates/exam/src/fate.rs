@@ -68,7 +68,7 @@ impl Fate {
     #[must_use]
     pub fn assumptions() -> String {
         tr!(
-            "Only a safe entry can already be committed, but the logs don't show whether a leader has committed it. \
+            "A safe entry may or may not be committed yet: the logs don't show that. \
              These answers assume that no messages are in flight, the members stay the same, no disk loses data, and \
              no crash interrupts a write."
         )

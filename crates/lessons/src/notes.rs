@@ -37,15 +37,15 @@ pub struct Paper {
 /// The page *The paper*.
 pub const PAPER: Paper = translatable(Paper {
     before: [
-        "Diego Ongaro and John Ousterhout published Raft in 2014. The usual choice then was Paxos, which many engineers found hard to learn. So they split the problem into parts that you can study one at a time. This course does the same.",
-        "You don't have to read the paper, but now you can. When a lesson says “§5.2” or “Figure 8”, it tells you where to look in its extended version. “Thesis” means Ongaro's dissertation, which adds details.",
+        "Diego Ongaro and John Ousterhout published Raft in 2014. Many engineers found Paxos, the usual choice then, hard to learn. So Raft splits consensus into parts that you can study one at a time. This course does the same.",
+        "You don't have to read the paper, but now you can. In the lessons, “§5.2” and “Figure 8” refer to the paper's extended version. “Thesis” means Ongaro's dissertation, which adds details.",
         "One page is worth keeping open. **Figure 2** holds the core of Raft in four boxes:",
     ],
     boxes: [
         ["**State**", "What does a server remember? Your servers kept their term, their vote and their log."],
         [
             "**RequestVote**",
-            "When does a candidate get a vote? Your servers refused one whose log was behind.",
+            "When does a candidate get a vote? Your servers refused a candidate whose log was behind.",
         ],
         [
             "**AppendEntries**",
@@ -57,7 +57,7 @@ pub const PAPER: Paper = translatable(Paper {
         ],
     ],
     after: [
-        "It looks dense, but each rule is there because the shop fails without it. If one puzzles you, ask what would happen to Ana's ticket.",
+        "It looks dense, but the shop needs each rule. If a rule puzzles you, ask what would happen to Ana's ticket without it.",
         "If you go deeper, you will see notes such as “Leaders 4”. That means the fourth rule for leaders in Figure 2.",
     ],
 });
@@ -97,7 +97,7 @@ pub const ANSWERED: [[&str; 2]; 7] = translatable([
 /// The texts of the chapters, in their order.
 pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
-        about: "Break a ticket shop, and end up with Raft.",
+        about: "Discover Raft by breaking a ticket shop.",
         problem: "Ana and Ben want the same concert seat. Can your shop sell it exactly once, while servers crash and links break?",
         idea: "You break the shop yourself. Each repair is one of Raft's ideas.",
         claim: "**Raft makes servers agree on one order of requests.** From now on, a note such as “§5.2” points to the Raft paper, which you don't have to read. Here are the usual names for what you have used.",
@@ -132,7 +132,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ["The network splits", "Only a side with a majority can confirm a new write."],
             ["A server comes back", "The leader sends it what it has missed."],
         ],
-        trap: "A confirmed write survives. One without an answer may survive, or may be replaced.",
+        trap: "A confirmed write survives. An unconfirmed write may survive or be replaced.",
         skill: "Predict what a crash or a broken link does to a cluster.",
     },
     Notes {
@@ -209,12 +209,12 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         idea: "A crash erases a server's memory, but not its disk. So Raft keeps three things on disk and rebuilds the rest. Slow messages can delay a cluster, but they never cause a wrong result. Safety never depends on timing, unless a leader trusts its clock for reads (a lease).",
         claim: "**A server saves its term, its vote and its log on its disk before it answers.**",
         rules: &[
-            ["If it forgot its vote", "It could vote twice, and give one term two leaders."],
+            ["If it forgot its vote", "It could vote twice, so a term could have two leaders."],
             ["If it forgot an entry", "A committed sale could be lost."],
             ["If it forgot its term", "It could obey a leader that has been replaced."],
         ],
         trap: "These rules protect against a crash, but not against a wiped disk.",
-        skill: "Say what a server must keep on disk, and what breaks without each of those things.",
+        skill: "Say what a server must keep on disk, and what breaks if it doesn't.",
     },
     Notes {
         about: "Retries, reads and leases.",
@@ -252,7 +252,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     },
     Notes {
         about: "Adding and removing servers.",
-        problem: "Some servers never come back. How do you replace one, when that changes what a majority is?",
+        problem: "Some servers never come back. How do you replace one, if that changes the majority?",
         idea: "The list of members, the **configuration**, is an entry in the log. Servers get it at different times, so the old and the new majorities must overlap at each step. Any change needs a leader and a majority of the new members, so remove dead servers early.",
         claim: "**The old and the new members must never be able to decide separately.**",
         rules: &[
@@ -266,7 +266,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
         ],
         trap: "The servers don't all hear of a change at the same moment.",
-        skill: "Explain why changing the members takes two majorities.",
+        skill: "Explain why a membership change needs two majorities.",
     },
     Notes {
         about: "Backups, witnesses and lost majorities.",
@@ -288,7 +288,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         skill: "Weigh the ways to recover a cluster that has lost its majority.",
     },
     Notes {
-        about: "Break one rule, and watch.",
+        about: "See what happens without a rule.",
         problem: "You know the rules. Which could you leave out, and what would break?",
         idea: "Each lesson changes one rule, often in a way that a real implementation once did. Most of the time, nothing goes wrong. You'll see a run in which something does.",
         claim: "**A broken Raft passes ordinary tests.** It takes a crash or a network fault at the right moment to expose it.",

@@ -66,8 +66,7 @@ impl Question {
     pub fn method(self) -> &'static str {
         translated(match self {
             Question::Takeover => {
-                "The leader crashes. For one range of election timeouts, each line shows how many runs have a new \
-                 leader by a given time."
+                "The leader crashes. The chart shows how many runs have a new leader by a given time, with one line per election timeout range."
             }
             Question::SplitVote => {
                 "The leader crashes. The lines show how often nobody wins the first election, so another one is needed."

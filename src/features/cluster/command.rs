@@ -28,7 +28,7 @@ commands! {
                    logs and messages");
         /// Add a voter. The server is created first if it does not exist.
         AddVoter(ServerId) = button("add-voter", "Add", "Add as voter")
-            .help("Add it with a vote from the start (thesis 4.1)");
+            .help("Add it as a voting member (thesis 4.1)");
         /// Add a learner.
         AddLearner(ServerId) = button("add-learner", "Add as learner", "Add as learner")
             .help("Send it the log, but give it no vote (thesis 4.2.1)");

@@ -61,7 +61,7 @@ const NAMED: [(Route, &str, &str); 18] = [
 pub(crate) const PAGES: [(&str, &str, &str); 3] = [
     ("glossary/", translatable("Glossary"), translatable("Raft's vocabulary in plain language.")),
     ("paxos/", translatable("Raft and Paxos"), translatable("Similarities and differences.")),
-    ("manual/", translatable("Manual"), translatable("How to teach, embed, implement and operate.")),
+    ("manual/", translatable("Manual"), translatable("Guides for teachers, developers and operators.")),
 ];
 
 /// The link to a page of text. `root` is the folder of the site in this language, and `address` that of the playground,

@@ -26,7 +26,7 @@ impl Speaker<'_> {
         let is_before_messages =
             self.episode.start == self.run.moment() && refusals == 0 && repair.deleted.is_none();
         if self.episode.is_open() && self.voice == Voice::Reader && is_before_messages {
-            let headline = tr!("{follower} is missing some of the leader {leader}'s entries.");
+            let headline = tr!("{follower} is missing entries from the leader {leader}.");
             return Words::new(headline, tr!("{leader} can reach it now, and will send them."));
         }
         if self.episode.is_open() {

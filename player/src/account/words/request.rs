@@ -121,7 +121,7 @@ impl Speaker<'_> {
                 self.world.peers(server).intersection(members).without(server).difference(request.sent_to);
             let progress = (!waiting.is_empty()).then(|| {
                 tr!(
-                    "The leader will send the entry to {} once its previous message is answered.",
+                    "The leader is waiting for a reply before it sends the entry to {}.",
                     servers(waiting)
                 )
             });
@@ -138,7 +138,7 @@ impl Speaker<'_> {
             Words::new(tr!("{name} has no answer yet."), String::new())
         };
         if self.episode.is_by_page() && self.voice != Voice::Reader {
-            words.detail = tr!("The playground sent it to give the cluster a value to store.");
+            words.detail = tr!("The playground sent this write as an example.");
         }
         words
     }
@@ -212,7 +212,7 @@ fn why_overwritten(request: &Request) -> String {
 
 fn redirect(receipt: &Receipt) -> String {
     let follower = receipt.redirected_by.filter(|follower| *follower != receipt.server);
-    follower.map_or_else(String::new, |follower| tr!("{follower} redirected it to {}.", receipt.server))
+    follower.map_or_else(String::new, |follower| tr!("{follower} redirected the request to {}.", receipt.server))
 }
 
 fn state(key: Key, value: Option<i64>) -> String {

@@ -128,12 +128,12 @@ impl Comparison {
             Comparison::Terms { .. } => tr!("Whose term is later?"),
             Comparison::Vote { .. } => tr!("Can I still vote?"),
             Comparison::LastEntries { .. } => tr!("Is its log up-to-date?"),
-            Comparison::Lengths { .. } => tr!("Is its log as long?"),
+            Comparison::Lengths { .. } => tr!("Is its log as long as mine?"),
             Comparison::Entries { index, .. } => tr!("Is entry {index} the same?"),
-            Comparison::Commits { .. } => tr!("Any new commits?"),
-            Comparison::Votes { .. } => tr!("Votes from a majority?"),
-            Comparison::Copies { index, .. } => tr!("Entry {index} on a majority?"),
-            Comparison::EntryTerm { .. } => tr!("From my own term?"),
+            Comparison::Commits { .. } => tr!("Has the leader committed more?"),
+            Comparison::Votes { .. } => tr!("Do I have a majority?"),
+            Comparison::Copies { index, .. } => tr!("Is entry {index} on a majority?"),
+            Comparison::EntryTerm { .. } => tr!("Is the entry from my term?"),
             Comparison::Timer { .. } => tr!("Has my timer run out?"),
         }
     }
@@ -142,9 +142,9 @@ impl Comparison {
     pub fn pair(&self) -> Option<Pair> {
         Some(match *self {
             Comparison::Terms { sender, theirs, own } => Pair {
-                theirs: Side::term(tr!("{sender}'s"), theirs),
+                theirs: Side::term(tr!("{sender} has"), theirs),
                 sign: sign(theirs.cmp(&own)),
-                own: Side::term(tr!("mine"), own),
+                own: Side::term(tr!("I have"), own),
             },
             Comparison::LastEntries { sender, theirs, own } => {
                 let has_same_term = theirs.term == own.term;
@@ -155,15 +155,15 @@ impl Comparison {
                 }
             }
             Comparison::Entries { sender, index, theirs, own } => Pair {
-                theirs: Side::held(tr!("{sender}'s"), index, theirs),
+                theirs: Side::held(tr!("{sender}'s log"), index, theirs),
                 sign: if theirs == own { '=' } else { '≠' },
-                own: Side::held(tr!("mine"), index, own),
+                own: Side::held(tr!("my log"), index, own),
             },
             Comparison::Lengths { sender, theirs, own } | Comparison::Commits { sender, theirs, own } => {
                 Pair {
-                    theirs: Side::plain(tr!("{sender}'s"), tr!("up to {}", theirs)),
+                    theirs: Side::plain(tr!("{sender} has"), tr!("up to {}", theirs)),
                     sign: sign(theirs.cmp(&own)),
-                    own: Side::plain(tr!("mine"), tr!("up to {}", own)),
+                    own: Side::plain(tr!("I have"), tr!("up to {}", own)),
                 }
             }
             _ => return None,

@@ -233,13 +233,13 @@ fn a_leader_learns_the_term_of_a_conflict_only_with_fast_backtracking() {
         told(refuses),
         [
             "No, I don't have your entry 1.",
-            "S3's: ? ≠ mine: term 2",
+            "S3's log: ? ≠ my log: term 2",
             "Try again from entry 1",
             "nextIndex[S3] 2 → 1"
         ]
     );
     assert_eq!(
         told(&format!("option backtracking on; {refuses}"))[..2],
-        ["No, I don't have your entry 1. Mine is from term 1.", "S3's: term 1 ≠ mine: term 2"]
+        ["No, I don't have your entry 1. Mine is from term 1.", "S3's log: term 1 ≠ my log: term 2"]
     );
 }

@@ -21,7 +21,7 @@ pub(super) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                     <section>
                         <h3>{ translated("Who can win the next election?") }</h3>
                         { for state.named.logs.candidacies().iter().map(|candidacy| votes(candidacy, state)) }
-                        <small>{ translated("A server grants its vote unless its own log is more up-to-date. The log with the later last term wins; on a tie, the longer log wins (§5.4.1).") }</small>
+                        <small>{ translated("A server grants its vote unless its own log is more up-to-date. A log is more up-to-date if it ends in a later term, or ends in the same term and is longer (§5.4.1).") }</small>
                     </section>
                     <section>
                         <h3>{ translated("What can become of each entry?") }</h3>

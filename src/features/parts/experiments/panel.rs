@@ -104,8 +104,7 @@ fn exploration_summary(cx: &FeatureContext<State>) -> String {
             )
         }
         Some(ExploreEnd::TooMany) => tr!(
-            "{states}, including every state up to {depth} steps away. None of them breaks a guarantee. Choose smaller \
-             numbers to check the remaining states, too."
+            "{states}, including every state up to {depth} steps away. None of them breaks a guarantee. Lower the limits to check the remaining states, too."
         ),
         Some(ExploreEnd::Broken(property, story)) => {
             tr!("{} can be broken in {} steps. The shortest example:", translated(property), story.len())
@@ -122,7 +121,7 @@ fn decision_summary(cx: &FeatureContext<State>) -> String {
     let percent = |chance: Chance| chance.permille / 10;
     match decision.chances.step() {
         Some([before, _]) if before.moment.events == 0 => tr!(
-            "It was decided at the beginning, when the servers set their timers. Before that, the chance that {} was {} %.",
+            "The outcome was decided at the beginning, when the servers set their timers. Before that, the chance that {} was {} %.",
             decision.outcome,
             percent(before)
         ),
@@ -200,8 +199,8 @@ fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let chosen = ChooseOutcome(cx.state.outcome.min(outcomes.len() - 1));
     html! {
         <section>
-            <h2>{ translated("When was it decided?") }</h2>
-            <p>{ translated("Goes back to earlier moments, and replays from each one two hundred times, with new random timeouts and delays.") }</p>
+            <h2>{ translated("When was the outcome decided?") }</h2>
+            <p>{ translated("Choose an outcome to find the event that decided it. The run is replayed two hundred times from each of several earlier moments, with new random timeouts and delays.") }</p>
             <div class="acts">
                 { menu("outcome", translatable("Outcome"), outcomes, chosen, on) }
                 { cx.view.visible_buttons([Decide, StopDeciding, ToDecision], on) }
@@ -228,7 +227,7 @@ fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <section>
             <h2>{ translated("What can happen from here?") }</h2>
-            <p>{ translated("Tries every order of events from this moment, including lost, delayed and duplicated messages. More servers and larger numbers take much longer.") }</p>
+            <p>{ translated("Try every possible order of events from this moment, including lost, delayed and duplicated messages. The search takes much longer if you add servers or raise the limits below.") }</p>
             <div class="acts">
                 { for LIMITS.into_iter().enumerate().map(limit) }
                 { cx.view.visible_buttons([Explore, StopExploring], on) }
@@ -249,7 +248,7 @@ fn search(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <section>
             <h2>{ translated("Break it") }</h2>
-            <p>{ translated("Tests other clusters with random faults until a guarantee breaks. Choose a flaw to add a deliberate bug. Without a flaw, nothing should ever break.") }</p>
+            <p>{ translated("Run new clusters with random faults until a guarantee breaks. Choose a flaw to add a deliberate bug. Without a flaw, nothing should ever break.") }</p>
             <div class="acts">
                 <span>{ translated("Flaw") }</span>
                 { menu("suspect", translatable("Flaw"), flaws.collect(), ChooseFlaw(cx.state.flaw), on) }

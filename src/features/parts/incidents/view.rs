@@ -48,7 +48,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div key="invitation" class="incident-head invitation" role="group" aria-labelledby="headline" tabindex="-1">
             <h2 id="headline">{ "Why did your cluster lose its leader?" }</h2>
-            <p>{ "Drop unedited logs from one or all of your servers: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. For any other log, you get a list of the most important errors. " }<b>{ PRIVACY_NOTE }</b></p>
+            <p>{ "Drag in unedited log files from one or more of your etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV servers. For other products, you get a list of the most important errors. " }<b>{ PRIVACY_NOTE }</b></p>
             <div class="incident-acts">
                 if !cx.is_locked(opening::Command::PickFile) {
                     <span class="first">{ labeled_button(opening::Command::PickFile, "Open logs", on) }</span>

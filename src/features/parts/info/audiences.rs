@@ -79,7 +79,7 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
                 ("Write Raft", "Implement the paper's Figure 2 in your browser. Five servers run your code, and \
                     you see their first wrong decision right away.", WriteRaft),
                 ("Catch the bug", "Write a test that passes on correct Raft and fails on a broken version.", Place(Route::Catch)),
-                ("What goes wrong", "Lessons that each break one rule. Start by electing two leaders in the \
+                ("What goes wrong", "Each of these lessons breaks one rule. Start by electing two leaders in the \
                     same term.", lesson("bug-your-turn")),
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
@@ -98,14 +98,14 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
                 ("Compare two settings", "Chart the results of many runs, such as elections with and without \
                     Pre-Vote.", panel(Tab::Experiments)),
             ]),
-            ("Two minutes each", vec![
+            ("Two-minute lessons", vec![
                 ("How long without a leader?", "What the election timeout means for your clients.", lesson("clock-without-leader")),
                 ("Servers around the world", "Which timeouts must change when messages take longer.", lesson("timing-far-apart")),
                 ("One broken link", "How one server can unseat a healthy leader again and again.", lesson("bug-one-broken-link")),
                 ("Adding a server", "Why a new server should catch up before it votes.", lesson("membership-empty-voter")),
                 ("The majority is gone", "Start a new cluster from the last survivor, and see what you \
                     lose.", lesson("ops-last-survivor")),
-                ("Two sites and a witness", "What a server that only votes can do, and what it can't.", lesson("ops-witness")),
+                ("Two sites and a witness", "What a vote-only server can and can't do.", lesson("ops-witness")),
                 ("Before maintenance", "How a leader hands over to another server.", lesson("election-transfer")),
             ]),
         ]),
@@ -113,14 +113,14 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
             ("In a lecture", vec![
                 ("A plan for 90 minutes", "Present a lecture that goes from a single server to Figure 8 of the \
                     paper. A presentation remote is all you need.", Link(LECTURE)),
-                ("A plan for 30 minutes", "The 10-minute path and one election, for a class that has never heard of consensus.", Link(SHORT_LECTURE)),
+                ("A plan for 30 minutes", "Present the 10-minute story and one lesson on elections to a class that is new to consensus.", Link(SHORT_LECTURE)),
                 ("Any lesson", "Open a lesson and choose Present. For each question, you can enter how the \
                     class voted.", Place(Route::Library(LibraryPage::Map))),
             ]),
             ("For slides and notes", vec![
                 ("Make a figure", "Run a cluster, then choose Make a figure under More. Export the captioned \
                     steps as pictures, an HTML tag for your page, or a single HTML file.", Figures),
-                ("A worksheet to print", "Eight exercises for free play, with an answer key.", Link("course/worksheet.html")),
+                ("A worksheet to print", "Eight exercises to do in the playground, with an answer key.", Link("course/worksheet.html")),
                 ("Draw your own logs", "Prepare an exam question: check whether your logs are possible and who \
                     could win an election, then save them as a picture.", Place(Route::Scene(Scene::Exam))),
             ]),
@@ -132,13 +132,12 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
                     them as homework.", WriteRaft),
             ]),
             ("On your own site", vec![
-                ("Download the kit", "A small folder for your site, with an example page. It includes free play \
+                ("Download the kit", "A small folder for your site, with an example page. It includes the playground \
                     and all the lessons, and can display your own figures.", Runs(embed::Command::SaveKit.into())),
                 ("Download the single file", "The playground and all lessons in one HTML file. It works \
                     offline, without a web server.", Runs(embed::Command::SaveSingleFile.into())),
                 ("Embed it in your own pages", "Recipes for MkDocs, Moodle, Canvas, slides, notebooks and more.", Link("course/recipes.html")),
-                ("A course page on elections", "An article with embedded playgrounds that you can link to or \
-                    copy.", Link("course/elections.html")),
+                ("A course page on elections", "Link to this article or copy it, including its embedded playgrounds.", Link("course/elections.html")),
                 ("A course page on replication", "A similar article about log replication.", Link("course/replication.html")),
             ]),
         ]),
@@ -165,14 +164,14 @@ fn screenshot(audience: Audience) -> Screenshot {
             has_dark: true,
             size: (548, 299),
             alt: "A report says that S1 commits entry 1 of an earlier term. Below it are three servers and their logs at that moment.",
-            caption: "The log of a faulty Raft, opened at its first wrong decision.",
+            caption: "The playground shows the first wrong decision in the log of a buggy implementation.",
         },
         Audience::Operators => Screenshot {
             name: "cluster",
             has_dark: true,
             size: (482, 218),
             alt: "A timeline of three etcd servers. Two of them stop, and the third loses seven elections before it becomes the leader again.",
-            caption: "Drawn from the logs of a real etcd cluster, which had no leader for 13.6 s.",
+            caption: "This timeline comes from the logs of a real etcd cluster, which had no leader for 13.6 s.",
         },
         Audience::Lecturers => Screenshot {
             name: "teach",
@@ -180,7 +179,7 @@ fn screenshot(audience: Audience) -> Screenshot {
             size: (574, 371),
             alt: "Five servers in a split network. The leader and one follower have stored a write that the \
                 other three don't have, so the client waits.",
-            caption: "One step of a figure for your slides, made from a run in the playground.",
+            caption: "You can turn a run in the playground into pictures like this for your slides.",
         },
     }
 }
@@ -239,12 +238,12 @@ fn picture(audience: Audience, cx: &ViewContext) -> Html {
 /// Many lecturers have taught with RaftScope, the picture on Raft's own site.
 fn from_raftscope() -> Html {
     const HABITS: [(&str, &str); 7] = [
-        ("Click a server for its state", "Tap it. You also see what it knows about the cluster"),
-        ("Stop, resume, time out, request", "Crash, Restart, Time out and Send here, on its card"),
-        ("Drop a message", "Tap it, and choose Drop"),
+        ("Click a server for its state", "Click the server. You also see what it knows about the cluster"),
+        ("Stop, resume, time out, request", "Click the server, then Crash, Restart, Time out or Send here"),
+        ("Drop a message", "Click the message, then Drop"),
         ("C: a request to the leader", "Send"),
         ("A and T: align or spread the timers", "Align and Stagger, under Details"),
-        ("Space, and the slider for time", "Space, and the timeline. Step goes to the next decision"),
+        ("Space to pause, and the time slider", "Space to pause, and the timeline. Step goes to the next decision"),
         (
             "F: fork, and discard the future",
             "Go back and do something else. The original run is kept as a branch",
@@ -254,7 +253,7 @@ fn from_raftscope() -> Html {
         <section>
             <h3>{ "If you know RaftScope" }</h3>
             <table class="habits">
-                <tr><th scope="col">{ "There" }</th><th scope="col">{ "Here" }</th></tr>
+                <tr><th scope="col">{ "In RaftScope" }</th><th scope="col">{ "Here" }</th></tr>
                 for (there, here) in HABITS { <tr><td>{ there }</td><td>{ here }</td></tr> }
             </table>
         </section>

@@ -38,8 +38,8 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
             { field(state, FormField::Flags, "Your flags or version, if any", &product.write(product.defaults()), on) }
             <h3>{ "Members" }</h3>
             { region_menus(state, FormField::Members, !form.has_named_members(), on) }
-            { field(state, FormField::Members, "Or type their cities, your own sites, or a number", FormField::Members.example(), on) }
-            { field(state, FormField::Ping, "Round-trip times by name, or ping output in the order 1–2, 1–3, 2–3", "oslo - rome: 40 ms\nrtt min/avg/max/mdev = …", on) }
+            { field(state, FormField::Members, "Or type cities, your own site names, or the number of members", FormField::Members.example(), on) }
+            { field(state, FormField::Ping, "Round-trip times between sites, or ping output for each pair of members (1–2, 1–3, 2–3)", "oslo - rome: 40 ms\nrtt min/avg/max/mdev = …", on) }
             if has_clients {
                 <h3>{ "Clients" }</h3>
                 { region_menus(state, FormField::Clients, false, on) }

@@ -82,7 +82,7 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
     }
     act(&mut page, experiments::Command::Decide);
     let words = decision_summary(&page.view_context().for_feature());
-    assert!(words.starts_with("It was decided at the beginning"), "{words}");
+    assert!(words.starts_with("The outcome was decided at the beginning"), "{words}");
     let leader = page.player.world().leader().unwrap();
     page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
     while page.player.world().leader().is_none() {

@@ -35,7 +35,7 @@ pub(super) fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html 
                     oninput={on.reform(|event| Do::Title(input_value(event)).into())} />
             </label>
             <section>
-                <h3>{ translated("To step through") }</h3>
+                <h3>{ translated("Interactive figure") }</h3>
                 <p>{ output(Do::Link(true), "figure-link", translated("Copy link")) }{ output(Do::Embed, "figure-embed", translated("Embed")) }</p>
                 { output(Do::SaveFile, "figure-file", translated("Save as one HTML file")) }
             </section>
@@ -92,9 +92,9 @@ fn steps(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
 fn about(fit: Fit) -> &'static str {
     match fit {
         Fit::Pages => {
-            translated("Pages for A4 or Letter. Several SVG or PNG pages are saved as one ZIP file.")
+            translated("The pages fit A4 or Letter paper. Several SVG or PNG pages are saved as one ZIP file.")
         }
-        Fit::Slides => translated("Slides in 16:9. Several SVG or PNG slides are saved as one ZIP file."),
+        Fit::Slides => translated("The slides are in 16:9 format. Several SVG or PNG slides are saved as one ZIP file."),
         Fit::Cropped | Fit::Frame => translated("One cropped picture, for LaTeX or a web page."),
     }
 }

@@ -75,7 +75,7 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 <h3>{ translated("Read on") }</h3>
                 <p class="also">{ for chapters().filter(is_beyond_path).map(chapter_link) }</p>
                 <h3>{ translated("Build it") }</h3>
-                <p>{ translated("In Write Raft you program these rules one by one, and your code runs in this cluster.") }</p>
+                <p>{ translated("In Write Raft, you implement these rules one by one and watch your code run in a cluster.") }</p>
                 <p class="also">
                     if !is_complete {
                         { way::write_link(1, tr!("Write Raft"), cx) }

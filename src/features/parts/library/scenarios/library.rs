@@ -100,7 +100,7 @@ fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <>
             <p>
                 { translated("In 2013, 45 students answered eight questions after an hour's lecture by Raft's authors. ") }
-                { tr!("{all} of them are lessons here.") }
+                { tr!("The lessons below cover {all} of those questions.") }
             </p>
             <ul class="lessons">{ for study::lessons().map(|lesson| entry(lesson, true, cx, on)) }</ul>
             if is_done {

@@ -69,7 +69,7 @@ fn lines_light_up_in_order_and_show_the_numbers_that_were_compared() {
     let numbers = |rule| line(&page, rule).unwrap().numbers;
     assert_eq!(
         numbers(Rule::AllServers2),
-        [&format!("{candidate}'s: term 1 > mine: term 0"), "→ Be a follower in term 1"]
+        [&format!("{candidate} has: term 1 > I have: term 0"), "→ Be a follower in term 1"]
     );
     assert_eq!(
         numbers(Rule::RequestVote2),

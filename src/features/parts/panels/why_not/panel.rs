@@ -48,7 +48,7 @@ pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             </ol>
             if !is_asked {
                 <p class="note">
-                    { translated("The question depends on what you select: a server, a log entry, or a client's message.") }
+                    { translated("Select a server, a log entry or a client's message to ask a question about it.") }
                 </p>
             }
         </div>

@@ -39,7 +39,7 @@ commands! {
         LikeEtcd = button("like-etcd", "Like etcd", "Use the options and the timeouts of etcd");
         /// Use the options and the timeouts of hashicorp/raft.
         LikeHashicorp = button("like-hashicorp", "Like HashiCorp", "Use the options and the timeouts of hashicorp/raft")
-            .help("Consul, Nomad and Vault use this library. The timeouts are Nomad's");
+            .help("Use Nomad's timeouts and the options of hashicorp/raft, the library in Consul, Nomad and Vault");
         /// Set a value. A slider or a handle was released here.
         Set(WorldSetting, Option<Value>) = button("dial", "", "Change a network, disk, clock or load setting");
         /// Apply the typed value.
@@ -62,12 +62,12 @@ const PRESETS: &[(Preset, Control)] = &[
     (
         Preset::Jittery,
         button("jittery", "jittery", "Jittery network")
-            .help("Use 2–45 ms per message and 1–12 ms per write, and reorder one message in ten"),
+            .help("Make messages take 2–45 ms and disk writes 1–12 ms, and reorder one message in ten"),
     ),
     (
         Preset::Lossy,
         button("lossy", "lossy", "Lossy network")
-            .help("Lose one message in five, and deliver one in twenty twice"),
+            .help("Drop one in five messages, and duplicate one in twenty"),
     ),
     (
         Preset::Chaos,

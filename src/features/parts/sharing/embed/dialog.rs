@@ -260,15 +260,15 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
     };
     html! {
         <>
-            { download(embed::Command::SaveKit, "For your own site, download the kit once. ",
-                "One kit can display all your figures. Unzip it, then follow the steps for HTML or MkDocs.") }
+            { download(embed::Command::SaveKit, "To embed this on your own site, download the kit. ",
+                "You need only one copy for all your figures. Unzip it, then follow the steps for HTML or MkDocs.") }
             <div class="recipes">
                 <section>
                     <h3>{ "In an HTML page" }</h3>
                     <ol>
                         <li>{ "Put the raft-playground folder next to your page." }</li>
                         <li>{ code(Form::Tag, "Paste this into the page:") }</li>
-                        <li>{ "Upload both to your web server." }</li>
+                        <li>{ "Upload the page and the folder to your web server." }</li>
                     </ol>
                     if let Some(root) = cx.screen.root() {
                         <a href={page_href("course/recipes.html", root, &snippet.page)} target="_blank">{ "Recipes for Hugo, mdBook, slides and more" }</a>
