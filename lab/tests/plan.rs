@@ -31,7 +31,7 @@ fn slow_a_plan_from_ping_has_its_figures_its_flags_and_a_crash_that_can_be_run()
 #[test]
 fn a_wrong_value_names_its_option_and_an_unknown_option_is_an_invalid_command() {
     let (status, _, errors) = lab(&["plan", "--members", "eastus,atlantis"]);
-    assert!(status == Some(1) && errors.starts_with("--members: “atlantis” is no region"), "{errors}");
+    assert!(status == Some(1) && errors.starts_with("--members: “atlantis” is not a region"), "{errors}");
     assert_eq!(lab(&["plan", "--regions", "eastus"]).0, Some(2));
 }
 

@@ -57,7 +57,9 @@ impl LibraryPage {
             | LibraryPage::End => "",
             LibraryPage::Recaps => translatable("Recaps of all chapters, ready to print for an exam."),
             LibraryPage::Practice => translatable("The questions get harder, and each uses a new cluster."),
-            LibraryPage::Questions => translatable("Lessons that answer questions from forums and bug trackers."),
+            LibraryPage::Questions => {
+                translatable("Lessons that answer questions from forums and bug trackers.")
+            }
             LibraryPage::Study => translatable("Compare your answers with those of 45 students."),
             LibraryPage::Search => translatable("Type a word, such as snapshot, or ask a question."),
         })

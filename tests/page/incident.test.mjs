@@ -67,7 +67,7 @@ test("I run a cluster leads to Open logs, where one file says which others to ad
 test("lines can be pasted onto the page, or into the field for them", async () => {
   const { page } = await open("?seed=1");
   await bring(page, filesOf("form-text-3.1")[0].buffer.toString());
-  await headline(page, "No leader for 13.6 s: 264a9568 reached no majority.");
+  await headline(page, "No leader for 13.6 s: 264a9568 couldn't reach a majority.");
   await control(page, "incident-close").click();
   await page.getByLabel("Paste log lines").fill(filesOf("form-kubectl")[0].buffer.toString());
   await headline(page, "etcd-cp-3 became leader at 05:03:35");

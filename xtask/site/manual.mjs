@@ -91,7 +91,7 @@ function overview(groups) {
   const lists = groups.map(
     ({ name, documents }) => `## ${name}\n\n${documents.map(({ title, file, about }) => `* [${title}](${file}.md): ${about}\n`).join("")}`,
   );
-  return ["# Manual", "How to learn, teach, embed, implement and operate Raft with Raft Playground.", ...lists].join("\n\n");
+  return ["# Manual", "Guides to Raft Playground for learners, teachers, developers and operators.", ...lists].join("\n\n");
 }
 
 /** @type {(path: string, heading: string, description: string, content: string) => Page} */

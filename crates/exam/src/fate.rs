@@ -67,11 +67,9 @@ impl Fate {
     /// What all fates rest on.
     #[must_use]
     pub fn assumptions() -> String {
-        tr!(
-            "A safe entry may or may not be committed yet: the logs don't show that. \
+        tr!("A safe entry may or may not be committed yet: the logs don't show that. \
              These answers assume that no messages are in flight, the members stay the same, no disk loses data, and \
-             no crash interrupts a write."
-        )
+             no crash interrupts a write.")
     }
 }
 

@@ -317,7 +317,9 @@ impl ClusterLogs {
     #[must_use]
     pub fn advice(&self) -> Option<&'static str> {
         if self.has_untimed_lines {
-            Some("its lines have no timestamps. Copy them with their timestamps, or use kubectl logs --timestamps")
+            Some(
+                "its lines have no timestamps. Copy them with their timestamps, or use kubectl logs --timestamps",
+            )
         } else if let Some((_, advice)) = self.other_system {
             Some(advice)
         } else if !self.unread.is_empty() {

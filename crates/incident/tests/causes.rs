@@ -47,7 +47,11 @@ fn one_line_with_a_cause_gets_that_cause_and_a_next_step_for_its_product() {
         (of("agent.server.raft", "no space left on device"), "disk was full", "Raft directory"),
         (failure("etcdserver: mvcc: database space exceeded"), "quota", "alarm disarm"),
         (failure("walpb: crc mismatch"), "corrupt", "restore a snapshot"),
-        (failure("the member has been permanently removed from the cluster"), "removed", "add the member again"),
+        (
+            failure("the member has been permanently removed from the cluster"),
+            "removed",
+            "add the member again",
+        ),
         (failure("lookup kv-2: no such host"), "didn't resolve", "headless service"),
         (failure("connect: no route to host"), "no route", "firewall"),
         (of("nomad.raft", "Unrecognized msg type 41"), "another version", "Leave the data as it is"),

@@ -383,7 +383,8 @@ fn with_only_warnings_the_answer_says_why_it_knows_less_and_nothing_false() {
         let claim = Reality::of(&recording).refutes(&incident).or(false_absence(&recording, &incident));
         let sees_leaders =
             incident.episodes.iter().any(|episode| matches!(episode.kind, EpisodeKind::Leads(_)));
-        let says_why = sees_leaders || incident.notes.iter().any(|note| note.contains("INFO level") || note.contains("level INFO"));
+        let says_why = sees_leaders
+            || incident.notes.iter().any(|note| note.contains("INFO level") || note.contains("level INFO"));
         let fault = claim.or((!says_why).then(|| "no word about the level".to_owned()));
         wrong.extend(fault.map(|fault| format!("{}: {fault}", recording.name)));
     }

@@ -323,7 +323,10 @@ pub(crate) fn read(product: Product, text: &str, reading: &mut Reading) -> Resul
     }
     for name in ["replicaCount", "replicas", "bootstrap_expect"] {
         let ignored = |at| {
-            [name.to_owned(), format!("{} is ignored: the plan uses the members that you chose", words.get(at))]
+            [
+                name.to_owned(),
+                format!("{} is ignored: the plan uses the members that you chose", words.get(at)),
+            ]
         };
         reading.extend(words.position(name).map(ignored));
     }

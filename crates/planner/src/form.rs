@@ -208,7 +208,14 @@ impl PlanForm {
             });
             let time = seconds.or(times::micros(text)).filter(|time| *time <= times::LONGEST);
             let time = time.ok_or_else(|| {
-                (field, format!("“{}” is not a time of 10 s or less: write something like {}", self.value(field), field.example()))
+                (
+                    field,
+                    format!(
+                        "“{}” is not a time of 10 s or less: write something like {}",
+                        self.value(field),
+                        field.example()
+                    ),
+                )
             })?;
             reading.extend(loose.as_ref().and_then(|loose| loose.note(time)));
             let why = match seconds {

@@ -264,7 +264,9 @@ impl Forecast {
                 _ if from == to => "the outage after a crash stays the same".to_owned(),
                 None if other.takeovers.is_empty() => to,
                 None => format!("a crash leaves the cluster without a leader for {to}"),
-                Some((before, after)) if after < before => format!("the outage after a crash shrinks from {from} to {to}"),
+                Some((before, after)) if after < before => {
+                    format!("the outage after a crash shrinks from {from} to {to}")
+                }
                 _ => format!("the outage after a crash grows from {from} to {to}"),
             };
             let stability = match (own.stability.losses, other.stability.losses) {

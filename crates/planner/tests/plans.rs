@@ -155,7 +155,10 @@ fn beyond_its_lease_no_leader_of_nomad_lasts_and_a_higher_multiplier_helps() {
         "This cluster has no leader most of the time. A write takes longer than a leader lasts."
     );
     let text = &report.sections[3].text;
-    assert!(text.contains("lease of 500 ms") && text.ends_with("the needless leader changes stop."), "{text}");
+    assert!(
+        text.contains("lease of 500 ms") && text.ends_with("the needless leader changes stop."),
+        "{text}"
+    );
     assert_eq!(report.settings[1], "server { raft_multiplier = 2 }");
 }
 

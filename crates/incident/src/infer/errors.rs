@@ -74,8 +74,9 @@ impl InsightsBuilder<'_> {
                 (_, None) => format!(" from {} on", analysis.time(from)),
             };
             cause.summary = format!("{} {what}{when}{status}: {}.", analysis.name(server), cause.summary);
-            let exits = (1 < deaths.len())
-                .then(|| format!("It exited {}, most recently at {}.", times(deaths.len()), analysis.time(to)));
+            let exits = (1 < deaths.len()).then(|| {
+                format!("It exited {}, most recently at {}.", times(deaths.len()), analysis.time(to))
+            });
             let back = back.map(|back| format!("It was running again at {}.", analysis.time(back)));
             let detail: Vec<String> = exits.into_iter().chain(back).collect();
             cause.lines.extend(lines(deaths.iter().copied()));
@@ -270,7 +271,8 @@ impl InsightsBuilder<'_> {
         let said = |unnamed: &str| {
             let who =
                 if first.servers.is_empty() { unnamed.to_owned() } else { analysis.names(&first.servers) };
-            let like = if 1 < first.count && group.said != first.message { " or a similar message" } else { "" };
+            let like =
+                if 1 < first.count && group.said != first.message { " or a similar message" } else { "" };
             format!("{who} logged “{}”{like} {}.", group.said, times(first.count))
         };
         let summary = match leader {

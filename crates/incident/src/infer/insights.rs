@@ -21,7 +21,8 @@ use crate::time::{MINUTE, Millis, SECOND, at_least, duration};
 /// A campaign this long after a slow write may still follow from it.
 const AFTER_SLOW_WRITE: Millis = 5 * SECOND;
 
-const UNKNOWN_END: &str = "Election wins are logged only at the INFO level, so the end of the outage is unknown.";
+const UNKNOWN_END: &str =
+    "Election wins are logged only at the INFO level, so the end of the outage is unknown.";
 
 /// Collects insights, and reports each trouble once.
 pub(super) struct InsightsBuilder<'a> {
@@ -698,8 +699,9 @@ impl<'a> InsightsBuilder<'a> {
             _ => None,
         };
         let longest = between(&analysis.proofs, from, to).iter().filter_map(waited).max();
-        let when = longest
-            .map_or(analysis.at(from), |since| format!(" for {}, as of {}", duration(since), analysis.time(to)));
+        let when = longest.map_or(analysis.at(from), |since| {
+            format!(" for {}, as of {}", duration(since), analysis.time(to))
+        });
         let summary = format!("{disconnected} had no contact with {name}{when}.");
         self.add(
             InsightKind::Absent,
@@ -776,7 +778,10 @@ impl<'a> InsightsBuilder<'a> {
                 ),
                 analysis.remarks.iter().map(|remark| remark.line).collect(),
             ),
-            None => (format!("The logs show {trouble}, but don't say which server is the leader."), lines(&analysis.proofs)),
+            None => (
+                format!("The logs show {trouble}, but don't say which server is the leader."),
+                lines(&analysis.proofs),
+            ),
         };
         let advice =
             "If there was trouble, add the logs of all servers from a few minutes before it.".to_owned();

@@ -404,7 +404,10 @@ impl<'a> LeaderLoss<'a> {
         let (first, name) = (rounds.first()?, self.analysis.name(other));
         let lost_contacts = [self.lost_contacts(true), self.lost_contacts(false)].concat();
         Some(Diagnosis {
-            summary: format!("{name} didn't hear from {} for a while, and forced an election when contact resumed", self.name),
+            summary: format!(
+                "{name} didn't hear from {} for a while, and forced an election when contact resumed",
+                self.name
+            ),
             advice: format!(
                 "Look at the link between {name} and {}. With pre-vote, the leader would have stayed.",
                 self.name

@@ -103,9 +103,9 @@ fn about_leaders(subject: &Episode, run: &Experiment) -> Option<String> {
     let has_no_values =
         !world.hosts().iter().any(has_values) && run.chronicle().committed().1 > leader.last_commit_index();
     match subject.kind {
-        Kind::Election(_) if has_won && has_no_values && leader.log().last_term() < leader.term() => Some(
-            tr!("The entries are still on disk. Commit a new write to bring the values back."),
-        ),
+        Kind::Election(_) if has_won && has_no_values && leader.log().last_term() < leader.term() => {
+            Some(tr!("The entries are still on disk. Commit a new write to bring the values back."))
+        }
         Kind::Election(_) => old_leader(world),
         Kind::StepDown { .. } => Some(tr!("{} leads term {}.", leader.id(), leader.term())),
         _ => None,

@@ -120,10 +120,7 @@ impl Speaker<'_> {
             let waiting =
                 self.world.peers(server).intersection(members).without(server).difference(request.sent_to);
             let progress = (!waiting.is_empty()).then(|| {
-                tr!(
-                    "The leader is waiting for a reply before it sends the entry to {}.",
-                    servers(waiting)
-                )
+                tr!("The leader is waiting for a reply before it sends the entry to {}.", servers(waiting))
             });
             let detail = tr!("{server} commits it once a majority has stored it.");
             Words {
@@ -212,7 +209,8 @@ fn why_overwritten(request: &Request) -> String {
 
 fn redirect(receipt: &Receipt) -> String {
     let follower = receipt.redirected_by.filter(|follower| *follower != receipt.server);
-    follower.map_or_else(String::new, |follower| tr!("{follower} redirected the request to {}.", receipt.server))
+    follower
+        .map_or_else(String::new, |follower| tr!("{follower} redirected the request to {}.", receipt.server))
 }
 
 fn state(key: Key, value: Option<i64>) -> String {

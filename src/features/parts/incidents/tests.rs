@@ -26,7 +26,7 @@ fn headline(page: &Page) -> &str {
 fn logs_of_the_same_cluster_are_added_and_those_of_another_one_replace_them() {
     let mut page = page();
     run(&mut page, files::Command::OpenChunk(file("etcd-json-quorum-lost", "node-2")));
-    assert!(headline(&page).contains("reached no majority"));
+    assert!(headline(&page).contains("couldn't reach a majority"));
     run(
         &mut page,
         files::Command::OpenFiles(
@@ -103,7 +103,7 @@ fn a_text_with_errors_is_taken_for_a_log_and_beside_open_logs_so_is_any_text() {
     run(&mut page, pasted("Error: the key of this node is too short"));
     assert!(headline(&page).contains("the key of this node is too short"));
     run(&mut page, pasted("all is well"));
-    assert_eq!(headline(&page), "The logs show no error, and don't say who leads.");
+    assert_eq!(headline(&page), "The logs show no error, but don't say which server is the leader.");
 }
 
 #[test]

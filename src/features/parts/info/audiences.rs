@@ -243,7 +243,10 @@ fn from_raftscope() -> Html {
         ("Drop a message", "Click the message, then Drop"),
         ("C: a request to the leader", "Send"),
         ("A and T: align or spread the timers", "Align and Stagger, under Details"),
-        ("Space to pause, and the time slider", "Space to pause, and the timeline. Step goes to the next decision"),
+        (
+            "Space to pause, and the time slider",
+            "Space to pause, and the timeline. Step goes to the next decision",
+        ),
         (
             "F: fork, and discard the future",
             "Go back and do something else. The original run is kept as a branch",

@@ -91,10 +91,12 @@ fn steps(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
 /// What the files are like.
 fn about(fit: Fit) -> &'static str {
     match fit {
-        Fit::Pages => {
-            translated("The pages fit A4 or Letter paper. Several SVG or PNG pages are saved as one ZIP file.")
+        Fit::Pages => translated(
+            "The pages fit A4 or Letter paper. Several SVG or PNG pages are saved as one ZIP file.",
+        ),
+        Fit::Slides => {
+            translated("The slides are in 16:9 format. Several SVG or PNG slides are saved as one ZIP file.")
         }
-        Fit::Slides => translated("The slides are in 16:9 format. Several SVG or PNG slides are saved as one ZIP file."),
         Fit::Cropped | Fit::Frame => translated("One cropped picture, for LaTeX or a web page."),
     }
 }
