@@ -44,7 +44,9 @@ for (const viewport of [
 }
 
 test("a request has a wire, travels as a hollow cell, and ends as a full one, and the headline follows it", async () => {
-  const { page, errors } = await freePlay({ width: 1366, height: 650 });
+  // After the start page, one of its writes may still be under way, and the count of copies would be about that write.
+  const { page, errors } = await open("playground/?seed=1", { viewport: { width: 1366, height: 650 }, firstVisit: true });
+  await shows(page, (root) => root.querySelector(".playing .you-button"));
   const sees = (selector, words = "") =>
     shows(page, (root, [selector, words]) => root.querySelector(selector)?.textContent.includes(words), [selector, words]);
   await named(page, "Send a request").click();
