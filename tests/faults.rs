@@ -131,7 +131,7 @@ fn a_server_with_a_full_disk_runs_until_its_next_write_and_then_says_why_it_stop
     cluster.request("set x 2").until("S2 stops", |c| c.world.server(S2).is_none());
     let sentence = scenario::narrate(stops(&cluster)[0]).expect("it has a sentence");
     assert_eq!((&*sentence.headline, sentence.server), ("S2 stops, because its disk is full", Some(S2)));
-    assert!(sentence.detail.starts_with("It couldn't write entry 2. "), "{}", sentence.detail);
+    assert!(sentence.detail.starts_with("It couldn't write entry 2,"), "{}", sentence.detail);
     assert_eq!(cluster.restart(S2).log(S2).len(), 1, "what was durable stays");
 }
 

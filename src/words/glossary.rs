@@ -59,7 +59,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "split brain",
         &["split-brain"],
         Some("story-2-sold-twice"),
-        "Two parts of a cluster both confirm changes, so their data diverges. Raft prevents this by requiring a majority.",
+        "Two parts of a cluster both confirm changes, so their data differs. Raft prevents this by requiring a majority.",
     ),
     word(
         "election",
@@ -101,7 +101,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "timer",
         &["timers", "election timer", "election timers"],
         Some("story-2-sold-twice"),
-        "A countdown of how much longer a server will wait for a leader.",
+        "It shows how much longer a server will wait for a leader.",
     ),
     word(
         "election timeout",
@@ -127,7 +127,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "consistency check",
         &[],
         Some("log-turned-away"),
-        "A follower accepts new entries only if its preceding entry has the same index and term as the leader's.",
+        "A follower takes new entries only if its entry before them has the same index and term as the leader's.",
     ),
     word(
         "committed",
@@ -199,7 +199,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "lease",
         &["leases"],
         Some("read-lease-drift"),
-        "A short period in which the leader answers reads without asking the followers. It relies on accurate clocks.",
+        "A short time in which the leader answers reads on its own. It's only safe if the clocks are right.",
     ),
     word(
         "check-quorum",
@@ -242,7 +242,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "matchIndex",
         &[],
         Some("log-you-walk-back"),
-        "The last entry where a follower's log is known to match the leader's.",
+        "The last entry up to which the leader knows that a follower's log matches its own.",
     ),
     word(
         "persistent",

@@ -240,7 +240,7 @@ fn typed_text_is_never_lost() {
     );
     act(&mut page, lesson::Command::Open("log-figure-7"));
     assert!(page.state::<scenarios::State>().text(&page.player).starts_with("title Repairing logs"));
-    assert!(page.player.notices.list()[0].text.contains("kept"));
+    assert!(page.player.notices.list()[0].text.contains("was saved"));
     act(&mut page, scenarios::Command::BringBack);
     assert_eq!(
         (

@@ -201,7 +201,7 @@ fn captions_stay_text() {
         assert_eq!(captions(&mut reader)[1], caption.replace('\n', " "));
     }
     update(&mut page, reword(1, &(long + "!")));
-    assert!(page.player.notices.list()[0].text.contains("was cut"));
+    assert!(page.player.notices.list()[0].text.contains("was shortened"));
 }
 
 #[test]
