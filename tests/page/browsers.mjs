@@ -105,7 +105,7 @@ const JOURNEYS = {
       ["return 1 +* 2;", `Line ${line}: `],
       ["\nreturn lastterm;", `Line ${line + 1}: `],
       [`try { importScripts("${site.url}parts.js"); } catch ({ name }) { throw new Error(origin + " " + name); }`, "null NetworkError"],
-      ["while (true) {}", "never comes to its end"],
+      ["while (true) {}", "never finishes"],
       [EXERCISES[10].solution, "followed Raft"],
     ]) {
       await type(browser, code);

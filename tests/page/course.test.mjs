@@ -314,7 +314,7 @@ for (const viewport of sampleOf(
       if (path.includes("elections")) {
         await come(page, "voting");
         await section(page, "voting").getByRole("button", { name: "wait for a leader" }).click();
-        await section(page, "voting").getByText("Yes. Its own vote").waitFor();
+        await section(page, "voting").getByText("Yes. With its own vote").waitFor();
       }
       for (const [colorScheme, rules] of [
         ["light", {}],
