@@ -77,5 +77,5 @@ test("every text names the same oldest browsers", () => {
     const named = read(file).match(/(\d+), Firefox (\d+), Safari ([\d.]+),/);
     assert.deepEqual(named?.slice(1).map(Number), [chrome, firefox, safari], file);
   }
-  assert.ok(read("docs/embedding.md").includes(`From Chrome ${RUNS_IN.chrome} and Safari ${RUNS_IN.safari} on`));
+  assert.ok(read("docs/embedding.md").includes(`Chrome ${RUNS_IN.chrome} to ${chrome - 1} and Safari ${RUNS_IN.safari} to `));
 });
