@@ -190,7 +190,7 @@ fn the_error_of_a_table_or_a_list_has_its_own_cause() {
             "line 3 (“oslo;lyon;1.200”) has “1.200”, whose point may",
         ),
         (",oslo,rome\noslo,4E-01,4E+01\nrome,4E+01,4E-01", "line 2 (“oslo,4E-01,4E+01”) has “4E-01” instead"),
-        (&long, "up to 20 KB"),
+        (&long, "limited to 20 KB"),
     ] {
         assert!(error(text).contains(cause), "{text}: {}", error(text));
     }
