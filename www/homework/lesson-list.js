@@ -66,7 +66,7 @@ function row({ name, title, points, minutes, path, box }, onPreview) {
 
 /** @param {Choice[]} chosen */
 function total(chosen) {
-  if (chosen.length === 0) return "No lessons are selected from the list.";
+  if (chosen.length === 0) return "You haven’t selected any lessons from the list.";
   const sum = (/** @type {"points" | "minutes"} */ what) => chosen.reduce((sum, choice) => sum + choice[what], 0);
   const rest = chosen.every(({ minutes }) => minutes) ? "" : " without Write Raft";
   const time = sum("minutes") ? `, about ${counted(sum("minutes"), "minute")}${rest}` : "";

@@ -49,16 +49,15 @@ impl Fate {
     pub fn sentence(&self) -> String {
         match self {
             Fate::Safe => tr!(
-                "It is safe: no server without it can be elected, so it is in the log of every future leader."
+                "This entry is safe. Only servers that have the entry can be elected, so every future leader will have it."
             ),
             Fate::Open { .. } => {
                 tr!(
-                    "It isn't committed, so no server may apply it. Depending on who becomes the leader, it could \
-                     still be committed or replaced."
+                    "This entry isn't committed, so no server may apply it yet. Depending on which server becomes the leader, the entry could be either committed or replaced."
                 )
             }
             Fate::Doomed => {
-                tr!("It can never be committed, because no server that has it can become the leader.")
+                tr!("This entry can never be committed, because none of the servers that have it can become the leader.")
             }
             Fate::Unknown => tr!("We can't tell. It may depend on a log that isn't given."),
         }
@@ -67,9 +66,7 @@ impl Fate {
     /// What all fates rest on.
     #[must_use]
     pub fn assumptions() -> String {
-        tr!("A safe entry may or may not be committed yet: the logs don't show that. \
-             These answers assume that no messages are in flight, the members stay the same, no disk loses data, and \
-             no crash interrupts a write.")
+        tr!("The logs alone don't show whether a safe entry has already been committed. These answers assume that no messages are in flight, the members stay the same, no disk loses data, and no crash interrupts a write.")
     }
 }
 

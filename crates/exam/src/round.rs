@@ -66,10 +66,10 @@ impl Round {
         let (Round { term, leader, .. }, voters) = (self, names(self.voters));
         let (first, last) = (self.inherits + 1, self.inherits + self.adds);
         match self.adds {
-            0 => tr!("{leader} gets a vote from {voters}, and wins term {term}. It adds no entry."),
-            1 => tr!("{leader} gets a vote from {voters}, and wins term {term}. It adds entry {last}."),
+            0 => tr!("{leader} wins term {term} with the support of {voters}, and adds no entry."),
+            1 => tr!("{leader} wins term {term} with the support of {voters}, and adds entry {last}."),
             _ => tr!(
-                "{leader} gets a vote from {voters}, and wins term {term}. It adds entries {first} to {last}."
+                "{leader} wins term {term} with the support of {voters}, and adds entries {first} to {last}."
             ),
         }
     }

@@ -25,13 +25,13 @@ pub(crate) fn text(&Blueprint { product, timeouts, .. }: &Blueprint) -> String {
     let pre_vote = if timeouts.pre_vote {
         let older = format!("{} {major}.{}", product.program(), minor - 1);
         format!(
-            "Pre-Vote is on, as it is by default since {first}. If you run an older version, enter it in the flags field, for example “{older}”."
+            "Pre-Vote is on, which has been the default since {first}. If you run an older version, enter it in the flags field, for example “{older}”."
         )
     } else {
-        format!("Pre-Vote is off, as it is by default before {first}.")
+        format!("Pre-Vote is off, which was the default before {first}.")
     };
     let measured = if product.runs_etcd() {
-        "We compared the simulation with a real three-member cluster (etcd 3.4.16 with Pre-Vote). The simulated outages were up to 12\u{a0}% shorter."
+        "We compared the simulation with a real three-member cluster (etcd 3.4.16 with Pre-Vote). The simulated outages were up to 12\u{a0}% shorter than the real ones."
     } else {
         "The simulation uses the timers and the lease of hashicorp/raft. We compared it with real three-server clusters (Nomad 1.11.3 and Consul 1.7.3) on one machine. The simulated outages were within 20\u{a0}% of the real ones. Not measured: Vault, slow disks, and writes. \
          A real leader writes to its disk before it sends an entry, so add one disk write to each write time."

@@ -130,18 +130,18 @@ impl Forecast {
             }
             0 => "One crash stops this cluster".to_owned(),
             _ if own.takeovers.is_empty() => "No leader lasts in this cluster".to_owned(),
-            _ => format!("After a crash, no leader for {}", own.outage(500)),
+            _ => format!("After a crash, there is no leader for {}", own.outage(500)),
         };
         let sites: Vec<&str> =
             blueprint.leaders().into_iter().map(|member| blueprint.site_of(member)).collect();
         let distance = match blueprint.members.len() {
             1 => String::new(),
-            _ => format!(", up to {} apart", rounded(blueprint.longest_round_trip())),
+            _ => format!(". The longest round trip between two members takes {}", rounded(blueprint.longest_round_trip())),
         };
         Some(PlanReport {
             headline: format!("{crash}. A write takes {}.", self.write_range()),
             cluster: format!(
-                "{}: {} in {}{distance}. A disk write usually takes {}, but one in a hundred takes {}.",
+                "This plan assumes {}. The cluster has {} in {}{distance}. A disk write usually takes {}, but one in a hundred takes {}.",
                 assumptions::program(blueprint),
                 members(blueprint.members.len()),
                 list(&sites),
@@ -157,7 +157,7 @@ impl Forecast {
             ],
             settings: self.studies.iter().map(|study| product.write(study.blueprint.timeouts)).collect(),
             method: format!(
-                "Simulated: {} crashes, and {} writes for each write time. Clients send one write at a time, directly to the leader. Load, packet loss and machine pauses are not simulated, so leave a margin.",
+                "These results come from {} simulated crashes, and from {} simulated writes for each combination of leader site and client site. Clients send one write at a time, directly to the leader. Load, packet loss and machine pauses are not simulated, so allow a safety margin.",
                 own.takeovers.len(),
                 self.writes.iter().map(Vec::len).max().unwrap_or(0),
             ),
@@ -188,7 +188,7 @@ impl Forecast {
                 [blueprint.site_of(leader).to_owned()].into_iter().chain(cells.iter().map(cell)).collect(),
             );
         }
-        let text = "Each cell shows the median time, with the worst in 100 writes in parentheses. Any member may become the leader."
+        let text = "Each cell shows the median write time, followed by the 99th percentile in parentheses. Check every row, because any member can become the leader."
             .to_owned();
         ReportSection { topic: ReportTopic::Writes, title: "How long a write takes".to_owned(), rows, text }
     }
@@ -218,7 +218,7 @@ impl Forecast {
                 &next.join(", "),
             ]));
         }
-        let text = "Measured from the crash until a new leader has committed an entry.".to_owned();
+        let text = "Each outage is measured from the crash until a new leader has committed an entry. “Worst in 100” is the 99th percentile.".to_owned();
         ReportSection {
             topic: ReportTopic::Crashes,
             title: "How long there is no leader after a crash".to_owned(),

@@ -255,7 +255,7 @@ fn the_report_repeats_each_value_and_says_what_it_assumes() {
         "members 1 and 2: 0.4 ms",
         "members 1 and 3: 240 ms",
         "16 ms, because 0.016 looks like seconds",
-        "Pre-Vote is on, as it is by default since etcd 3.5",
+        "Pre-Vote is on, which has been the default since etcd 3.5",
         "etcd 3.4.16",
     ] {
         assert!(text.contains(words), "{words}: {text}");

@@ -140,7 +140,7 @@ fn a_link_keeps_the_plan_without_the_names_of_hosts() {
 fn vault_says_that_it_is_not_measured() {
     let report = report(&[(FormField::Product, "vault")]);
     assert!(
-        report.cluster.starts_with("Vault 1.18 or later, with Pre-Vote (not measured)"),
+        report.cluster.starts_with("This plan assumes Vault 1.18 or later, with Pre-Vote (not measured)"),
         "{}",
         report.cluster
     );

@@ -237,7 +237,7 @@ function folded(lines, isAbove) {
     : edge < 0
       ? [lines, []]
       : [lines.slice(0, edge), lines.slice(edge)];
-  const summary = isAbove ? tr(`${far.length} given lines above`) : tr(`${far.length} given lines below`);
+  const summary = isAbove ? tr(`${far.length} lines of provided code above`) : tr(`${far.length} lines of provided code below`);
   const fold = 0 < far.length && make("details", {}, make("summary", {}, summary), far);
   return isAbove ? [fold, near] : [near, fold];
 }

@@ -14,7 +14,7 @@ export const EXERCISES = [
       "Time is divided into terms, and each begins with an election. A candidate needs three of the five votes, so a term can't have two leaders, as long as each server votes only once.",
     ),
     task: tr(
-      "Change `vote`, which says yes to every candidate of the current term. A server keeps its term in `currentTerm`, and its vote in that term in `votedFor`.",
+      "Right now, the `vote` function says yes to every candidate in the current term. Change the function so that a server votes for only one candidate per term. `currentTerm` holds the server's term, and `votedFor` holds the candidate it voted for.",
     ),
     figure: quotation("Reply false if term < currentTerm. If votedFor is null or candidateId, … grant vote."),
     source: tr("Figure 2, RequestVote RPC"),

@@ -27,7 +27,7 @@ pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
         <div class="exam-editor">
             <h2>{ heading }</h2>
             if state.quiz.is_none() {
-                <p>{ translated("Each cell is an entry and shows its term. Choose a term, then tap a cell. To delete an entry and all later ones, choose Erase instead.") }</p>
+                <p>{ translated("Each cell is a log entry, and the number in the cell is the entry's term. Choose a term, then tap a cell. To delete an entry and all later ones, choose Erase instead.") }</p>
                 { pens(state, on) }
             }
             { grid(state, on) }
@@ -42,7 +42,7 @@ pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                 if state.error.is_none() {
                     for remark in &state.named.remarks { <p role="status">{ remark.clone() }</p> }
                 }
-                <small>{ translated("Write “S2: ?” for an unknown log and “S2: -” for an empty log. To include the current term, write “S2 term 4: 1 1”.") }</small>
+                <small>{ translated("Write “S2: ?” for an unknown log and “S2: -” for an empty log. You can also give a server's current term. For example, “S2 term 4: 1 1” means that S2 is in term 4 and has two entries from term 1.") }</small>
                 <div class="exam-row">
                     { menu("exam-servers", translatable("Size of the cluster"), sizes.collect(), exam::Command::Resize(state.named.logs.servers().len()), on) }
                     { cx.view.visible_buttons([exam::Command::CopyLink], on) }

@@ -48,7 +48,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div key="invitation" class="incident-head invitation" role="group" aria-labelledby="headline" tabindex="-1">
             <h2 id="headline">{ "Why did your cluster lose its leader?" }</h2>
-            <p>{ "Drag in unedited log files from one or more of your etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV servers. For other products, you get a list of the most important errors. " }<b>{ PRIVACY_NOTE }</b></p>
+            <p>{ "Drag in unedited log files from one or more of your etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV servers. If your logs come from another product, this page lists only the most important errors. " }<b>{ PRIVACY_NOTE }</b></p>
             <div class="incident-acts">
                 if !cx.is_locked(opening::Command::PickFile) {
                     <span class="first">{ labeled_button(opening::Command::PickFile, "Open logs", on) }</span>
@@ -62,7 +62,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     { line_to_copy(name, line, incidents::Command::CopyCommand(line), on) }
                 }
             </ul>
-            <small>{ "Run the command on each server (with kubectl, once is enough). For Consul, Nomad or Vault, substitute your own unit, namespace, label or container." }</small>
+            <small>{ "Run one of these commands on each server. The kubectl command only needs to run once. For Consul, Nomad or Vault, replace the unit, namespace, label or container name with your own." }</small>
         </div>
     }
 }

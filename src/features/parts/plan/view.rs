@@ -68,7 +68,7 @@ fn answer(cx: &FeatureContext<State>, report: &PlanReport, on: &Callback<Command
             </div>
             <div class="compared">{ compared.map(|compared| section(&compared, cx.view.visible_buttons([plan::Command::Adopt], on))) }</div>
             { for report.sections.iter().map(|one| section(one, more(one.topic))) }
-            <small>{ &report.method }{ " Round trips between regions: Microsoft Azure, CC BY 4.0." }</small>
+            <small>{ &report.method }{ " The round-trip times between regions are published by Microsoft Azure under the CC BY 4.0 license." }</small>
         </>
     }
 }
