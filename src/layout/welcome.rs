@@ -61,7 +61,7 @@ fn choices(cx: &ViewContext, on: &Callback<Command>) -> Html {
 fn caption(cx: &ViewContext) -> String {
     match cx.player.world().leader() {
         Some(leader) if !cx.player.has_changed_run() => {
-            tr!("{leader} copies each write to the others. What if it crashes?")
+            tr!("{leader} copies each write to the others. What if {leader} crashes?")
         }
         _ => narrated(cx),
     }

@@ -37,28 +37,28 @@ pub struct Paper {
 /// The page *The paper*.
 pub const PAPER: Paper = translatable(Paper {
     before: [
-        "Diego Ongaro and John Ousterhout published Raft in 2014. Many engineers found Paxos, the usual choice then, hard to learn. So Raft splits consensus into parts that you can study one at a time. This course does the same.",
-        "You don't have to read the paper, but now you can. In the lessons, “§5.2” and “Figure 8” refer to the paper's extended version. “Thesis” means Ongaro's dissertation, which adds details.",
-        "One page is worth keeping open. **Figure 2** holds the core of Raft in four boxes:",
+        "Diego Ongaro and John Ousterhout published Raft in 2014. The usual consensus algorithm at the time was Paxos, which many engineers found hard to learn. To be easier to learn, Raft splits consensus into parts that you can study separately. This course does the same.",
+        "You don't have to read the paper, but the story has prepared you for it. In the lessons, “§5.2” and “Figure 8” refer to the paper's extended version. “Thesis” means Ongaro's dissertation, which adds details.",
+        "The most useful page of the paper is **Figure 2**, which summarizes Raft in four boxes:",
     ],
     boxes: [
-        ["**State**", "What does a server remember? Your servers kept their term, their vote and their log."],
+        ["**State**", "What does a server remember? In the story, your servers kept their term, their vote and their log."],
         [
             "**RequestVote**",
-            "When does a candidate get a vote? Your servers refused a candidate whose log was behind.",
+            "When does a candidate get a vote? In the story, your servers refused a candidate whose log was behind.",
         ],
         [
             "**AppendEntries**",
-            "How do followers copy the leader's log? You replaced Ben's old request with Ana's.",
+            "How do followers copy the leader's log? In the story, you replaced Ben's old request with Ana's.",
         ],
         [
             "**Rules for Servers**",
-            "When does each server act? You waited for a majority before you said “sold”.",
+            "When does each server act? In the story, you waited for a majority before you sold the seat.",
         ],
     ],
     after: [
-        "It looks dense, but the shop needs each rule. If a rule puzzles you, ask what would happen to Ana's ticket without it.",
-        "If you go deeper, you will see notes such as “Leaders 4”. That means the fourth rule for leaders in Figure 2.",
+        "Figure 2 looks dense, but every rule is necessary. If a rule puzzles you, imagine the story's ticket shop without that rule. What could happen to Ana's ticket?",
+        "Later lessons and the playground cite these rules by short names. For example, “Leaders 4” means the fourth rule for leaders in Figure 2.",
     ],
 });
 
@@ -156,7 +156,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
         ],
         trap: "Two servers can lead at the same time, in different terms.",
-        skill: "Explain how a leader is elected, and why a term can't have two.",
+        skill: "Explain how a leader is elected, and why a term can't have two leaders.",
     },
     Notes {
         about: "How a write reaches every server.",
@@ -233,7 +233,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
         ],
         trap: "A repeated request can be in the log twice, but it is only carried out once.",
-        skill: "Explain how Raft avoids double charges and out-of-date answers.",
+        skill: "Explain how Raft avoids running a request twice or giving an out-of-date answer.",
     },
     Notes {
         about: "Log compaction: keeping the log short.",

@@ -146,7 +146,7 @@ impl Situation {
             Situation::Led(_, _, Remark::Cut) => tr!("Some links are cut, but its side has a majority."),
             Situation::Led(_, _, Remark::Alone) => tr!("A single server is its own majority."),
             Situation::Led(_, _, Remark::None) => {
-                tr!("The gray dots are its heartbeats. What if it crashes?")
+                tr!("The gray dots are heartbeats. What if the leader crashes?")
             }
         }
     }

@@ -28,22 +28,22 @@ commands! {
                    logs and messages");
         /// Add a voter. The server is created first if it does not exist.
         AddVoter(ServerId) = button("add-voter", "Add", "Add as voter")
-            .help("Add it as a voting member (thesis 4.1)");
+            .help("Add this server as a voting member (thesis 4.1)");
         /// Add a learner.
         AddLearner(ServerId) = button("add-learner", "Add as learner", "Add as learner")
-            .help("Send it the log, but give it no vote (thesis 4.2.1)");
+            .help("Send this server the log, but give it no vote (thesis 4.2.1)");
         /// Make a learner a voter.
         Promote(ServerId) = button("promote", "Promote", "Make it a voter")
             .help("Give it a vote from now on (thesis 4.2.1)");
         /// Make a voter a learner.
         Demote(ServerId) = button("demote", "Demote", "Make it a learner")
-            .help("Remove its vote, but keep sending it the log");
+            .help("Remove this server's vote, but keep sending it the log");
         /// Remove a server.
         Remove(ServerId) = button("remove", "Remove", "Remove from the cluster")
-            .help("Remove it from the cluster (thesis 4.1)");
+            .help("Remove this server from the cluster (thesis 4.1)");
         /// Transfer leadership to a server.
         HandOver(ServerId) = button("lead", "Make leader", "Make it the leader")
-            .help("Transfer leadership to it (thesis 3.10)");
+            .help("Transfer leadership to this server (thesis 3.10)");
         /// Make a client give up its request.
         GiveUp(ClientId) = button("give-up", "Give up", "Give up on the request")
             .help("Stop waiting for an answer. The request may still take effect");

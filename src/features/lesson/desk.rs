@@ -149,9 +149,9 @@ fn confirmations(decisions: &[Decision], leader: &Host, names: Names<'_>) -> Sho
 fn own_state(you: &Host) -> String {
     let (id, term) = (you.id(), you.term());
     match you.vote() {
-        _ if you.leading().is_some() => tr!("You, {id}: leader of term {term}"),
-        Some(vote) => tr!("You, {id}: term {term}, voted for {vote}"),
-        None => tr!("You, {id}: term {term}, haven't voted"),
+        _ if you.leading().is_some() => tr!("You ({id}) are the leader of term {term}"),
+        Some(vote) => tr!("You ({id}) voted for {vote} in term {term}"),
+        None => tr!("You ({id}) haven't voted in term {term}"),
     }
 }
 

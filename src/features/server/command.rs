@@ -31,7 +31,7 @@ commands! {
             .help("Read the value of the request's key. A read adds no entry to the log (§8)").keys(&["g"]);
         /// Transfer leadership to the selected server.
         HandOver = button("hand-over", "Make leader", "Make it the leader")
-            .help("Transfer leadership to it (thesis 3.10)").keys(&["h"]);
+            .help("Transfer leadership to this server (thesis 3.10)").keys(&["h"]);
         /// Apply the value that was typed for a setting of the selected server.
         Set(ServerSetting) => VALUES;
         /// Make the election timer of this server expire.

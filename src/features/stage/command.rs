@@ -14,7 +14,7 @@ commands! {
             .help("Send the request to the server that the client thinks is the leader. In free play, it is sent only once, and arrives immediately if the run is paused");
         /// Start choosing the servers of one side of a partition.
         Choose = button("choose", "Partition", "Partition the network").icon(icon::PARTITION)
-            .help("Click the servers of one side or press their numbers, then press this again").keys(&["z"]);
+            .help("Click the servers on one side or press their numbers, then press this button again").keys(&["z"]);
         /// Separate the selected servers from the others.
         Part = button("part", "Partition", "Separate the selected servers").icon(icon::PARTITION)
             .help("Cut all links between the selected servers and the others").keys(&["z", "Enter"]);

@@ -99,7 +99,7 @@ fn the_end_of_a_short_path_leads_into_a_longer_one() {
 
 #[test]
 fn the_end_only_congratulates_a_reader_who_got_there() {
-    assert!(shown(&reader("", "finish/")).contains("You aren't quite there yet."));
+    assert!(shown(&reader("", "finish/")).contains("You still have lessons to finish."));
     assert!(shown(&reader(&finished(Path::Core), "finish/")).contains("|Write Raft|Show someone|"));
 }
 

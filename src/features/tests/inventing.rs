@@ -48,7 +48,8 @@ fn a_wrong_vote_really_loses_the_ticket_and_then_the_question_returns() {
     let (before, text) = (page.player.world().digest(), shown(&page));
     assert!(
         text.contains("S2: “Vote for me in term 2. My log ends with entry 1 from term 1.”")
-            && text.contains("You, S3: term 1"),
+            && text.contains("You (S3) ")
+            && text.contains(" in term 1"),
         "{text}"
     );
     tap(&mut page, Answer(A));

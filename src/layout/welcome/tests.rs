@@ -89,7 +89,8 @@ fn is_true(sentence: &str, subject: Option<ServerId>, run: &Experiment) -> bool 
     match pattern.as_str() {
         "S copies each write to the others" => are(Status::Leader) && running == 5,
         "S is the leader" | "S leads now" | "S won the election" => are(Status::Leader),
-        "The gray dots are its heartbeats" | "What if it crashes" => {
+        "What if S crashes" => are(Status::Leader),
+        "The gray dots are heartbeats" | "What if the leader crashes" => {
             subject.is_some_and(|id| host(id).status() == Status::Leader)
         }
         "It has every write that was saved" => subject.is_some_and(has_saved_writes),

@@ -68,7 +68,7 @@ pub(super) fn vote(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         ),
         (
             format!("S{you} vote none"),
-            translated("Refuse: it's behind"),
+            translated("Refuse: my log is newer"),
             translated(
                 "A log is behind if its last entry has an earlier term. If the terms are equal, the shorter log is behind.",
             ),
@@ -117,12 +117,12 @@ pub(super) fn append(text: &mut Script, servers: usize, level: u64, dice: &mut D
         ),
         (
             format!("{refused} < {last}"),
-            translated("Refuse: it's missing"),
+            translated("Refuse: entry is missing"),
             translated("The previous entry is missing if the follower's log ends before that entry's index."),
         ),
         (
             format!("{refused} >= {last}"),
-            translated("Refuse: it differs"),
+            translated("Refuse: my entry differs"),
             translated(
                 "The previous entry differs if the follower has an entry at that index, but from another term.",
             ),

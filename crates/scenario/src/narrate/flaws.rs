@@ -8,7 +8,7 @@ use raft::Flaw;
 pub fn flaw_does(flaw: Flaw) -> &'static str {
     translatable(match flaw {
         Flaw::VoteTwice => "votes are not written to disk, so a restart forgets them",
-        Flaw::ForgetTerm => "the term is not written to disk, so a restart goes back to an earlier one",
+        Flaw::ForgetTerm => "the term is not written to disk, so a server restarts in an earlier term",
         Flaw::SkipElectionRestriction => "servers vote without comparing logs",
         Flaw::CompareLogByIndexOnly => "the longer log counts as newer, whatever its last term",
         Flaw::CommitOldTerm => "a leader commits entries of earlier terms by counting copies",

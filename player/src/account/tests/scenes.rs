@@ -49,7 +49,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "one-write",
             "Request 284799-357472",
-            "Your write x←1 is committed. S3 knew that a majority (2 of 3 servers) had stored it. The answer came after 73 ms.",
+            "Your write x←1 is committed. S3 knew that a majority (2 of 3 servers) had stored it. The request was answered after 73 ms.",
         ),
         (
             "timeout-beside-leader",

@@ -148,7 +148,7 @@ impl Speaker<'_> {
             true => tr!("It changed nothing, because the expected value didn't match."),
             false => self.majority_had_it(request),
         };
-        joined([outcome, tr!("The answer came after {}.", self.duration()), redirect(receipt)])
+        joined([outcome, tr!("The request was answered after {}.", self.duration()), redirect(receipt)])
     }
 
     pub(super) fn majority_had_it(&self, request: &Request) -> String {

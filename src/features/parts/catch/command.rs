@@ -13,7 +13,7 @@ commands! {
         /// Go back to the list of levels.
         Leave = button("catch-levels", "All levels", "Show all levels");
         /// Write one text with tests for all flaws.
-        OpenAll = button("catch-all", "One text for all", "Write the tests for all flaws in a single text");
+        OpenAll = button("catch-all", "One text for all", "Write one test suite that covers all the bugs");
         /// Play the test on correct and on broken servers.
         Play = button("catch-play", "Play on both", "Play your test on both correct and broken servers");
         /// Check which flaws the text catches.

@@ -25,7 +25,7 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="library catch">
             <p>
-                { translated("Each of these clusters has one bug. Write a test that correct Raft passes and the broken one fails.") }
+                { translated("Each of these clusters has one bug. Write a test that passes on correct Raft and fails on the buggy cluster.") }
             </p>
             { switch(CatchCommand::KeepSecret(!cx.state.is_secret), cx.state.is_secret, None,
                 translated("For experts: don’t tell me the bug").into(), on) }
@@ -42,7 +42,7 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                     </li>
                 }
             </ol>
-            <p>{ translated("How many can you catch with one test suite? You can also hand it in as homework.") }</p>
+            <p>{ translated("How many bugs can you catch with one test suite? You can also submit the suite as homework.") }</p>
             { cx.view.button(CatchCommand::OpenAll, on) }
         </div>
     }

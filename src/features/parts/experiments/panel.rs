@@ -200,7 +200,7 @@ fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <section>
             <h2>{ translated("When was the outcome decided?") }</h2>
-            <p>{ translated("Choose an outcome to find the event that decided it. The run is replayed two hundred times from each of several earlier moments, with new random timeouts and delays.") }</p>
+            <p>{ translated("Choose an outcome, and the playground finds the event that decided it. The run is replayed two hundred times from each of several earlier moments, with new random timeouts and delays.") }</p>
             <div class="acts">
                 { menu("outcome", translatable("Outcome"), outcomes, chosen, on) }
                 { cx.view.visible_buttons([Decide, StopDeciding, ToDecision], on) }

@@ -38,7 +38,7 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
             <div class="figure-head">
                 <h2 tabindex="-1" data-control="figure-heading">{ translated("Make a figure") }</h2>
                 if let Some(Ok(editor)) = &cx.state.editor {
-                    <p>{ tr!("Your run in {}. Click a caption to write your own.", text::steps(editor.facts.len() as u64)) }</p>
+                    <p>{ tr!("This figure shows your run in {}. Click a caption to edit it.", text::steps(editor.facts.len() as u64)) }</p>
                     { left_out(editor, on) }
                     if cx.screen.location.site.is_some() {
                         <EarlierFigures except={editor.draft.id} on_open={on.reform(|session| Do::Reopen(session).into())} />

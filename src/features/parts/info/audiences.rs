@@ -67,19 +67,15 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
     match audience {
         Audience::Implementers => ("Find out whether your Raft implementation is correct.", vec![
             ("Test your code", vec![
-                ("Open logs", "Open a log from your implementation to see the first decision that Raft doesn't \
-                    allow, and the rule that it breaks. The file never leaves this computer.",
+                ("Open logs", "Open a log file from your implementation. The playground finds the first decision that breaks a Raft rule, and shows you the rule. The file never leaves this computer.",
                     Runs(opening::Command::PickFile.into())),
-                ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and \
-                    slow disks, and shrinks a failing run to a short example. It has adapters for Go, Python, \
-                    JavaScript, Java and Rust. To get it, run this in a clone of the project:",
+                ("Run it under faults", "In a terminal, raft-lab tests your program against crashes, partitions and slow disks. If a run fails, raft-lab reduces it to a short example. There are adapters for Go, Python, JavaScript, Java and Rust. To install raft-lab, run this command in a clone of the project:",
                     Terminal("cargo install --path lab")),
             ]),
             ("Test yourself", vec![
-                ("Write Raft", "Implement the paper's Figure 2 in your browser. Five servers run your code, and \
-                    you see their first wrong decision right away.", WriteRaft),
+                ("Write Raft", "Implement the paper's Figure 2 in your browser. Five servers run your code, and a checker tells you as soon as one of them makes a wrong decision.", WriteRaft),
                 ("Catch the bug", "Write a test that passes on correct Raft and fails on a broken version.", Place(Route::Catch)),
-                ("What goes wrong", "Each of these lessons breaks one rule. Start by electing two leaders in the \
+                ("What goes wrong", "Each lesson in this chapter shows what happens when one of Raft's rules is broken. Start by electing two leaders in the \
                     same term.", lesson("bug-your-turn")),
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
@@ -111,23 +107,19 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
         ]),
         Audience::Lecturers => ("Let your class predict what happens, then run the cluster to find out.", vec![
             ("In a lecture", vec![
-                ("A plan for 90 minutes", "Present a lecture that goes from a single server to Figure 8 of the \
-                    paper. A presentation remote is all you need.", Link(LECTURE)),
+                ("A plan for 90 minutes", "Present a lecture that starts with a single server and ends with Figure 8 of the Raft paper. You can control the whole lecture with a presentation remote.", Link(LECTURE)),
                 ("A plan for 30 minutes", "Present the 10-minute story and one lesson on elections to a class that is new to consensus.", Link(SHORT_LECTURE)),
                 ("Any lesson", "Open a lesson and choose Present. For each question, you can enter how the \
                     class voted.", Place(Route::Library(LibraryPage::Map))),
             ]),
             ("For slides and notes", vec![
-                ("Make a figure", "Run a cluster, then choose Make a figure under More. Export the captioned \
-                    steps as pictures, an HTML tag for your page, or a single HTML file.", Figures),
+                ("Make a figure", "Run a cluster, then choose “Make a figure” under “More” to turn the run into steps with captions. Export the steps as pictures, an HTML tag for your page, or a single HTML file.", Figures),
                 ("A worksheet to print", "Eight exercises to do in the playground, with an answer key.", Link("course/worksheet.html")),
-                ("Draw your own logs", "Prepare an exam question: check whether your logs are possible and who \
-                    could win an election, then save them as a picture.", Place(Route::Scene(Scene::Exam))),
+                ("Draw your own logs", "Draw the servers' logs for an exam question. Check whether those logs can occur and who could win an election, then save the logs as a picture.", Place(Route::Scene(Scene::Exam))),
             ]),
             ("As homework", vec![
-                ("Set homework", "Assign the 10-, 30- or 90-minute path with one click. Each student gets their \
-                    own variant and doesn't need an account.", Link("homework.html")),
-                ("Check homework", "Paste the students' codes, see their answers, and download their points.", Link("check.html")),
+                ("Set homework", "Assign 10, 30 or 90 minutes of lessons with one click. Each student gets their own variant of the lessons and doesn't need an account.", Link("homework.html")),
+                ("Check homework", "Each student hands in a completion code. Paste the codes to see the students' answers and download their scores.", Link("check.html")),
                 ("Write Raft", "Twenty coding exercises in the browser, with nothing to install. You can assign \
                     them as homework.", WriteRaft),
             ]),
@@ -137,7 +129,7 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
                 ("Download the single file", "The playground and all lessons in one HTML file. It works \
                     offline, without a web server.", Runs(embed::Command::SaveSingleFile.into())),
                 ("Embed it in your own pages", "Recipes for MkDocs, Moodle, Canvas, slides, notebooks and more.", Link("course/recipes.html")),
-                ("A course page on elections", "Link to this article or copy it, including its embedded playgrounds.", Link("course/elections.html")),
+                ("A course page on elections", "This sample article has embedded playgrounds. You can link to the article or copy it to your own site.", Link("course/elections.html")),
                 ("A course page on replication", "A similar article about log replication.", Link("course/replication.html")),
             ]),
         ]),

@@ -74,7 +74,7 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let Some((compare, names)) = comparison(player) else {
         return html! {
             <div class="uncompared">
-                <p>{ translated("If you go back in time and change something, the run splits into two branches. Here you can see where they differ.") }</p>
+                <p>{ translated("If you go back in time and change something, the run splits into two branches. This panel shows where the branches differ.") }</p>
                 { cx.button(Command::CompareLast, on) }
             </div>
         };

@@ -287,7 +287,7 @@ fn a_read_at_a_new_leader_says_why_it_waits_and_blocks_nothing() {
 fn a_follower_sends_you_on_and_without_a_leader_refuses() {
     let mut page = free_play(7);
     press(&mut page, &[SendHere(First(1))]);
-    says(&mut page, "The answer came after 63 ms. S4 redirected the request to S3.");
+    says(&mut page, "The request was answered after 63 ms. S4 redirected the request to S3.");
     update(&mut page, cluster::Command::StartAgain);
     update(&mut page, stage::Command::Send);
     says(&mut page, "Your write x←9 was refused by S1");

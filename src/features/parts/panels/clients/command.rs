@@ -11,7 +11,7 @@ use crate::features::prelude::*;
 commands! {
     "clients", "Clients" {
         /// Send the client's request.
-        Ask = button("ask", "Send", "Send the request").help("Send it now, or queue it if the client is still waiting");
+        Ask = button("ask", "Send", "Send the request").help("Send the request now, or queue it if the client is still waiting for an answer");
         /// Show older operations.
         Earlier = button("earlier", "Older", "Show older operations").icon(icon::BACK);
         /// Show the newest operations again.

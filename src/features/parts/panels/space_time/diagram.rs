@@ -79,8 +79,7 @@ pub(super) fn Diagram(DiagramProps { drawing, from, layout, words, overlay, on }
             onpointerdown={&pointer} onpointermove={&pointer} onpointerup={&pointer} onpointercancel={&pointer}
             onpointerleave={&pointer} {onkeydown}>
             <p class="unseen" id="strip-how">
-                { translated("Use left and right to move between messages, up and down to move between servers, and \
-                   Enter to explain a message.") }
+                { translated("Use the left and right arrow keys to move between messages, and the up and down arrow keys to move between servers. Press Enter for an explanation of a message.") }
             </p>
             <p class="unseen" aria-live="polite">{ words }</p>
             <div class="sheet" ~style={style(format!("height:{}px", layout.height().round() as i64))}>

@@ -72,7 +72,7 @@ const PRESETS: &[(Preset, Control)] = &[
     (
         Preset::Chaos,
         button("chaos", "chaos", "Chaos")
-            .help("Delay, lose, duplicate and reorder messages, with slow disks and clocks that are 5 % off"),
+            .help("Delay, lose, duplicate and reorder messages, slow down the disks, and make clocks drift by 5 %"),
     ),
 ];
 
