@@ -17,7 +17,7 @@ fn logs_in_a_file_get_the_three_answers_and_a_history_that_can_be_run() {
     std::fs::write(&logs, "S1: 5 6 7\r\nS2: 5 8\r\nS3: 5 8\r\n").unwrap();
     let (status, text, _) = lab(&["logs", "--file", &logs, "--scenario", &history]);
     assert_eq!(status, Some(0));
-    for words in ["Yes, these logs can occur.", "S1 can't win", "It can never be committed"] {
+    for words in ["Yes, these logs can occur.", "S1 can't win", "This entry can never be committed"] {
         assert!(text.contains(words), "{text}");
     }
     assert_eq!(lab(&["run", &history]).0, Some(0));

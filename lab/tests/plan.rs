@@ -20,11 +20,11 @@ fn slow_a_plan_from_ping_has_its_figures_its_flags_and_a_crash_that_can_be_run()
         lab(&["plan", "--product", "k3s", "--ping", &ping, "--svg", &svg, "--scenario", &crash]);
     assert_eq!(status, Some(0));
     assert!(
-        text.starts_with("After a crash, no leader for ")
+        text.starts_with("After a crash, there is no leader for ")
             && text.contains("--etcd-arg=election-timeout=5000"),
         "{text}"
     );
-    assert!(std::fs::read_to_string(svg).unwrap().contains(text.lines().next().unwrap()));
+    assert!(std::fs::read_to_string(svg).unwrap().contains(text.split(". ").next().unwrap()));
     assert_eq!(lab(&["run", &crash]).0, Some(0));
 }
 

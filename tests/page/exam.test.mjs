@@ -14,7 +14,7 @@ test("with the keyboard alone, a visitor pastes logs, plays their history to the
   const { page, errors } = await open("learn/");
   await named(page, "Draw your own logs").press("Enter");
   await field(page).fill("(a) 5,6,7\n(b) 5,8\n(c) 5,8");
-  await says(page, "It can never be committed");
+  await says(page, "This entry can never be committed");
   await named(page, "Play this history").press("Enter");
   await says(page, "All logs are empty");
   while (!(await page.getByText("These are your logs.").count())) {

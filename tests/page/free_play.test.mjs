@@ -70,7 +70,7 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   await server(page, (await state(page)).leader).tap();
   await named(page, "Send here").tap();
   await page.locator(".knows [data-control=close]").tap();
-  await says(page, "The answer came after");
+  await says(page, "The request was answered after");
   await server(page, 3).tap();
   await named(page, "Read here").tap();
   await page.locator(".knows [data-control=close]").tap();

@@ -17,7 +17,7 @@ test("with the keyboard alone, a visitor plans a cluster, compares it, watches t
   const { page, errors } = await open("", { firstVisit: true });
   const press = (name) => page.getByRole("button", { name }).or(page.getByRole("link", { name })).press("Enter");
   for (const name of ["I run a cluster", "Plan a cluster"]) await press(name);
-  await says(page, "After a crash, no leader for");
+  await says(page, "After a crash, there is no leader for");
   await page.getByLabel("ping output").fill("rtt min/avg/max/mdev = 149.1/150.0/152.0/0.4 ms");
   await says(page, "With etcd's tuning guide, the outage after a crash grows");
   await press("5 members");

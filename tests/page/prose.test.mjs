@@ -124,7 +124,7 @@ test("the author finds mistakes in the console, and the reader sees a plain sent
     assert.match(warned, expected);
   }
   // A refused statement is not a mistake, but the console reports it, too.
-  await page.getByRole("button", { name: "no leader" }).click();
+  await page.getByRole("button", { name: "no leader", exact: true }).click();
   await until(page, () => document.querySelectorAll(".raft-note").length === 6);
   assert.match(await note(page).last().innerText(), /^There is no leader/);
   assert.match(await page.evaluate(() => warned.at(-1)), /data-raft, “crash leader”: There is no leader/);

@@ -65,7 +65,7 @@ test("the given code unfolds without the solutions of later exercises, the divid
   const above = page.getByText("function onCommand(command) {");
   await page.getByText("function fits(").waitFor();
   assert.ok(await above.isHidden());
-  await page.getByText(/given lines above/).click();
+  await page.getByText(/lines of provided code above/).click();
   await above.waitFor();
   const lines = RAFT.split("\n");
   const shown = await page.locator(".given").evaluateAll((all) => all.map((line) => [line.dataset.line, line.textContent]));

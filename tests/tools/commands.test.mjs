@@ -33,7 +33,7 @@ const COMMANDS = [
   ["logs 1,2 1,2 1", /^Yes, these logs can occur/m],
   // lab's own tests build the project.
   ["new src", /Choose a folder that doesn't exist yet/, 1],
-  ["plan --members eastus,westus,uksouth", /^After a crash, no leader for /m],
+  ["plan --members eastus,westus,uksouth", /^After a crash, there is no leader for /m],
   ["catch -", /^caught +vote-twice /m],
   ["check-codes tests/released/codes.txt", /\tbasics-1-crash\tvalid\t/],
   ["measure --brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],

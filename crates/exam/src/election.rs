@@ -66,7 +66,10 @@ impl Candidacy {
         match self.chance {
             Chance::Can => tr!("{candidate} can win: {} would vote for it.", names(self.voters())),
             Chance::Cannot => {
-                tr!("{candidate} can't win: {} of the {all} servers would refuse to vote for it.", self.ballots.len() + 1 - votes as usize)
+                tr!(
+                    "{candidate} can't win: {} of the {all} servers would refuse to vote for it.",
+                    self.ballots.len() + 1 - votes as usize
+                )
             }
             Chance::Depends => tr!("Whether {candidate} can win depends on logs that aren't given."),
         }

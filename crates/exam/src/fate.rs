@@ -57,7 +57,9 @@ impl Fate {
                 )
             }
             Fate::Doomed => {
-                tr!("This entry can never be committed, because none of the servers that have it can become the leader.")
+                tr!(
+                    "This entry can never be committed, because none of the servers that have it can become the leader."
+                )
             }
             Fate::Unknown => tr!("We can't tell. It may depend on a log that isn't given."),
         }
@@ -66,7 +68,9 @@ impl Fate {
     /// What all fates rest on.
     #[must_use]
     pub fn assumptions() -> String {
-        tr!("The logs alone don't show whether a safe entry has already been committed. These answers assume that no messages are in flight, the members stay the same, no disk loses data, and no crash interrupts a write.")
+        tr!(
+            "The logs alone don't show whether a safe entry has already been committed. These answers assume that no messages are in flight, the members stay the same, no disk loses data, and no crash interrupts a write."
+        )
     }
 }
 

@@ -356,7 +356,13 @@ fn the_answer_has_the_names_of_the_writer() {
     let named: NamedLogs = "S0: 1 1 2\nS1: 1\nS2: 1 1".parse().unwrap();
     let said: Vec<_> =
         named.logs.candidacies().iter().map(|one| named.rename(&one.sentence(&named.logs))).collect();
-    assert_eq!(said[1..], ["S1 can't win: 2 of the 3 servers would refuse to vote for it.", "S2 can win: S1 and S2 would vote for it."]);
+    assert_eq!(
+        said[1..],
+        [
+            "S1 can't win: 2 of the 3 servers would refuse to vote for it.",
+            "S2 can win: S1 and S2 would vote for it."
+        ]
+    );
     for (text, names) in [
         ("S0: 1\nS2: 1\n4 servers", "S0,S2,S1,S3"),
         ("n3: 1", "n1,n2,n3"),

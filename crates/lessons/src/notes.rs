@@ -42,7 +42,10 @@ pub const PAPER: Paper = translatable(Paper {
         "The most useful page of the paper is **Figure 2**, which summarizes Raft in four boxes:",
     ],
     boxes: [
-        ["**State**", "What does a server remember? In the story, your servers kept their term, their vote and their log."],
+        [
+            "**State**",
+            "What does a server remember? In the story, your servers kept their term, their vote and their log.",
+        ],
         [
             "**RequestVote**",
             "When does a candidate get a vote? In the story, your servers refused a candidate whose log was behind.",

@@ -136,7 +136,10 @@ impl Forecast {
             blueprint.leaders().into_iter().map(|member| blueprint.site_of(member)).collect();
         let distance = match blueprint.members.len() {
             1 => String::new(),
-            _ => format!(". The longest round trip between two members takes {}", rounded(blueprint.longest_round_trip())),
+            _ => format!(
+                ". The longest round trip between two members takes {}",
+                rounded(blueprint.longest_round_trip())
+            ),
         };
         Some(PlanReport {
             headline: format!("{crash}. A write takes {}.", self.write_range()),

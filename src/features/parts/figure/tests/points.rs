@@ -100,8 +100,12 @@ fn a_refused_vote_is_a_step_with_its_request_and_its_reason() {
 #[test]
 fn a_plain_write_shows_the_request_the_copies_the_commit_and_the_answer() {
     let mut page = played("seed=7", "send; 300");
-    let points =
-        ["A client sends x←8", "first follower to store x←8", "commits x←8", "The request was answered after"];
+    let points = [
+        "A client sends x←8",
+        "first follower to store x←8",
+        "commits x←8",
+        "The request was answered after",
+    ];
     let steps = points.map(|words| step_with(&mut page, words));
     assert!(steps.is_sorted_by(|one, next| one < next), "{:#?}", captions(&mut page));
     assert_eq!(steps[3], captions(&mut page).len() - 1, "no late reply follows the answer");

@@ -24,7 +24,10 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
     };
     let summary = match progress.path {
         _ if !is_finished => {
-            tr!("This is the last page of the {}-minute learning path. You still have lessons to finish.", progress.path.minutes())
+            tr!(
+                "This is the last page of the {}-minute learning path. You still have lessons to finish.",
+                progress.path.minutes()
+            )
         }
         Path::Story => tr!("You know the idea. The longer paths add the rules that make it work."),
         Path::Short => {

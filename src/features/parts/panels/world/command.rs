@@ -71,8 +71,9 @@ const PRESETS: &[(Preset, Control)] = &[
     ),
     (
         Preset::Chaos,
-        button("chaos", "chaos", "Chaos")
-            .help("Delay, lose, duplicate and reorder messages, slow down the disks, and make clocks drift by 5 %"),
+        button("chaos", "chaos", "Chaos").help(
+            "Delay, lose, duplicate and reorder messages, slow down the disks, and make clocks drift by 5 %",
+        ),
     ),
 ];
 
