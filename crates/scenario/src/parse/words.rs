@@ -259,15 +259,15 @@ fn word_length(rest: &str) -> usize {
     if begins_comment(rest) {
         return 0;
     }
-    if let Some(operator) = OPERATORS.iter().find(|operator| rest.starts_with(**operator)) {
-        return operator.len();
+    match plain_word_length(rest) {
+        0 => OPERATORS.iter().find(|operator| rest.starts_with(**operator)).map_or(0, |found| found.len()),
+        length => length,
     }
-    plain_word_length(rest)
 }
 
 /// The length of the part before the first space or operator.
 pub(crate) fn plain_word_length(text: &str) -> usize {
-    let ends = |(at, c): &(usize, char)| ends_word(*c) || text[*at..].starts_with("->");
+    let ends = |(at, c): &(usize, char)| ends_word(*c) || *c == '-' && text[*at..].starts_with("->");
     text.char_indices().find(ends).map_or(text.len(), |(at, _)| at)
 }
 
