@@ -197,6 +197,11 @@ async function take([, address, window, steps, crop]) {
   // Some panels are redrawn only a few times a second.
   if (!window.realFrames) await pass(page, 300);
   await drawn(page);
+  // A picture must not catch the page in the middle of a transition.
+  await page.evaluate(() => {
+    const animations = [...document.querySelectorAll("raft-playground")].flatMap(({ shadowRoot }) => shadowRoot?.getAnimations() ?? []);
+    for (const animation of animations) if (animation instanceof CSSTransition) animation.finish();
+  });
   const png = await page.screenshot({ animations: "allow", clip: crop && (await page.locator(crop).evaluateAll(boxAround)) });
   await close();
   if (errors.length) throw new Error(`${address}: ${errors.join("\n")}`);
