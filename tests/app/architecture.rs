@@ -117,7 +117,7 @@ fn what_features_share_imports_no_feature() {
 
 /// `tests/page/sizes.test.mjs` checks the built program, where small functions are inlined and have lost their names.
 #[test]
-fn the_first_file_names_nothing_of_a_part_but_its_commands_and_entries() {
+fn the_main_bundle_names_nothing_of_a_part_but_its_commands_and_entries() {
     const ALLOWED: [&str; 9] = [
         "Command",
         "functions",

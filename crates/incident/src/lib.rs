@@ -10,7 +10,7 @@
 //! 2026-12-23 05:04:37.096 I | raft: 264a95685372689c became leader at term 5
 //! ");
 //! let incident = logs.incident(logs.groups()[0], incident::Naming::Own);
-//! assert_eq!(incident.headline(), "No leader for 13.6 s: node-2 reached no majority.");
+//! assert_eq!(incident.headline(), "No leader for 13.6 s: node-2 couldn't reach a majority.");
 //! ```
 //!
 //! Such logs have no entries and few messages, so unlike a trace they are not replayed and not judged.

@@ -62,7 +62,7 @@ impl Pin {
         let mut differences = Vec::new();
         let mut compare = |name: &str, then: String, now: String| {
             if then != now {
-                differences.push(format!("the {name} was {then} and is now {now}"));
+                differences.push(format!("the {name} was {then} then and is {now} now"));
             }
         };
         compare("leader", text::server(self.leader), text::server(now.leader));
@@ -159,11 +159,11 @@ mod tests {
             None,
             "nothing that the page could have written about"
         );
-        check(Pin { leader: None, ..other }, "the leader was S3 and is now none");
+        check(Pin { leader: None, ..other }, "the leader was S3 then and is none now");
         check(
             Pin { leader: Some(ServerId::new(1)), term: Term(4), commit: 0, ..other },
-            "the leader was S3 and is now S1; the term was 2 and is now 4; \
-             the commit index was 5 and is now 0",
+            "the leader was S3 then and is S1 now; the term was 2 then and is 4 now; \
+             the commit index was 5 then and is 0 now",
         );
     }
 }

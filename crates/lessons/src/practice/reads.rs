@@ -69,7 +69,7 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         _ if side < majority => (
             None,
             tr!(
-                "S{s} can't confirm that it still leads: it needs {majority} of {servers} servers, but its side has only {side}."
+                "S{s} can't confirm that it still leads: it needs {majority} of {servers} servers, but its side has {side}."
             ),
         ),
         Election => (None, tr!("S{s} can't be sure what is committed until it commits an entry of term 2.")),

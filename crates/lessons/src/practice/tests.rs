@@ -85,7 +85,7 @@ fn statements(text: &str) -> Vec<String> {
             (Some("entry"), _) | (_, Some("entries")) => "entry",
             (Some("term"), _) => "term",
             (Some("client" | "clients"), _) => "client",
-            (Some("of" | "takes" | "has" | "only" | "get"), _) => "count",
+            (Some("of" | "takes" | "has" | "get"), _) => "count",
             _ => "value",
         };
         Some(format!("{subject} {word}"))
