@@ -152,7 +152,7 @@ test("a pin is compared at the starting moment, and differences are reported", a
   };
   await check(pin(leader, term), []);
   await check(pin(leader, 9), [
-    `This moment has changed since the page was written, because Raft Playground was updated: the term was 9 and is now ${term}`,
+    `This moment has changed since the page was written, because Raft Playground was updated: the term was 9 then and is ${term} now`,
   ]);
   await check("2-x", ["pin=2-x: it uses format 2, but this version of Raft Playground only supports 1"]);
 });
