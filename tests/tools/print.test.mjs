@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import { makeFigure } from "../page/figures.mjs";
 import { test } from "../page/test.mjs";
-import { control, newPage, ready, start } from "../page/visit.mjs";
+import { control, newPage, ready, start, until } from "../page/visit.mjs";
 import { BROWSERS, open } from "../page/webdriver.mjs";
 
 /** The PDFs stay here, so that you can look at them. */
@@ -58,19 +58,30 @@ async function snippetsOf(figure) {
   return snippets;
 }
 
+/** In the page: whether the code that draws the steps has arrived. It is downloaded after the playground has started. */
+function canPrintSteps() {
+  dispatchEvent(new Event("beforeprint"));
+  const hasSteps = Boolean(document.querySelector("raft-playground")?.shadowRoot?.querySelector(".printed-steps"));
+  dispatchEvent(new Event("afterprint"));
+  return hasSteps;
+}
+
 /** Each browser opens a URL, waits for the playground in the page or in its iframe, and returns a PDF. */
 const PRINTERS = {
   async Firefox(url, isInFrame) {
     await firefox.goTo(url);
     await firefox.switchFrame(isInFrame);
     await firefox.until(() => Boolean(document.querySelector("raft-playground")?.state));
+    await firefox.until(canPrintSteps);
     await firefox.switchFrame(false);
     return firefox.print();
   },
   async Chromium(url, isInFrame) {
     const { page, close } = await newPage(chromium.browser, { realFrames: true, firstVisit: true });
     await page.goto(url);
-    await ready(isInFrame ? await (await page.waitForSelector("iframe")).contentFrame() : page);
+    const frame = isInFrame ? await (await page.waitForSelector("iframe")).contentFrame() : page;
+    await ready(frame);
+    await until(frame, canPrintSteps);
     const pdf = await page.pdf({ format: "A4" });
     await close();
     return pdf;
