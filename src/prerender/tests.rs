@@ -58,24 +58,15 @@ fn a_question_about_timers_has_the_picture_of_its_own_moment() {
     assert!(rest.split_once("class=\"question").unwrap().0.contains("class=\"figure"));
 }
 
-/// A scenario with other words for the reader. A step marks the servers, entries and heartbeats that it names, so those stay.
-fn reworded(text: &str) -> String {
-    let is_name = |word: &str| {
-        word.contains(|letter: char| letter.is_ascii_digit())
-            || ["eartbeat", "AppendEntries"].iter().any(|name| word.contains(name))
-            || ["entry", "entries", "index", "and", "or", "to"]
-                .contains(&word.to_lowercase().trim_end_matches([',', '.']))
-    };
+/// A scenario in which each text for the reader has been changed by a function.
+fn reworded(text: &str, change: fn(&str) -> String) -> String {
     let reword = |line: &str| {
         let (head, words) = match line.split(' ').next() {
             Some("title" | "say" | "ask" | "hint") => line.split_at(line.find(' ')?),
             Some("choice" | "reply") => line.split_at(line.find(": ")? + 1),
             _ => return None,
         };
-        let words = words
-            .split_whitespace()
-            .map(|word| if is_name(word) { word.to_owned() } else { word.to_uppercase() + "z" });
-        Some(format!("{head} {} arcs", words.collect::<Vec<_>>().join(" ")))
+        Some(format!("{head}{}", change(words)))
     };
     text.lines().map(|line| reword(line).unwrap_or(line.to_owned()) + "\n").collect()
 }
@@ -108,11 +99,17 @@ fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
     }
 }
 
+/// The picture shows what a step's English names (`player/src/reading/named.rs`), so only the run is independent of all words.
 #[test]
 #[ignore = "slow"]
-fn sweep_other_words_change_nothing_that_a_lesson_does_or_draws() {
+fn sweep_no_words_change_the_run_of_a_lesson_and_words_that_name_nothing_change_no_picture() {
+    let digests = |steps: &[(u64, Vec<String>)]| Vec::from_iter(steps.iter().map(|(digest, _)| *digest));
     for lesson in LESSONS.iter().step_by(12) {
-        assert_eq!(behavior(&reworded(lesson.text())), behavior(lesson.text()), "{}", lesson.name);
+        let original = behavior(lesson.text());
+        let garbled = behavior(&reworded(lesson.text(), |words| words.to_uppercase().replace(' ', " z")));
+        assert_eq!(digests(&garbled), digests(&original), "{}", lesson.name);
+        let longer = behavior(&reworded(lesson.text(), |words| format!("{words} Arcs.")));
+        assert_eq!(longer, original, "{}", lesson.name);
     }
 }
 
