@@ -31,7 +31,7 @@ impl Toolbox {
         Toolbox { path, variables: self.variables.clone() }
     }
 
-    /// The main bundle of a program.
+    /// The first file on PATH that is this program.
     pub fn find(&self, program: &str) -> Option<PathBuf> {
         System::current().files_of(program, &self.path).next()
     }
