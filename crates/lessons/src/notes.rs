@@ -311,6 +311,6 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         claim: "",
         rules: &[],
         trap: "",
-        skill: "Read an unfamiliar cluster, and get it working again.",
+        skill: "Find out what is wrong with a cluster, and fix it.",
     },
 ]);

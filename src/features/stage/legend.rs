@@ -25,7 +25,7 @@ const SYMBOLS: [Symbol; 7] = [
     }),
     (translatable("Crashed server."), |player| draw_host(player, Status::Crashed)),
     (translatable("A log entry on its way to a follower."), |player| draw_flight(player, Kind::Entry)),
-    (translatable("Messages that the caption describes have a label."), |player| {
+    (translatable("A message gets a label if the text mentions it."), |player| {
         draw_flight(player, Kind::Request)
     }),
     (
