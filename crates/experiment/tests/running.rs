@@ -87,7 +87,7 @@ fn a_failed_expectation_says_what_is_the_case_instead() {
     fails("expect message from S1", "line 1: expected message from S1, but none is in flight");
     fails(
         "expect violation log-matching",
-        "line 1: expected violation log-matching, but no property is broken",
+        "line 1: expected violation log-matching, but no guarantee is broken",
     );
     fails(
         "servers 2\ntimeout S1\nuntil message any\nexpect not message any",
@@ -835,4 +835,69 @@ fn a_run_can_be_limited_to_a_number_of_steps() {
     assert_eq!(experiment.director().line().map(|line| line.number), Some(3));
     // Frames change nothing.
     assert_eq!(experiment.outcome(), end);
+}
+
+#[test]
+fn an_option_can_change_on_one_server_at_a_time() {
+    holds(
+        "servers 3\noption S1 election-timeout 150ms..200ms\noption S2 S3 election-timeout 1s..2s\nstart\n\
+         until S1 leads\npartition S1 | S2 | S3\noption S3 pre-vote on\n\
+         until S2 said started-election and S3 said started-pre-vote\noption S2 pre-vote on\n\
+         until S2 S3 said started-pre-vote\noption pre-vote off\nuntil S2 S3 said started-election",
+    );
+}
+
+#[test]
+fn a_server_with_a_full_disk_stops_until_there_is_room() {
+    holds(
+        "servers 3\nelect S1\nuntil all term 1\nwait 50ms\ndisk S2 full\nrequest set x 1\n\
+         until S2 is crashed and C1 answered\nexpect S2 log 0\nrestart S2\nuntil S2 is crashed\n\
+         disk S2 free\nrestart S2\nuntil all value x 1\nexpect no violation",
+    );
+}
+
+#[test]
+fn a_scenario_can_start_with_a_joint_configuration_and_a_snapshot() {
+    holds(
+        "servers 5\n\
+         state S1 term 3 vote S1 log 1 1 2 3 snapshot 2 commit 3 voters S1 S4 S5 joint S1 S2 S3\n\
+         state S2 S3 S4 term 2 log 1 1 2 voters S1 S4 S5 joint S1 S2 S3\n\
+         state S5 term 2 voters S1 S4 S5 joint S1 S2 S3\n\
+         expect S1 snapshot 2 and S1 commit 3 and S1 value i3 2 and S1 joint\nelect S1 with S2 S4\n\
+         until S5 snapshot 2 and S5 log >= 4\nrequest set x 1\nuntil S1 voters S1 S4 S5\ncrash S1\n\
+         expect S1 commit 2",
+    );
+}
+
+#[test]
+fn a_torn_write_is_discarded_and_a_new_leader_repairs_a_lost_write() {
+    holds(
+        "servers 3\nelect S1\ndisk S1 50ms\nrequest C1 S1 set x 1\nrequest C2 S1 set y 2\n\
+         request C3 S1 set z 3\nuntil S1 log 3\ncrash S1 torn\nexpect S1 log 1\nrestart S1\n\
+         expect S1 log 1\nelect S2\nrequest S2 set x 4\nuntil all value x 4\ncrash S3 lossy\nrestart S3\n\
+         wait 500ms\nexpect not S3 value x 4\nelect S1\nuntil S3 value x 4",
+    );
+}
+
+#[test]
+fn a_one_shot_client_sends_its_request_once() {
+    holds(
+        "servers 3\nelect S1\npartition S1 | S2 S3\nrequest C11 S1 add x 5\nwait 1s\n\
+         expect C11 waits and S1 log 1 and S2 S3 log 0\nexpect refused request C11 S1 add x 6\nelect S2\n\
+         request C11 add x 5\nuntil C11 answered 5",
+    );
+}
+
+#[test]
+fn a_replaced_voter_can_stay_as_a_learner() {
+    holds(
+        "servers 3\nelect S1\ncut S1 -> S4\nrequest set x 1\nuntil S1 commit 1\n\
+         replace S1 S2 S4 learners S3\nuntil voters S1 S2 S4 and learners S3\nwait 200ms\nexpect S4 log 0\n\
+         heal\nuntil all commit 3",
+    );
+}
+
+#[test]
+fn a_leader_hands_over_to_the_chosen_server() {
+    holds("option complete\nelect S1\nuntil all commit >= 1\ntransfer S3\nuntil S3 leads term 2");
 }
