@@ -1,5 +1,7 @@
 //! The round trips between the regions of a public cloud. `regions.txt` names their source.
 
+use std::sync::LazyLock;
+
 const ROUND_TRIPS: &str = include_str!("../regions.txt");
 const NEIGHBOURS: &str = include_str!("../neighbours.txt");
 const PROVIDERS: &str = "aws amazon azure gcp gce google cloud oci oracle hetzner ovh scaleway linode vultr digitalocean do region zone az";
@@ -21,6 +23,29 @@ pub fn regions() -> impl Iterator<Item = &'static str> {
 fn places() -> impl Iterator<Item = (&'static str, &'static str)> {
     rows(NEIGHBOURS).flat_map(|(region, places)| places.split(", ").map(move |names| (region, names)))
 }
+
+/// One of the names of a place.
+struct KnownName {
+    name: &'static str,
+    /// The name in lower case, without spaces and dashes.
+    letters: String,
+    /// As [`places`] lists it.
+    place: (&'static str, &'static str),
+}
+
+/// Reading a table of round trips looks up hundreds of names, so this list is built only once. A region's name leads to its first
+/// place, which is its own.
+static KNOWN_NAMES: LazyLock<Vec<KnownName>> = LazyLock::new(|| {
+    let names_of = |place @ (region, names): (&'static str, &'static str)| {
+        let known = move |name: &'static str| KnownName {
+            name,
+            letters: name.to_lowercase().replace([' ', '-'], ""),
+            place,
+        };
+        names.split('/').chain([region]).map(known)
+    };
+    places().flat_map(names_of).collect()
+});
 
 /// The regions of AWS and Google Cloud that have a near neighbour in the table.
 pub fn other_regions() -> impl Iterator<Item = &'static str> {
@@ -98,12 +123,11 @@ pub(crate) fn has_count(name: &str) -> bool {
 }
 
 /// Whether these words are a known name, with nothing but decorations around it.
-fn is_called(entered: &[String], known: &str) -> bool {
-    let letters = known.to_lowercase().replace([' ', '-'], "");
+fn is_called(entered: &[String], known: &KnownName) -> bool {
     let mut runs = (0..=entered.len()).flat_map(|end| (0..end).map(move |start| (start, end)));
     runs.any(|(start, end)| {
-        entered[start..end].iter().flat_map(|word| word.bytes()).eq(letters.bytes())
-            && entered[..start].iter().chain(&entered[end..]).all(|word| is_decoration(word, known))
+        entered[start..end].iter().flat_map(|word| word.bytes()).eq(known.letters.bytes())
+            && entered[..start].iter().chain(&entered[end..]).all(|word| is_decoration(word, known.name))
     })
 }
 
@@ -118,15 +142,9 @@ pub(crate) fn place(name: &str) -> Option<(&'static str, &'static str)> {
     [inside, before].into_iter().find_map(|part| {
         let part = before_azure_zone(part).unwrap_or(part);
         let (entered, dashed) = (words(part), part.to_lowercase().replace([' ', '_'], "-"));
-        // A region's name leads to its first place, which is its own.
-        let all = places().flat_map(|(region, names)| {
-            names.split('/').chain([region]).map(move |known| (known, (region, names)))
-        });
+        let matching = KNOWN_NAMES.iter().filter(|known| is_called(&entered, known));
         // Only a dash tells Google's `us-east1` from Amazon's `us-east-1`.
-        let best = all
-            .filter(|(known, _)| is_called(&entered, known))
-            .min_by_key(|(known, _)| !dashed.contains(known));
-        best.map(|(_, place)| place)
+        matching.min_by_key(|known| !dashed.contains(known.name)).map(|known| known.place)
     })
 }
 
