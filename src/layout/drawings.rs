@@ -134,9 +134,20 @@ fn stamp(follows: Follows, player: &Player) -> Option<PaneStamp> {
 impl Drawings {
     /// Draws everything.
     pub(crate) fn new(page: &Page, extent: Extent, on: &Callback<Command>) -> Drawings {
-        let mut all = Drawings { cache: Default::default(), turn: 0, waited_us: 0, extent, on: on.clone() };
-        SLOTS.into_iter().for_each(|slot| all.draw(slot, page));
-        all
+        Drawings::of_slots(&SLOTS, page, extent, on)
+    }
+
+    /// Draws only these slots, and leaves the others empty.
+    pub(crate) fn of_slots(
+        slots: &[PaneSlot],
+        page: &Page,
+        extent: Extent,
+        on: &Callback<Command>,
+    ) -> Drawings {
+        let mut drawings =
+            Drawings { cache: Default::default(), turn: 0, waited_us: 0, extent, on: on.clone() };
+        slots.iter().for_each(|slot| drawings.draw(*slot, page));
+        drawings
     }
 
     /// Whether a list was truncated, and is still to be completed.

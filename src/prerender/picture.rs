@@ -61,15 +61,16 @@ pub(super) fn visit(route: Route, root: &str) -> Page {
 
 /// The first rendering of [`App`](crate::app::App), without any active controls.
 pub(super) fn first_picture(page: &Page, seed: Option<u64>) -> String {
+    let drawings = Drawings::new(page, Extent::Whole, &Callback::noop());
     render(html! {
         <div class="mount">
-            <div class="app" data-seed={seed.map(|seed| seed.to_string())}>{ layout(page, &drawings(page), &Callback::noop()) }</div>
+            <div class="app" data-seed={seed.map(|seed| seed.to_string())}>{ layout(page, &drawings, &Callback::noop()) }</div>
         </div>
     })
 }
 
-fn drawings(page: &Page) -> Drawings {
-    Drawings::new(page, Extent::Whole, &Callback::noop())
+fn drawings(page: &Page, slots: &[PaneSlot]) -> Drawings {
+    Drawings::of_slots(slots, page, Extent::Whole, &Callback::noop())
 }
 
 /// The cluster, fitted to a stage of a certain size.
@@ -91,7 +92,8 @@ pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
 fn shapes_for(page: &mut Page, sizes: &[(u32, u32)]) -> Vec<Shape> {
     let shape = |&(width, height)| {
         page.update(stage::Command::Resize(width, height), &mut Vec::new());
-        Shape { width, height, html: render(drawings(page).show(PaneSlot::Stage, &page.view_context())) }
+        let stage = drawings(page, &[PaneSlot::Stage]).show(PaneSlot::Stage, &page.view_context());
+        Shape { width, height, html: render(stage) }
     };
     sizes.iter().map(shape).collect()
 }
@@ -99,7 +101,7 @@ fn shapes_for(page: &mut Page, sizes: &[(u32, u32)]) -> Vec<Shape> {
 /// The cluster and the logs at this moment. They have a shadow root, which keeps the playground's style away from the text.
 /// That style is a download, so where scripts run, `www/site/texts.js` unwraps the figure only when the text is in sight.
 pub(super) fn figure(page: &Page, root: &str) -> Html {
-    let (cx, drawings) = (&page.view_context(), drawings(page));
+    let (cx, drawings) = (&page.view_context(), drawings(page, &[PaneSlot::Stage, PaneSlot::Logs]));
     let has_logs = shows_logs(cx);
     html! {
         <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| player::roles(page.player.world()))}>
