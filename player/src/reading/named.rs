@@ -6,7 +6,7 @@ pub(super) mod focus;
 pub(super) mod step;
 pub(super) mod variables;
 
-use raft::{ClientId, ServerId, ServerSet};
+use raft::{ClientId, ServerSet};
 use sim::World;
 
 use crate::servers::all_servers;
@@ -80,13 +80,6 @@ const MENTIONS: [(Mention, &str); 15] = [
 const MAX_RANGE: usize = 20;
 
 impl Named {
-    /// What a text names.
-    pub(crate) fn of(text: &str, world: &World) -> Named {
-        let mut named = Named::default();
-        named.read(text, all_servers(world));
-        named
-    }
-
     /// Whether it has a word that begins with one of these, which commas separate.
     pub fn says(&self, beginnings: &str) -> bool {
         has_word(&self.words, beginnings)
@@ -109,7 +102,7 @@ impl Named {
         let mentions = self.mentions.len();
         self.read(if instead.is_empty() { text } else { &instead }, all_servers(world));
         // A server that the sentence names is always highlighted.
-        self.servers = self.servers.union(Named::of(text, world).servers);
+        self.servers = self.servers.union(servers_named_in(text, all_servers(world)));
         if instead.is_empty() && !comments.is_empty() {
             // The author's labels replace those that the sentence would get.
             self.mentions.truncate(mentions);
@@ -120,14 +113,10 @@ impl Named {
 
     /// Adds what a text names of these servers and their logs.
     fn read(&mut self, text: &str, servers: ServerSet) {
-        let (mut named, mut indexes) = (ServerSet::EMPTY, Vec::<u64>::new());
+        let (named, mut indexes) = (servers_named_in(text, servers), Vec::<u64>::new());
         let mut is_about_entries = false;
         let mut before = "";
-        for word in text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
-        {
-            let number = word.strip_prefix('S').and_then(|number| number.parse().ok());
-            let server = servers.iter().map(ServerId::number).find(|known| Some(*known) == number);
-            named = named.union(server.map(ServerId::new).into_iter().collect());
+        for word in words(text) {
             match (word, word.parse::<u64>()) {
                 (_, Ok(index)) if is_about_entries => {
                     let from = indexes
@@ -155,6 +144,16 @@ impl Named {
     }
 }
 
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+/// Those of these servers that a text names.
+pub(super) fn servers_named_in(text: &str, servers: ServerSet) -> ServerSet {
+    let numbers = words(text).filter_map(|word| word.strip_prefix('S')?.parse::<u8>().ok());
+    numbers.filter_map(|number| servers.iter().find(|server| server.number() == number)).collect()
+}
+
 /// Whether a text has a word that begins with one of these, which commas separate.
 fn has_word(text: &str, beginnings: &str) -> bool {
     let begins_word = |(start, _): (usize, &str)| start == 0 || text[..start].ends_with([' ', '(']);
@@ -163,6 +162,8 @@ fn has_word(text: &str, beginnings: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use raft::ServerId;
+
     use super::*;
 
     #[test]

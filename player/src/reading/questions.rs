@@ -6,8 +6,10 @@ use raft::ServerId;
 use scenario::{AnswerKind, Line, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement, Weight};
 use sim::Moment;
 
-use super::{Named, Phase, Quiz, QuizStage};
+use super::named::servers_named_in;
+use super::{Phase, Quiz, QuizStage};
 use crate::refusal::Unavailable;
+use crate::servers::all_servers;
 use crate::{Player, text};
 
 /// Why time does not go on.
@@ -239,7 +241,7 @@ impl Player {
         let asked = question.line;
         let items = self.run.told_since(self.asked_at(asked)?);
         let condition = question.decided_by();
-        let about = Named::of(&condition, world).servers;
+        let about = servers_named_in(&condition, all_servers(world));
         // Any server can be the leader that a condition speaks of.
         let concerns =
             |server: &ServerId| about.is_empty() || about.contains(*server) || condition.contains("leader");

@@ -3,8 +3,8 @@
 use raft::ServerSet;
 use scenario::{AnswerKind, Instruction, Line, QuizLine, Statement, Text};
 
-use super::Named;
 use super::focus::{self, Target};
+use super::{Named, servers_named_in};
 use crate::Player;
 use crate::reading::Prompt;
 use crate::servers::all_servers;
@@ -65,7 +65,8 @@ impl Player {
         if prompt == Prompt::StepBefore
             && let Some(premise) = self.premise().and_then(|line| line.statement.prose())
         {
-            named.servers = named.servers.union(Named::of(premise.as_str(), self.world()).servers);
+            named.servers =
+                named.servers.union(servers_named_in(premise.as_str(), all_servers(self.world())));
         }
         named.servers = named.servers.union(self.you().into_iter().collect());
         // What is expected after a question would answer it.
@@ -170,11 +171,10 @@ impl Player {
         let code: Vec<String> =
             after.take_while(is_expected).map(|line| line.statement.to_string()).collect();
         let code = code.join(" ");
-        let mut named = Named::default();
-        if !code.split(' ').any(|word| GROUPS.contains(&word)) {
-            named.read(&code, all_servers(self.world()));
+        if code.split(' ').any(|word| GROUPS.contains(&word)) {
+            return ServerSet::EMPTY;
         }
-        named.servers
+        servers_named_in(&code, all_servers(self.world()))
     }
 
     /// Whether only the messages of the named servers have words: not if the reader has to choose among all.
