@@ -75,11 +75,11 @@ fn a_few_runs_of_random_taps_get_no_false_fate_or_tick() {
 #[test]
 #[ignore = "slow"]
 fn random_taps_get_no_false_fate_or_tick_and_each_false_fate_is_noticed() {
-    check_runs(1..41);
+    check_runs(1..13);
 }
 
 #[test]
 #[ignore = "slow"]
 fn sweep_random_taps_get_no_false_fate_or_tick() {
-    check_runs(41..300);
+    check_runs(13..300);
 }
