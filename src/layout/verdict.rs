@@ -84,7 +84,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if let Some(next) = later.first() {
                 <span class="later">{ tr!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>
             } else if doubt.is_none() {
-                <small>{ tr!("{} properties", Property::ALL.len()) }</small>
+                <small>{ tr!("{} guarantees", Property::ALL.len()) }</small>
             }
         </>
     };

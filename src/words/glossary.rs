@@ -242,7 +242,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "matchIndex",
         &[],
         Some("log-you-walk-back"),
-        "The last entry up to which the leader knows that a follower's log matches its own.",
+        "The last entry that a follower has confirmed. The leader knows that their logs match up to there.",
     ),
     word(
         "persistent",

@@ -12,7 +12,7 @@ export interface RaftPlaygroundElement extends HTMLElement, RaftPlaygroundSettin
   play(): Promise<void>;
   /** Pauses playback. */
   pause(): Promise<void>;
-  /** Goes one step forward. */
+  /** Goes forward by one event. */
   step(): Promise<void>;
   /** Goes to a moment and pauses. */
   seek(moment: RaftPlaygroundMoment): Promise<void>;

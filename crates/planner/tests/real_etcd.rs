@@ -1,4 +1,4 @@
-//! Our simulation against a real etcd cluster. `--nocapture` prints the table of `docs/plan.md`.
+//! Our simulation against a real etcd cluster. `docs/plan.md` has the results, and the command that prints them.
 //!
 //! The real one: etcd 3.4.16 with `--pre-vote`, three members on one machine, a delaying proxy in front of each peer port. Its
 //! leader was killed 30 to 60 times for each row (20 times at 500 ms), and 300 single writes were timed. A write to disk took

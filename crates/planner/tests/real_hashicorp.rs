@@ -1,4 +1,4 @@
-//! Our simulation against real clusters with hashicorp/raft. `--nocapture` prints the table of `docs/plan.md`.
+//! Our simulation against real clusters with hashicorp/raft. `docs/plan.md` has the results, and the command that prints them.
 //!
 //! The real ones: three servers on the loopback address of one busy machine with two cores. The leader was killed with
 //! `kill -9`, and the time ran until another server logged *election won*. For the lease, a delay was put between the members

@@ -451,7 +451,7 @@ impl<'a> View<'a> {
                 };
                 let broken: Vec<_> = Property::ALL.into_iter().filter(is_broken).map(Property::id).collect();
                 if broken.is_empty() {
-                    tr!("no property is broken")
+                    tr!("no guarantee is broken")
                 } else {
                     tr!("found: {}", broken.join(", "))
                 }
