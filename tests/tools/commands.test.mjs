@@ -43,8 +43,8 @@ const COMMANDS = [
   ["bench --brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
 ];
 
-function xtask(line, env) {
-  const child = start(["sh", "-c", `exec cargo xtask ${line}`], { env });
+function xtask(line) {
+  const child = start(["sh", "-c", `exec cargo xtask ${line}`]);
   child.stdin.end(INPUT);
   return child;
 }
@@ -89,8 +89,8 @@ test("cargo xtask dist --compress puts a .gz and a .br file with the same conten
 
 test("cargo xtask serve prints the address of a page on which a cluster runs", async (t) => {
   const port = await freePort();
-  // With this profile and this compiler, `cargo xtask test` has already compiled the page.
-  const server = xtask(`serve --port ${port} --profile dev`, { RUSTC_WORKSPACE_WRAPPER: "clippy-driver" });
+  // `cargo xtask test` has already compiled the page with the default profile.
+  const server = xtask(`serve --port ${port}`);
   t.after(() => server.kill());
   const address = `http://127.0.0.1:${port}/`;
   await server.prints(`Raft Playground: ${address}`);
