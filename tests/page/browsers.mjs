@@ -154,6 +154,7 @@ const JOURNEYS = {
 
   async "the reason for an election is listed"(browser, site) {
     await browser.goTo(`${site.url}?seed=1&speed=1/5&panels=all`);
+    await clickOn(browser, '[data-control="list-events"]');
     await browser.until(leader);
     const isListed = () =>
       /becomes leader of term[^]*§5\.2/.test(document.querySelector("raft-playground").shadowRoot.querySelector(".why").textContent);
