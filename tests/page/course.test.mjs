@@ -120,7 +120,7 @@ const PAGES = [...WITH_CLUSTER, "course/recipes.html"];
 const CLAIMS = [
   [/^Five servers have just started/, "all is follower and all term 0"],
   [/^One timer runs out first/, "minority is candidate and no leader"],
-  [/^A majority voted for it/, "leader leads term 1"],
+  [/^A majority voted for the candidate/, "leader leads term 1"],
   [/^S1 has started term 1/, "S1 is candidate and S1 term 1"],
   [/^(S\d) (?:won the first election, for|won|becomes leader of|leads) term (\d+)[.,]/, "$1 leads term $2"],
   [/^(S\d) asks for votes/, "$1 is candidate"],
