@@ -24,9 +24,7 @@ const NEED_OTHER_PROGRAMS: &[&str] = &[
     "runs::each_run_has_a_folder",
     "runs::harmless_mistakes",
     "runs::suspicions_are_listed",
-    "jobs::tests::a_file_that_fails",
-    "jobs::tests::a_file_that_hangs",
-    "jobs::tests::results_on_stdout",
+    "test::jobs::tests::",
     "setup::stripping::",
 ];
 
