@@ -14,7 +14,7 @@ import ts from "typescript";
 import { build, createServer as createVite } from "vite";
 import { launch } from "../page/serve.mjs";
 import { test } from "../page/test.mjs";
-import { aLeader, look, newPage } from "../page/visit.mjs";
+import { aLeader, inMore, look, newPage } from "../page/visit.mjs";
 import { learner, RAFT, result } from "../page/writing.mjs";
 
 const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url));
@@ -122,7 +122,7 @@ test("it works after an esbuild build with the files from the README; without a 
   const { page, errors } = await newPage(browser);
   await page.goto(site.url);
   await aLeader(page);
-  await page.locator("[data-control=share]").click();
+  await (await inMore(page, "[data-control=share]")).click();
   await page.getByText("the author of this page hasn't set").waitFor();
   assert.deepEqual(errors, []);
 });
