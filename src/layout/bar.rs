@@ -18,7 +18,7 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let playing = if has_tools || !player.has_scenario() { screens::of_playing() } else { None };
     html! {
         <div class="top">
-            <p class="crumbs">{ crumbs(cx, on) }</p>
+            <div class="crumbs">{ crumbs(cx, on) }</div>
             if let Some(details) = screens::of_details(cx) {
                 { (details.run)(cx, title, on) }
                 { (details.stamp)(cx, on) }
