@@ -242,7 +242,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "matchIndex",
         &[],
         Some("log-you-walk-back"),
-        "The last entry that a follower has confirmed. The leader knows that their logs match up to there.",
+        "The last entry that a follower has confirmed. Up to that entry, its log matches the leader's log.",
     ),
     word(
         "persistent",

@@ -32,7 +32,7 @@ pub enum Comparison {
     Lengths { sender: ServerId, theirs: LogIndex, own: LogIndex },
     /// Do both logs have the same entry there (§5.3)?
     Entries { sender: ServerId, index: LogIndex, theirs: Held, own: Held },
-    /// Is the leader's commit index higher?
+    /// Is my commit index behind?
     Commits { sender: ServerId, theirs: LogIndex, own: LogIndex },
     /// Are my votes a majority (§5.2)?
     Votes { granted: ServerSet, refused: ServerSet, members: Membership },
@@ -130,7 +130,7 @@ impl Comparison {
             Comparison::LastEntries { .. } => tr!("Is its log up-to-date?"),
             Comparison::Lengths { .. } => tr!("Is its log as long as mine?"),
             Comparison::Entries { index, .. } => tr!("Is entry {index} the same?"),
-            Comparison::Commits { .. } => tr!("Is the leader's commit index higher?"),
+            Comparison::Commits { .. } => tr!("Is my commit index behind?"),
             Comparison::Votes { .. } => tr!("Do I have a majority?"),
             Comparison::Copies { index, .. } => tr!("Is entry {index} on a majority?"),
             Comparison::EntryTerm { .. } => tr!("Is the entry from my term?"),

@@ -76,7 +76,7 @@ fn link(session: &Result<String, SessionError>, state: &State) -> Html {
     }
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     let summary = match state.place {
-        Some(_) => Some("Anyone who opens the link starts this page from the beginning.".to_owned()),
+        Some(_) => Some("The link opens this page without your progress.".to_owned()),
         None if state.is_figure => {
             Some("The link opens your figure at its first step. Keep it to edit the figure later.".to_owned())
         }
