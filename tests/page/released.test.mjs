@@ -37,7 +37,7 @@ test("links from a released version open at their time, from the address and as 
   }
 });
 
-for (const commit of ["c4e93200", "4c5fc951"]) {
+for (const commit of ["c4e93200", "4c5fc951", "b932b577"]) {
   test(`the links of ${commit} open at their moments, and its figure at its first caption`, async () => {
     for (const { name, link, now_us, digest } of JSON.parse(await released(`links-${commit}.json`))) {
       const { page, close } = await open(`index.html${link}`);
@@ -51,37 +51,39 @@ for (const commit of ["c4e93200", "4c5fc951"]) {
   });
 }
 
-test("a figure draft that 4c5fc951 stored opens with its steps and its edited caption", async () => {
-  const { storage, caption } = JSON.parse(await released("figure-4c5fc951.json"));
-  const { page, errors } = await open("teach/", { firstVisit: true, storageState: browserWith(storage) });
-  await page.getByText("Your earlier figures (1)").click();
-  await control(page, "figure-reopen").click();
-  const captions = page.getByLabel(/^Caption of step/);
-  await appears(page, captions.first());
-  assert.equal(await captions.first().inputValue(), caption);
-  assert.equal(await captions.count(), 6);
-  assert.deepEqual(errors, []);
-});
+for (const commit of ["4c5fc951", "b932b577"]) {
+  test(`a figure draft that ${commit} stored opens with its steps and its edited caption`, async () => {
+    const { storage, caption } = JSON.parse(await released(`figure-${commit}.json`));
+    const { page, errors } = await open("teach/", { firstVisit: true, storageState: browserWith(storage) });
+    await page.getByText("Your earlier figures (1)").click();
+    await control(page, "figure-reopen").click();
+    const captions = page.getByLabel(/^Caption of step/);
+    await appears(page, captions.first());
+    assert.equal(await captions.first().inputValue(), caption);
+    assert.equal(await captions.count(), 6);
+    assert.deepEqual(errors, []);
+  });
 
-test("the progress, the code and the links that 4c5fc951 stored open with all that they hold", async () => {
-  const { storage, link, plan } = JSON.parse(await released("stored-4c5fc951.json"));
-  const storageState = browserWith(storage);
-  const map = await open("learn/", { firstVisit: true, storageState });
-  const progress = String((await saved(map.page, () => control(map.page, "save-progress").click())).bytes).split("\n");
-  for (const line of storage["raft-playground progress"].split("\n")) {
-    assert.ok(progress.includes(line), line);
-  }
+  test(`the progress, the code and the links that ${commit} stored open with all that they hold`, async () => {
+    const { storage, link, plan } = JSON.parse(await released(`stored-${commit}.json`));
+    const storageState = browserWith(storage);
+    const map = await open("learn/", { firstVisit: true, storageState });
+    const progress = String((await saved(map.page, () => control(map.page, "save-progress").click())).bytes).split("\n");
+    for (const line of storage["raft-playground progress"].split("\n")) {
+      assert.ok(progress.includes(line), line);
+    }
 
-  const { text } = JSON.parse(storage["raft-playground write"])[10];
-  for (const [address, options] of [["?write=10", { storageState }], [link]]) {
-    const { page, close } = await learner(browser, site.url + address, options);
-    assert.equal((await textIn(page)).trim(), text.trim(), address);
-    await close();
-  }
+    const { text } = JSON.parse(storage["raft-playground write"])[10];
+    for (const [address, options] of [["?write=10", { storageState }], [link]]) {
+      const { page, close } = await learner(browser, site.url + address, options);
+      assert.equal((await textIn(page)).trim(), text.trim(), address);
+      await close();
+    }
 
-  const { page } = await open(plan);
-  await appears(page, page.getByText("3 members in East US, UK South and West US").first());
-});
+    const { page } = await open(plan);
+    await appears(page, page.getByText("3 members in East US, UK South and West US").first());
+  });
+}
 
 test("a link to a run that has changed opens at its time, with one notice", async () => {
   const { session, now_us } = links[0];
