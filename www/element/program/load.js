@@ -82,6 +82,19 @@ const fetchLesson = (address) => takePreloaded(address) ?? (isPrinting() ? fetch
 const fetchPart = (name) => takePreloaded(ADDRESSES[name]) ?? fetchFile(name);
 
 /**
+ * Starts the program as `cargo xtask serve` builds it, in one file. A second start would replace the memory that the first one uses.
+ * Each script of a page has its own copy of this module, so they share the promise through the program's function.
+ *
+ * @param {Program["default"] & { started?: Promise<unknown> }} init
+ * @param {Promise<Response>} file
+ */
+function startOneFile(init, file) {
+  init.started ??= init({ module_or_path: file });
+  init.started.catch(() => (init.started = undefined));
+  return init.started;
+}
+
+/**
  * Loads the main bundle of the program, which downloads its other parts when it needs them.
  *
  * @param {number} attempt the number of panics and failed downloads so far
@@ -105,8 +118,7 @@ export async function load(attempt = 0, language = "en") {
   const part = (/** @type {string} */ name) =>
     withTexts([name, `${name}.${language}.txt`].filter((file) => file in ADDRESSES).map(fetchPart));
   const lesson = (/** @type {string} */ name) => withTexts(lessonFiles(name, language).map(fetchLesson));
-  // `cargo xtask serve` builds the program in one file.
-  if (!program.start) await program.default({ module_or_path: first });
+  if (!program.start) await startOneFile(program.default, first);
   else await program.start(first, { part, lesson: HAS_SITE ? lesson : undefined });
   program.install_language(await catalog);
   return program;
