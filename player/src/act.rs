@@ -11,6 +11,7 @@ use crate::Player;
 use crate::changed::Changed;
 use crate::event::{Dropped, PlayerEvent};
 use crate::explain::caption::describe_last_step;
+use crate::reading::QUESTIONS_FIRST;
 use crate::refusal::Unavailable;
 use crate::servers::{all_servers, has_quorum, is_unresponsive, membership, sides};
 
@@ -25,6 +26,9 @@ impl Player {
     /// The reason why it can't be carried out, or why the world or the leader would reject it.
     pub fn check(&self, action: Result<sim::Action, Unavailable>) -> Result<(), Unavailable> {
         let action = action?;
+        if self.must_answer_first() {
+            return Err(QUESTIONS_FIRST.into());
+        }
         let checked = self.world().check(&action).map_err(Unavailable::World);
         checked
             .and_then(|()| self.check_leader(&action))
@@ -93,6 +97,10 @@ impl Player {
         if self.has_guests() {
             let statements = actions.into_iter().map(|action| Instruction::from(&action).to_string());
             self.events.push(PlayerEvent::GuestActionsRequested(statements.collect()));
+            return Ok(());
+        }
+        if self.must_answer_first() {
+            self.refuse(QUESTIONS_FIRST.into());
             return Ok(());
         }
         self.stop();

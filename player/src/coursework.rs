@@ -3,25 +3,25 @@
 use std::sync::OnceLock;
 
 use experiment::Experiment;
-use homework::{Code, Number, Variant};
+use homework::{Code, Naming, Number, Variant};
 use scenario::QuizAnswer;
 
 /// Makes variants and completion codes.
 pub(crate) struct Coursework {
-    pub(crate) variant_of_lesson: fn(&str, &str, &Number) -> Variant,
-    pub(crate) variant_of_own: fn(&str, &Number) -> Variant,
+    pub(crate) variant: fn(&str, &str, &Number, Naming) -> Variant,
     pub(crate) code: MakeCode,
 }
 
-/// Makes a completion code from the name of the lesson, the student, the text, the run, and the answer to the question in
-/// each line.
-type MakeCode = fn(&str, &Number, &str, &Experiment, &dyn Fn(u32) -> Option<QuizAnswer>) -> Option<String>;
+/// Makes a completion code from the name of the lesson, the student, the text, the run, the answer to the question in each
+/// line, and whether the student has seen the solution.
+type MakeCode =
+    fn(&str, &Number, &str, &Experiment, &dyn Fn(u32) -> Option<QuizAnswer>, bool) -> Option<String>;
 
 const COURSEWORK: &Coursework = &Coursework {
-    variant_of_lesson: Variant::of_text,
-    variant_of_own: Variant::of_own,
-    code: |name, student, text, run, answer| {
-        Code::of_named(name, student, text, run, answer).map(|code| code.to_string())
+    variant: Variant::with_naming,
+    code: |name, student, text, run, answer, has_seen_solution| {
+        let code = Code::of_named(name, student, text, run, answer)?;
+        Some(if has_seen_solution { code.with_solution_shown() } else { code }.to_string())
     },
 };
 

@@ -21,7 +21,7 @@ pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
 
 /// Whether a line only says how the lesson is shown.
 fn is_annotation(line: &str) -> bool {
-    scenario::is_annotation(line) || line.trim_start().starts_with(lessons::FOCUS)
+    scenario::is_annotation(line) || lessons::is_display_comment(line)
 }
 
 /// Gives the scenario of a stored run today's steps, if the lesson still does the same. Only those have translations.

@@ -14,11 +14,14 @@ mod stepping;
 mod take_back;
 mod trial;
 
+use std::rc::Rc;
+
 use homework::Number;
 use lessons::Practice;
 
 use crate::Player;
 use crate::progress::ReviewItem;
+use crate::reading::Attempt;
 
 pub use open::parse_lesson_or_text;
 
@@ -34,12 +37,15 @@ pub(crate) struct Learner {
     student: Option<Number>,
     /// The student's first answers before the lesson was interrupted.
     earlier: Option<String>,
+    /// The lessons that the student has opened.
+    attempts: Vec<Rc<Attempt>>,
 }
 
 impl Player {
     /// From now on, lessons are this student's homework. The next one begins with the `earlier` answers.
     pub fn enroll(&mut self, student: Option<Number>, earlier: Option<String>) {
         (self.lesson.student, self.lesson.earlier) = (student, earlier);
+        self.lesson.attempts.clear();
     }
 
     /// The student, if lessons are homework.

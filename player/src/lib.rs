@@ -113,7 +113,7 @@ pub use origin::Origin;
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{
-    ANSWER_FIRST, ANSWER_SEPARATOR, Callout, Mention, Named, NamedVariable, Pointer, Prompt, Quiz, QuizStage,
+    ANSWER_FIRST, Callout, Mention, Named, NamedVariable, Pointer, Prompt, QUESTIONS_FIRST, Quiz, QuizStage,
     Reading, Target, TaskLine, TaskState, link_steps,
 };
 pub use refusal::{LOCKED, Unavailable};

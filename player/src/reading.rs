@@ -11,7 +11,6 @@ mod text;
 use std::rc::Rc;
 
 use experiment::Experiment;
-use homework::{Number, Task};
 use lessons::Practice;
 use raft::ServerSet;
 use scenario::{QuizAnswer, QuizQuestion, Scenario, Sentence};
@@ -23,8 +22,8 @@ use crate::progress::ReviewItem;
 use crate::replay::{Replay, Rerun};
 use crate::undo::Undo;
 
-pub use completion::ANSWER_SEPARATOR;
-pub(crate) use completion::SHOWN;
+pub(crate) use completion::Attempt;
+pub use completion::QUESTIONS_FIRST;
 pub use named::focus::{Callout, Target};
 pub use named::step::link_steps;
 pub use named::variables::{NamedVariable, Pointer};
@@ -45,8 +44,6 @@ pub struct Reading {
     pub(crate) finished_at: Option<Moment>,
     /// The answers to the questions.
     pub(crate) answers: Answers,
-    /// The completion code, once the lesson is over, and what it says about the task.
-    pub(crate) code: Option<(String, Option<Task>)>,
     /// Whether its last step was reached.
     pub(crate) is_finished: bool,
     /// The lesson, if this run is a detour or a replay of it.
@@ -88,12 +85,12 @@ pub(crate) struct OpenScenario {
     pub(crate) recipe: Option<String>,
     /// Its questions that came back, if it was opened for them.
     pub(crate) reviewed: Vec<ReviewItem>,
-    /// The student whose variant it is.
-    pub(crate) student: Option<Number>,
+    /// The student's attempt at it, if it is homework.
+    pub(crate) attempt: Option<Rc<Attempt>>,
     /// The line of each question of a variant, with the answer that gets a point.
     pub(crate) answer_key: Vec<(u32, Option<QuizAnswer>)>,
-    /// Its name in completion codes, if it is a lecturer's own scenario.
-    pub(crate) custom_name: Option<String>,
+    /// The line of each question of a variant, with the order of its choices.
+    pub(crate) choice_orders: Vec<(u32, Vec<u8>)>,
 }
 
 impl OpenScenario {

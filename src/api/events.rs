@@ -65,7 +65,8 @@ events! {
     Line = "line", "another line of the scenario starts to run",
         "line: number, statement: string, says: string | null, now_us: number";
     Answer = "answer",
-        "a question is answered for the first time, if `for` is set; save `answers` to restore it with the `answers` setting",
+        "a student first answers a question or chooses Show me how, if `for` is set; save `answers` unchanged, and restore it \
+         with the `answers` setting",
         "answers: string";
     Complete = "complete",
         "a lesson ends, if `for` is set; `right` counts correct first answers, and `task` is `solved` or `shown`",
@@ -89,8 +90,8 @@ pub struct HostSnapshot {
     goals: Vec<u32>,
     violations: Vec<(Property, u64)>,
     line: Option<(u64, u32)>,
-    /// The number of a student's first answers.
-    answers: usize,
+    /// A student's first answers.
+    answers: String,
     /// The completion code.
     code: Option<String>,
     /// How often a presenter or a student has gone on after the last step.
@@ -194,10 +195,11 @@ impl HostSnapshot {
     }
 
     fn diff_answers(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let given = page.player.answers_given();
-        if std::mem::replace(&mut self.answers, given) < given {
-            events.push((HostEvent::Answer, json(object! { answers: page.player.answers_so_far() })));
+        let answers = page.player.answers_so_far();
+        if answers != self.answers && !answers.is_empty() {
+            events.push((HostEvent::Answer, json(object! { answers: answers.as_str() })));
         }
+        self.answers = answers;
     }
 
     fn diff_completion(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {

@@ -135,7 +135,7 @@ pub fn check_with(code: &Code, past: Past<'_>) -> Result<Checked, Problem> {
         // Only today's lesson goes by its first wording, which is dropped when the lesson changes.
         let is_todays = *text == lesson.text();
         digest::fits(code.digest, &variant.text)
-            || (is_todays && code.digest == digest::of_variant(name, &code.number, &variant.text))
+            || (is_todays && digest::fits_first_wording(code.digest, name, &code.number, &variant.text))
     };
     let (text, variant) = versions.find(has_made_code).ok_or(Problem::OtherVersion)?;
     let is_finished = code.answers.last().is_none_or(|last| last.as_deref() != Some(UNFINISHED));

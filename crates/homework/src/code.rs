@@ -10,7 +10,7 @@ use scenario::{Instruction, QuizAnswer, QuizLine, Statement};
 use sim::Moment;
 
 use crate::hash::short_hash;
-use crate::{Number, Task, Variant, digest, own_name};
+use crate::{Number, SavedAnswers, Task, Variant, digest, own_name};
 
 /// A completion code.
 ///
@@ -63,7 +63,7 @@ const FORMAT: &str = "raft1";
 /// Stands for the lesson in the code for a text that catches flaws.
 pub(crate) const CATCH: &str = "catch";
 /// Stands for the answer after *Show answer*.
-const SHOWN: &str = "shown";
+pub(crate) const SHOWN: &str = "shown";
 /// Follows the answers if the student hasn't reached the end of the lesson.
 pub(crate) const UNFINISHED: &str = "unfinished";
 
@@ -109,33 +109,47 @@ impl Code {
         Some(Code {
             lesson: name.to_owned(),
             number: number.clone(),
-            digest: digest::of_variant(name, number, variant),
+            digest: digest::of_variant(name, variant),
             answers: questions.map(|line| Some(answer(line.number)?.to_string())).collect(),
             actions: actions.collect(),
         })
     }
 
-    /// The code for a lesson that isn't finished, with the first answers so far. `lesson` is its name or its text.
+    /// The code for a lesson that isn't finished, with the first answers so far in today's variant. `lesson` is its name or its text.
     #[must_use]
     pub fn of_unfinished<'a>(
         lesson: &str,
         number: &Number,
         answers: impl IntoIterator<Item = &'a str>,
     ) -> Code {
-        let (name, variant) = match Lesson::named(lesson).or_else(|| Lesson::with_text(lesson)) {
-            Some(lesson) => (lesson.name.to_owned(), Variant::of(lesson, number)),
-            None => (own_name(lesson), Variant::of_own(lesson, number)),
+        let fields = answers.into_iter().map(str::to_owned).collect();
+        Code::of_saved(lesson, number, &SavedAnswers { fields, ..SavedAnswers::default() })
+    }
+
+    /// Like [`Code::of_unfinished`], in the variant that the saved answers belong to.
+    #[must_use]
+    pub fn of_saved(lesson: &str, number: &Number, saved: &SavedAnswers) -> Code {
+        let (name, text) = match Lesson::named(lesson).or_else(|| Lesson::with_text(lesson)) {
+            Some(lesson) => (lesson.name.to_owned(), lesson.text()),
+            None => (own_name(lesson), lesson),
         };
-        let mut given = answers.into_iter();
+        let variant = Variant::with_naming(text, &name, number, saved.naming);
+        let mut given = saved.fields.iter();
         let answers =
             variant.questions.iter().map(|question| Some(question.read(given.next()?)?.to_string()));
         Code {
-            digest: digest::of_variant(&name, number, &variant.text),
+            digest: digest::of_variant(&name, &variant.text),
             lesson: name,
             number: number.clone(),
             answers: answers.chain([Some(UNFINISHED.to_owned())]).collect(),
             actions: Vec::new(),
         }
+    }
+
+    /// The code of a student who had seen the solution. Their actions earn no point, so the code leaves them out.
+    #[must_use]
+    pub fn with_solution_shown(self) -> Code {
+        Code { actions: Vec::new(), ..self }
     }
 
     /// Whether two students did the same at the same moments, or handed in the same scenarios.

@@ -3,26 +3,23 @@
 use lessons::Lesson;
 
 use crate::hash::short_hash;
-use crate::{Number, Past, Variant, identity};
+use crate::{Naming, Number, Past, Variant, identity};
 
-/// The lessons of release `c4e93200`, without their annotations. Its checkers know a lesson only by its words, so each lesson makes
-/// the digest of these words for as long as it has their [`identity()`]. After that, the text moves to `past-lessons.txt`.
-///
-/// Checkers older than that release reject the codes of a reworded lesson. Checkers up to and including it also reject
-/// a student who acts as soon as the task of `last-challenge` begins. `docs/homework.md` tells lecturers to update.
+/// The lessons of release `c4e93200`, without their annotations. Up to release `b932b577`, a code had the digest of these words
+/// for as long as its lesson kept their [`identity()`]. When that changes, the text moves to `past-lessons.txt`. Only the checker
+/// reads this list.
 const FIRST_WORDINGS: &str = include_str!("../first-wordings.txt");
 
-/// The digest of a student's variant of the lesson or the own scenario with this name.
-pub(crate) fn of_variant(name: &str, number: &Number, variant: &str) -> u32 {
-    if Lesson::named(name).is_none() {
-        return of_words(variant);
-    }
-    let today = identity(variant);
-    let first = Past::new(FIRST_WORDINGS).texts(name).next().map(|text| Variant::of_text(text, name, number));
-    match first {
-        Some(first) if identity(&first.text) == today => of_words(&first.text),
-        _ => today,
-    }
+/// The digest of a variant of the lesson or the own scenario with this name.
+pub(crate) fn of_variant(name: &str, variant: &str) -> u32 {
+    if Lesson::named(name).is_some() { identity(variant) } else { of_words(variant) }
+}
+
+/// Whether the digest is that of this variant in the lesson's first wording.
+pub(crate) fn fits_first_wording(digest: u32, name: &str, number: &Number, variant: &str) -> bool {
+    let Some(text) = Past::new(FIRST_WORDINGS).texts(name).next() else { return false };
+    let first = Variant::with_naming(text, name, number, Naming::BySeed).text;
+    digest == of_words(&first) && identity(&first) == identity(variant)
 }
 
 /// Whether any version has made this digest from the text of this variant. In the oldest codes, `show timers` counts.

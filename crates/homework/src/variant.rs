@@ -1,7 +1,8 @@
 //! Variants of a lesson: other servers and another seed, so that readers can't just remember or copy the answers.
 
 use experiment::{Outcome, run};
-use lessons::Lesson;
+use lessons::{KEEP_ORDER, Lesson};
+use raft::Dice;
 use scenario::{QuizQuestion, Scenario};
 
 use crate::Number;
@@ -16,6 +17,18 @@ const RANGES: [&str; 10] =
 const FIRST_RANGES: usize = 5;
 /// The lessons whose servers keep their names, because they stand for the rows of Figure 7.
 const IN_ORDER: [&str; 2] = ["election-figure-7", "log-figure-7"];
+
+/// How the servers of a variant get their names.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+#[non_exhaustive]
+pub enum Naming {
+    /// The names follow from the seed. With three or five servers, nearly all students get the same names. Only homework that was
+    /// begun or finished with an earlier release has such a variant.
+    BySeed,
+    /// The names are drawn for each student.
+    #[default]
+    Drawn,
+}
 
 /// A variant of a lesson, in which everything happens as the text says.
 #[derive(Clone, Debug)]
@@ -42,36 +55,69 @@ impl Variant {
     /// The variant for a student, if the lesson with this name has this text.
     #[must_use]
     pub fn of_text(text: &str, name: &str, number: &Number) -> Variant {
-        Variant::for_student(text, name, number, keeps_names(text, name))
+        Variant::with_naming(text, name, number, Naming::Drawn)
     }
 
-    /// The variants that a student's code can be for: today's, and that of a version in which other sentences kept the names.
+    /// Like [`Variant::of_text`], but also for homework that was begun with an earlier release.
+    #[must_use]
+    pub fn with_naming(text: &str, name: &str, number: &Number, naming: Naming) -> Variant {
+        Variant::for_student(text, name, number, Some(naming).filter(|_| !keeps_names(text, name)))
+    }
+
+    /// The variants that a student's code can be for: today's, and those of earlier releases. In some of those releases, other
+    /// sentences kept the servers from being renamed.
     pub(crate) fn accepted(text: &str, name: &str, number: &Number) -> impl Iterator<Item = Variant> {
-        let today = keeps_names(text, name);
-        let earlier = [has_range(text, &RANGES), has_range(text, &RANGES[..FIRST_RANGES])];
-        let other = earlier.into_iter().find(|earlier| *earlier != today);
-        [today]
-            .into_iter()
-            .chain(other)
-            .map(|keeps_names| Variant::for_student(text, name, number, keeps_names))
+        let keeps_names_today = keeps_names(text, name);
+        let kept_names =
+            [keeps_names_today, has_range(text, &RANGES), has_range(text, &RANGES[..FIRST_RANGES])];
+        let mut namings = Vec::new();
+        if !keeps_names_today {
+            namings.push(Some(Naming::Drawn));
+        }
+        if kept_names.contains(&false) {
+            namings.push(Some(Naming::BySeed));
+        }
+        if kept_names.contains(&true) {
+            namings.push(None);
+        }
+        namings.into_iter().map(|naming| Variant::for_student(text, name, number, naming))
     }
 
-    fn for_student(text: &str, name: &str, number: &Number, keeps_names: bool) -> Variant {
+    /// Without a naming, the servers keep their names.
+    fn for_student(text: &str, name: &str, number: &Number, naming: Option<Naming>) -> Variant {
         // With fewer bits, the seeds can't overflow.
         let round = lessons::hash(&format!("{name} {number}")) >> 24;
         if !is_own(name) {
-            return nth(text, round, keeps_names, works);
+            return nth(text, round, naming, works);
         }
         let text = normalized(text);
         // The page runs own scenarios with warnings, too.
         let has_warning = outcome(&text).is_some_and(|outcome| outcome.has_misplaced_reply());
-        nth(&text, round, keeps_names, if has_warning { Outcome::is_success } else { works })
+        nth(&text, round, naming, if has_warning { Outcome::is_success } else { works })
     }
 
     /// The variant with this number. If there is none, the lesson itself.
     #[must_use]
     pub fn nth(lesson: &Lesson, round: u64) -> Variant {
-        nth(lesson.text(), round, IN_ORDER.contains(&lesson.name), works)
+        let naming = (!IN_ORDER.contains(&lesson.name)).then_some(Naming::Drawn);
+        nth(lesson.text(), round, naming, works)
+    }
+
+    /// The indexes of a question's choices, in the order in which this variant shows them. Codes and saved answers always name a
+    /// choice by its place in the text, so this order changes neither.
+    #[must_use]
+    pub fn choice_order(&self, question: &QuizQuestion) -> Vec<u8> {
+        let mut order: Vec<u8> = (0..).take(question.choices.len()).collect();
+        let mut own_lines = self.text.lines().take(question.decision.0 as usize).skip(question.line as usize);
+        if own_lines.any(|line| line.trim() == KEEP_ORDER) {
+            return order;
+        }
+        // The text has the student's seed.
+        let mut dice = Dice::keyed(lessons::hash(&self.text), &[question.line.into()]);
+        for last in 1..order.len() {
+            order.swap(last, dice.below(last as u64 + 1) as usize);
+        }
+        order
     }
 }
 
@@ -80,12 +126,23 @@ fn keeps_names(text: &str, name: &str) -> bool {
     if Lesson::named(name).is_some() { IN_ORDER.contains(&name) } else { has_range(text, &RANGES) }
 }
 
-fn nth(lesson: &str, round: u64, keeps_names: bool, works: fn(&Outcome) -> bool) -> Variant {
+fn nth(lesson: &str, round: u64, naming: Option<Naming>, works: fn(&Outcome) -> bool) -> Variant {
     let seeds = (0..MAX_SEEDS).map(|attempt| round.wrapping_mul(MAX_SEEDS).wrapping_add(attempt) + 1);
-    let renamings = if keeps_names { 0 } else { MAX_SEEDS as usize };
-    let others = seeds.clone().take(renamings).map(|seed| with_seed(&renamed(lesson, seed), seed));
-    // Some lessons need the servers in their order.
-    let mut texts = others.chain(seeds.map(|seed| with_seed(lesson, seed)));
+    let drawn_shift = Dice::new(round).roll();
+    let servers = Scenario::parse(lesson).map_or(0, |scenario| scenario.setup.servers.into());
+    // Some lessons work only with certain names, so each way of naming falls back on the next.
+    let namings: &[Option<Naming>] = match naming {
+        Some(Naming::Drawn) => &[Some(Naming::Drawn), Some(Naming::BySeed), None],
+        Some(Naming::BySeed) => &[Some(Naming::BySeed), None],
+        None => &[None],
+    };
+    let mut texts = namings.iter().flat_map(|naming| {
+        seeds.clone().map(move |seed| match naming {
+            Some(Naming::Drawn) => with_seed(&renamed(lesson, servers, drawn_shift), seed),
+            Some(Naming::BySeed) => with_seed(&renamed(lesson, servers_in_plain_line(lesson), seed), seed),
+            None => with_seed(lesson, seed),
+        })
+    });
     let found = texts.find_map(|text| outcome(&text).filter(works).map(|outcome| (text, outcome)));
     let (text, outcome) =
         found.map_or_else(|| (lesson.to_owned(), outcome(lesson)), |(text, outcome)| (text, Some(outcome)));
@@ -101,10 +158,14 @@ fn works(outcome: &Outcome) -> bool {
     outcome.is_success() && !outcome.has_misplaced_reply()
 }
 
-/// Every server gets the name of another one, in statements and sentences alike.
-fn renamed(text: &str, by: u64) -> String {
-    let number = |line: &str| line.strip_prefix("servers ")?.trim().parse::<u64>().ok();
-    let servers = text.lines().find_map(number).unwrap_or(5);
+/// The number of servers as [`Naming::BySeed`] reads it. It overlooks a line with a tab or a comment, and released codes depend on that.
+fn servers_in_plain_line(text: &str) -> u64 {
+    text.lines().find_map(|line| line.strip_prefix("servers ")?.trim().parse().ok()).unwrap_or(5)
+}
+
+/// Every server gets the name of another one, in statements and sentences alike. The names move around the ring, so neighbors
+/// stay neighbors in the picture.
+fn renamed(text: &str, servers: u64, by: u64) -> String {
     let mut renamed = String::new();
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -139,99 +200,4 @@ fn with_seed(text: &str, seed: u64) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use lessons::LESSONS;
-
-    #[test]
-    fn every_lesson_for_beginners_can_be_asked_again_with_other_servers() {
-        for lesson in lessons::basics() {
-            let [one, other] = [1, 2].map(|round| Variant::nth(lesson, round).text);
-            assert_ne!(one, lesson.text(), "{}", lesson.name);
-            assert_ne!(one, other, "{}", lesson.name);
-        }
-    }
-
-    #[test]
-    fn every_lesson_has_a_variant_for_a_student_and_its_right_answers() {
-        let number = Number::read("4711").unwrap();
-        for lesson in LESSONS {
-            let variant = Variant::of(lesson, &number);
-            assert_ne!(variant.text, lesson.text(), "{}", lesson.name);
-            let is_decided = |question: &QuizQuestion| question.answer.is_some();
-            assert!(variant.questions.iter().all(is_decided), "{}", lesson.name);
-            let asks = variant.text.lines().filter(|line| line.starts_with("ask ")).count();
-            assert_eq!(variant.questions.len(), asks, "{}", lesson.name);
-        }
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn annotations_change_neither_the_variant_of_a_lesson_nor_its_digest() {
-        use crate::digest::{of_words, without_annotations};
-        use crate::hash::short_hash;
-        let number = Number::read("4711").unwrap();
-        for lesson in LESSONS {
-            let before = Variant::of_text(&without_annotations(lesson.text()), lesson.name, &number);
-            assert_eq!(
-                of_words(&Variant::of(lesson, &number).text),
-                short_hash(&before.text),
-                "{}",
-                lesson.name
-            );
-        }
-    }
-
-    #[test]
-    fn students_get_their_own_variants_of_an_own_scenario() {
-        let plain = "title A\nelect S2\nask Does S2 lead?\ndecide S2 leads term 1\n";
-        let with_warning = plain.replace("decide", "reply yes: This is the right answer.\ndecide");
-        for text in [plain, &plain.replace("title A", "title\tA\nseed\t7\nservers 3"), &with_warning] {
-            let variants = ["4711", "4712", "4713", "4714"].map(|number| {
-                let variant = Variant::of_own(text, &Number::read(number).unwrap());
-                assert!(variant.questions[0].answer.is_some(), "{}", variant.text);
-                variant.text
-            });
-            for (index, variant) in variants.iter().enumerate() {
-                assert!(!variants[..index].contains(variant), "{variant}");
-            }
-            assert!(variants.iter().any(|variant| !variant.contains("elect S2")), "{variants:?}");
-        }
-    }
-
-    #[test]
-    fn a_chinese_range_stays_in_order_and_codes_of_its_renamed_variant_still_count() {
-        let text = "title 选举\nservers 4\nelect S1\nsay S2 到 S4 是跟随者。\nask 谁是领导者？\nchoice S1 leads：S1\n\
-            choice not S1 leads： 别人\nreply B：不对。\ndecide\n";
-        let number = Number::read("4711").unwrap();
-        let [now, earlier] = &Variant::accepted(text, &own_name(text), &number).collect::<Vec<_>>()[..]
-        else {
-            panic!("there are two");
-        };
-        assert_eq!(now.text, Variant::of_own(text, &number).text);
-        assert_eq!([now, earlier].map(|variant| variant.text.contains("S2 到 S4")), [true, false]);
-        assert_eq!(now.questions[0].choices[1].1.as_str(), "别人");
-    }
-
-    #[test]
-    fn servers_are_renamed_in_sentences_and_answers_too() {
-        let text = "servers 3\nelect S1\nsay S1's arc and C1\nreply S3: no";
-        assert_eq!(renamed(text, 2), "servers 3\nelect S2\nsay S2's arc and C1\nreply S1: no");
-        for range in
-            ["servers 3\nsay S1 leads S2 to S3", "servers 3\nsay S1 领导 S2 到 S3", "servers 3\nsay S2至S3"]
-        {
-            assert!(Variant::of_own(range, &Number::read("4711").unwrap()).text.contains(range));
-        }
-    }
-
-    #[test]
-    fn no_lesson_has_a_range_of_servers_that_its_variants_would_make_false() {
-        for lesson in LESSONS.iter().filter(|lesson| !IN_ORDER.contains(&lesson.name)) {
-            assert!(
-                !has_range(lesson.text(), &RANGES),
-                "{}: write “S2, S3 and S4”, not “S2 to S4”",
-                lesson.name
-            );
-        }
-    }
-}
+mod tests;

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::{env, fs};
 
 use experiment::{Experiment, News};
-use homework::{Code, Number, Past, Variant, check_with, identity};
+use homework::{Checked, Code, Naming, Number, Past, Variant, check_with, identity};
 use lessons::{LESSONS, Lesson};
 use scenario::Scenario;
 
@@ -15,6 +15,8 @@ use super::{NUMBER, released_number};
 const RELEASES: &str = "tests/released/releases.txt";
 const PAST_LESSONS: &str = "crates/homework/past-lessons.txt";
 const FIRST_WORDINGS: &str = "crates/homework/first-wordings.txt";
+/// The releases whose variants have [`Naming::BySeed`].
+const NAMED_BY_SEED: [&str; 3] = ["c4e93200", "4c5fc951", "b932b577"];
 
 /// A lesson as it was released: a line of `tests/released/lessons-COMMIT.tsv`.
 struct Record {
@@ -46,7 +48,7 @@ impl Record {
     }
 
     fn line_for(lesson: &Lesson) -> String {
-        let code = best_code(lesson.name, lesson.text());
+        let code = best_code(lesson.name, lesson.text(), Naming::default());
         let points = points(&code, "").expect("today's codes are valid");
         let moments: Vec<String> = moments(lesson.text()).iter().map(u64::to_string).collect();
         format!("{code}\t{points}\t{}\n", moments.join(" "))
@@ -111,9 +113,9 @@ fn played(scenario: Scenario) -> Experiment {
 }
 
 /// The code of a student who gives the right answers, and does by hand what the solution does.
-fn best_code(name: &str, text: &str) -> Code {
+fn best_code(name: &str, text: &str, naming: Naming) -> Code {
     let number = Number::read("4711").expect("a number");
-    let Variant { text, questions } = Variant::of_text(text, name, &number);
+    let Variant { text, questions } = Variant::with_naming(text, name, &number, naming);
     let actions = |run: &Experiment| run.history().actions(run.branch().id()).expect("it has this branch");
     let solved = played(Scenario::parse(&text).expect(name));
     let mut student = played(without_solution(&text));
@@ -179,19 +181,32 @@ fn each_released_code_keeps_its_points() {
 #[ignore = "slow"]
 fn a_student_who_does_what_the_solution_does_gets_all_points() {
     for lesson in LESSONS {
-        let checked = homework::check(&best_code(lesson.name, lesson.text())).expect(lesson.name);
-        assert_eq!(checked.points(), checked.most_points(), "{}", lesson.name);
+        for naming in [Naming::Drawn, Naming::BySeed] {
+            let checked = homework::check(&best_code(lesson.name, lesson.text(), naming)).expect(lesson.name);
+            assert_eq!(checked.points(), checked.most_points(), "{}", lesson.name);
+        }
     }
+}
+
+/// The parts of a code that say what the student did. The digest and the checksum are left out.
+fn work_in(code: &Code) -> Vec<String> {
+    let mut parts: Vec<String> = code.to_string().split('.').skip(4).map(str::to_owned).collect();
+    parts.pop();
+    parts
 }
 
 #[test]
 #[ignore = "slow"]
-fn a_lesson_that_does_what_it_did_makes_the_code_that_it_made() {
-    for Record { code, .. } in Record::all() {
-        let is_unchanged = points(&code, "").is_some();
-        if is_unchanged {
-            assert_eq!(best_code(&code.lesson, todays_text(&code.lesson)), code);
-        }
+fn a_lesson_that_does_what_it_did_gives_a_student_who_has_begun_it_the_same_variant() {
+    for Record { commit, code, .. } in Record::all() {
+        let Ok(then) = homework::check(&code) else { continue };
+        let naming = if NAMED_BY_SEED.contains(&&*commit) { Naming::BySeed } else { Naming::Drawn };
+        let today = best_code(&code.lesson, todays_text(&code.lesson), naming);
+        assert_eq!(work_in(&today), work_in(&code), "{code}");
+        let now = homework::check(&today).expect("today's codes are valid");
+        let questions =
+            |checked: Checked| checked.replies.into_iter().map(|reply| reply.question).collect::<Vec<_>>();
+        assert_eq!(questions(now), questions(then), "{code}");
     }
 }
 
@@ -201,7 +216,7 @@ fn in_each_lesson_a_code_from_before_a_change_of_its_actions_is_refused_unless_t
     for lesson in LESSONS {
         // The checker has today's texts built in, so the changed text stands for the released one.
         let released = format!("{}timers spread\n", lesson.text());
-        let code = best_code(lesson.name, &released);
+        let code = best_code(lesson.name, &released, Naming::default());
         assert_eq!(points(&code, ""), None, "{}", lesson.name);
         assert!(points(&code, &entry(lesson.name, &released)).is_some(), "{}", lesson.name);
     }

@@ -7,7 +7,7 @@ use sim::World;
 
 use crate::Player;
 use crate::event::PlayerEvent;
-use crate::reading::Phase;
+use crate::reading::{Phase, QuizStage};
 
 impl Player {
     /// Types a number as the answer.
@@ -37,9 +37,12 @@ impl Player {
             return;
         };
         let answers = &mut self.reading.answers;
-        let list = if answers.reopened.take().is_some() { &mut answers.retried } else { &mut answers.given };
+        let is_first = answers.to(question.line).is_none();
+        let list = if is_first { &mut answers.given } else { &mut answers.retried };
         list.push((question.line, answer));
+        answers.reopened = None;
         (answers.chosen, answers.typed) = (ServerSet::EMPTY, String::new());
+        self.save_answers();
         if answer.is_some_and(|answer| self.begin_detour(&question, answer)) {
             return;
         }
@@ -60,7 +63,7 @@ impl Player {
 
     /// Goes back to the question. What the reader changes there opens a branch. Beginners get a cluster of their own.
     pub fn try_question(&mut self) {
-        let Some(quiz) = self.quiz() else {
+        let Some(quiz) = self.quiz().filter(|quiz| quiz.stage != QuizStage::Open) else {
             return;
         };
         let line = quiz.question.line;

@@ -32,9 +32,8 @@ impl Player {
 
     fn begin_aside(&mut self, run: Experiment, kind: AsideKind) {
         let lesson = self.suspend_for(run);
-        // A host page keeps a student's answers and code as they come.
+        // A student still owes the same answers.
         self.reading.answers.given.clone_from(&lesson.reading.answers.given);
-        self.reading.code.clone_from(&lesson.reading.code);
         self.reading.aside = Some(Box::new(Aside { lesson, kind }));
         if !self.is_over() {
             self.next_step();

@@ -1,13 +1,15 @@
 //! Opening a lesson, and starting it again.
 
-use homework::{Variant, own_name};
+use std::rc::Rc;
+
+use homework::{Number, SavedAnswers, Variant, own_name};
 use language::tr;
 use lessons::Lesson;
-use scenario::{QuizQuestion, Scenario, ScenarioErrors};
+use scenario::{Scenario, ScenarioErrors};
 use sim::Setup;
 
 use crate::coursework::coursework;
-use crate::reading::{ANSWER_SEPARATOR, OpenScenario, SHOWN};
+use crate::reading::{Attempt, OpenScenario};
 use crate::run::fresh;
 use crate::scene::Scene;
 use crate::seek::Place;
@@ -55,13 +57,7 @@ impl Player {
         if let Some(lesson) = Lesson::with_text(text).filter(|_| student.is_some()) {
             self.open_lesson_text(lesson, text);
         } else if let Some(student) = student.filter(|_| Scenario::parse(text).is_ok()) {
-            let variant = (coursework().variant_of_own)(text, &student);
-            let opened = OpenScenario {
-                custom_name: Some(own_name(text)),
-                student: Some(student),
-                ..OpenScenario::default()
-            };
-            self.open_variant(variant, opened);
+            self.open_homework(student, None, text);
         } else if let Err(errors) = self.begin_text(text) {
             self.report_invalid_scenario(&text::first_error(&errors));
         }
@@ -69,27 +65,34 @@ impl Player {
         self.enter_frame(false);
     }
 
-    /// Opens a variant of a lesson or of a lecturer's own scenario, which `opened` names: a student's, or another one.
-    pub(super) fn open_variant(&mut self, variant: Variant, opened: OpenScenario) {
-        if let Ok(scenario) = Scenario::parse(&variant.text) {
-            let answer_key =
-                variant.questions.iter().map(|question| (question.line, question.answer)).collect();
-            let opened = OpenScenario { text: variant.text.into(), answer_key, ..opened };
-            self.begin_scenario(scenario, Some(opened));
-            self.restore_answers(&variant.questions);
-        }
+    /// Opens a student's variant of a lesson, or of an own scenario if it has no name, with their first answers so far.
+    fn open_homework(&mut self, student: Number, name: Option<&'static str>, text: &str) {
+        let lesson = name.map_or_else(|| own_name(text), str::to_owned);
+        let begun = self.lesson.attempts.iter().find(|attempt| attempt.lesson == lesson).cloned();
+        let attempt = begun.unwrap_or_else(|| {
+            let saved = SavedAnswers::read(&self.lesson.earlier.take().unwrap_or_default());
+            let attempt = Rc::new(Attempt::new(student.clone(), lesson, saved));
+            self.lesson.attempts.push(attempt.clone());
+            attempt
+        });
+        let saved = attempt.saved.borrow().clone();
+        let variant = (coursework().variant)(text, &attempt.lesson, &student, saved.naming);
+        let given = saved.given(&variant.questions);
+        self.open_variant(variant, OpenScenario { name, attempt: Some(attempt), ..OpenScenario::default() });
+        self.reading.answers.given = given;
+        self.save_answers();
     }
 
-    /// Restores the first answers from before an interruption.
-    fn restore_answers(&mut self, questions: &[QuizQuestion]) {
-        let earlier = self.lesson.earlier.take().unwrap_or_default();
-        let given = questions.iter().zip(earlier.split(ANSWER_SEPARATOR));
-        let given = given.filter_map(|(question, text)| match text {
-            "" => None,
-            SHOWN => Some((question.line, None)),
-            text => Some((question.line, Some(question.read(text)?))),
-        });
-        self.reading.answers.given = given.collect();
+    /// Opens a variant of a lesson or of a lecturer's own scenario, which `opened` names: a student's, or one for a review.
+    pub(super) fn open_variant(&mut self, variant: Variant, opened: OpenScenario) {
+        if let Ok(scenario) = Scenario::parse(&variant.text) {
+            let questions = || variant.questions.iter();
+            let answer_key = questions().map(|question| (question.line, question.answer)).collect();
+            let choice_orders =
+                questions().map(|question| (question.line, variant.choice_order(question))).collect();
+            let opened = OpenScenario { text: variant.text.into(), answer_key, choice_orders, ..opened };
+            self.begin_scenario(scenario, Some(opened));
+        }
     }
 
     /// Shows the scenario that was just opened, at its first step if `skips_description`. A class always starts there.
@@ -142,10 +145,7 @@ impl Player {
 
     fn open_lesson_text(&mut self, lesson: &Lesson, text: &str) {
         if let Some(student) = self.lesson.student.clone() {
-            let variant = (coursework().variant_of_lesson)(text, lesson.name, &student);
-            let opened =
-                OpenScenario { name: Some(lesson.name), student: Some(student), ..OpenScenario::default() };
-            return self.open_variant(variant, opened);
+            return self.open_homework(student, Some(lesson.name), text);
         }
         if let Err(errors) = self.begin_text(text) {
             self.notify(errors.to_string());
@@ -157,8 +157,11 @@ impl Player {
     }
 
     /// Starts a scenario without its solution, which is left to the reader.
-    pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, opened: Option<OpenScenario>) {
-        let opened = opened.map(|opened| OpenScenario { whole: Some(scenario.clone().into()), ..opened });
+    pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, mut opened: Option<OpenScenario>) {
+        // A scenario that starts again has already lost its solution.
+        if let Some(opened) = &mut opened {
+            opened.whole.get_or_insert_with(|| scenario.clone().into());
+        }
         scenario.lines.truncate(scenario.solution());
         self.begin_full_scenario(scenario, opened);
     }
@@ -170,6 +173,7 @@ impl Player {
         if let Some(scenario) = whole
             && let Some(line) = scenario.lines.get(scenario.solution()).map(|line| line.number)
         {
+            self.give_up_task();
             let answers = std::mem::take(&mut self.reading.answers);
             self.begin_full_scenario(scenario, opened);
             self.reading.answers = answers;
@@ -222,22 +226,25 @@ impl Player {
         self.end_trial();
         self.end_aside();
         let setup = Setup { seed, ..self.world().setup().clone() };
-        if self.has_scenario() {
-            let own = self.run.scenario().clone();
-            let mut opened = self.reading.opened.clone();
-            if let Some(opened) = opened.as_mut().filter(|_| seed != self.seed()) {
-                opened.student = None;
-            }
-            if opened.as_ref().is_some_and(|opened| opened.student.is_some()) {
-                // The code is replayed with the options that the lesson begins with, and has the first answers.
-                let first = std::mem::take(&mut self.reading.answers.given);
-                self.begin_scenario(own, opened);
-                self.reading.answers.given = first;
-            } else {
-                self.begin_scenario(Scenario { setup, ..own }, opened);
-            }
-        } else {
-            self.begin(fresh(setup));
+        if !self.has_scenario() {
+            return self.begin(fresh(setup));
         }
+        let mut scenario = self.run.scenario().clone();
+        let mut opened = self.reading.opened.clone();
+        if let Some(opened) = opened.as_mut().filter(|_| seed != self.seed()) {
+            // The student's variant and the solution of the task belong to the old seed.
+            opened.attempt = None;
+            opened.whole = None;
+        }
+        let is_homework = opened.as_ref().is_some_and(|opened| opened.attempt.is_some());
+        // The code is replayed with the options that the lesson begins with, and has the first answers.
+        let mut first_answers = Vec::new();
+        if is_homework {
+            first_answers = std::mem::take(&mut self.reading.answers.given);
+        } else {
+            scenario.setup = setup;
+        }
+        self.begin_scenario(scenario, opened);
+        self.reading.answers.given = first_answers;
     }
 }

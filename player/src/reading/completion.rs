@@ -1,96 +1,141 @@
-//! Lessons as homework: the student's own variants, and completion codes.
+//! Lessons as homework: a student's first answers, and their completion code.
 
-use homework::{Number, Task};
-use scenario::{QuizLine, Statement};
+use std::cell::{OnceCell, RefCell};
+
+use homework::{Number, SavedAnswers, Task};
+use language::translatable;
 
 use super::{OpenScenario, Phase, Reading};
 use crate::Player;
 use crate::coursework::coursework;
 
-/// Separates answers.
-pub const ANSWER_SEPARATOR: &str = ";";
-/// Stands for *Show answer*.
-pub(crate) const SHOWN: &str = "shown";
+/// Why a student can't change the cluster yet. The change could skip a question, or make the cluster contradict its right answer.
+pub const QUESTIONS_FIRST: &str =
+    translatable("In homework, you can change the cluster once you have answered all questions");
+
+/// What decides a student's points in one lesson. All runs of the lesson share it, so starting again gives no second try.
+pub(crate) struct Attempt {
+    student: Number,
+    /// The lesson's name in completion codes.
+    pub(crate) lesson: String,
+    pub(crate) saved: RefCell<SavedAnswers>,
+    /// The first completion code, and what it says about the task.
+    code: OnceCell<(String, Option<Task>)>,
+}
+
+impl Attempt {
+    pub(crate) fn new(student: Number, lesson: String, saved: SavedAnswers) -> Attempt {
+        Attempt { student, lesson, saved: saved.into(), code: OnceCell::new() }
+    }
+}
 
 impl Player {
-    /// The student's lesson, also while it waits for *Try it*.
-    fn homework(&self) -> Option<(&Reading, &OpenScenario)> {
-        let reading =
-            if let Phase::Trying(trial) = &self.reading.phase { &trial.0.reading } else { &self.reading };
-        Some((reading, reading.opened.as_ref().filter(|opened| opened.student.is_some())?))
+    /// The open lesson, also while it waits for *Try it*.
+    fn lesson_reading(&self) -> &Reading {
+        if let Phase::Trying(trial) = &self.reading.phase { &trial.0.reading } else { &self.reading }
+    }
+
+    /// The open lesson and the student's attempt at it, if it is homework.
+    fn homework(&self) -> Option<(&OpenScenario, &Attempt)> {
+        let opened = self.reading.opened.as_ref()?;
+        Some((opened, opened.attempt.as_ref()?))
     }
 
     /// Whether the lesson is homework that has no completion code yet.
     pub fn has_open_homework(&self) -> bool {
-        self.homework().is_some_and(|(reading, _)| reading.code.is_none())
+        self.homework().is_some_and(|(_, attempt)| attempt.code.get().is_none())
     }
 
     /// Whether a question of such homework, here or later, still lacks its first answer.
     pub fn owes_answer(&self) -> bool {
-        self.homework().is_some_and(|(Reading { code, answers, .. }, opened)| {
-            code.is_none() && opened.answer_key.iter().any(|(line, _)| answers.to(*line).is_none())
-        })
+        self.first_owed_line().is_some()
+    }
+
+    /// The line of the first question that the student still has to answer.
+    pub(crate) fn first_owed_line(&self) -> Option<u32> {
+        let (opened, _) = self.homework().filter(|_| self.has_open_homework())?;
+        let answers = &self.lesson_reading().answers;
+        opened.answer_key.iter().map(|(line, _)| *line).find(|line| answers.to(*line).is_none())
+    }
+
+    /// Whether the student has to answer all questions before changing the cluster. *Try it* has a cluster of its own.
+    pub fn must_answer_first(&self) -> bool {
+        self.owes_answer() && self.shows.steps && !self.is_trying()
     }
 
     /// How many of a student's first answers are right, and the number of questions. As for the lecturer, the variant
-    /// decides, even if the student's changes to the cluster have led to another answer.
+    /// decides, even if the host page's changes to the cluster have led to another answer.
     pub fn first_answers(&self) -> (usize, usize) {
-        self.homework().map_or((0, 0), |(reading, opened)| {
+        self.homework().map_or((0, 0), |(opened, _)| {
+            let answers = &self.lesson_reading().answers;
             let key = opened.answer_key.iter();
-            let right =
-                key.filter(|(line, right)| right.is_some() && reading.answers.to(*line) == Some(*right));
+            let right = key.filter(|(line, right)| right.is_some() && answers.to(*line) == Some(*right));
             (right.count(), opened.answer_key.len())
         })
     }
 
     /// The student's number and completion code, once the lesson is over.
     pub fn completion_code(&self) -> Option<(&Number, &str)> {
-        let (code, _) = self.reading.code.as_ref().filter(|_| !self.has_next_step())?;
-        Some((self.reading.opened.as_ref()?.student.as_ref()?, code))
+        let (_, attempt) = self.homework()?;
+        let (code, _) = attempt.code.get().filter(|_| !self.has_next_step())?;
+        Some((&attempt.student, code))
     }
 
     /// What the completion code says about the lesson's task, if there is one.
     pub fn completed_task(&self) -> Option<Task> {
-        self.reading.code.as_ref()?.1
+        self.homework()?.1.code.get()?.1
     }
 
-    /// How many questions a student has answered.
-    pub fn answers_given(&self) -> usize {
-        let is_students = self.reading.opened.as_ref().is_some_and(|opened| opened.student.is_some());
-        if is_students { self.reading.answers.given.len() } else { 0 }
+    /// Whether the task earns no point, because the student chose *Show me how* before solving it.
+    pub fn has_given_up_task(&self) -> bool {
+        self.homework().is_some_and(|(_, attempt)| attempt.saved.borrow().has_seen_solution)
     }
 
     /// A student's first answers so far, for the setting `answers`; empty without any.
     pub fn answers_so_far(&self) -> String {
-        if self.answers_given() == 0 {
-            return String::new();
-        }
-        let answers = &self.reading.answers;
-        let lines = self.lesson_run().scenario().lines.iter();
-        let questions = lines.filter(|line| matches!(line.statement, Statement::Quiz(QuizLine::Ask(_))));
-        let given = questions.map(|question| match answers.to(question.number) {
-            None => String::new(),
-            Some(None) => SHOWN.to_owned(),
-            Some(Some(answer)) => answer.to_string(),
-        });
-        given.collect::<Vec<_>>().join(ANSWER_SEPARATOR)
+        self.homework().map_or_else(String::new, |(_, attempt)| attempt.saved.borrow().to_string())
     }
 
-    /// Makes the code as soon as the lesson is over. What the reader does afterwards doesn't belong to it.
-    pub(crate) fn sync_homework(&mut self) {
-        let reading = &self.reading;
-        let Some(OpenScenario { name, text, student: Some(student), custom_name, .. }) = &reading.opened
-        else {
-            return;
-        };
-        if reading.code.is_none()
-            && reading.aside.is_none()
-            && !self.has_next_step()
-            && let Some(name) = name.or(custom_name.as_deref())
-        {
-            let answer = |line| reading.answers.to(line).flatten();
-            let code = (coursework().code)(name, student, text, &self.run, &answer);
-            self.reading.code = code.map(|code| (code, Task::of(&self.run)));
+    /// Keeps a student's first answers beyond this run.
+    pub(crate) fn save_answers(&self) {
+        if let Some((opened, attempt)) = self.homework() {
+            let given = opened.answer_key.iter().map(|(line, _)| self.reading.answers.to(*line));
+            attempt.saved.borrow_mut().set_given(given);
         }
+    }
+
+    /// Records that a student sees the solution. A point that they have already earned stays.
+    pub(crate) fn give_up_task(&self) {
+        if let Some((_, attempt)) = self.homework().filter(|_| self.has_open_homework()) {
+            attempt.saved.borrow_mut().has_seen_solution = true;
+        }
+    }
+
+    /// Makes the code as soon as the lesson is over. What the student does afterwards doesn't belong to it.
+    pub(crate) fn sync_homework(&self) {
+        let Some((opened, attempt)) = self.homework() else { return };
+        if !self.has_open_homework() || self.reading.aside.is_some() || self.has_next_step() {
+            return;
+        }
+        let answer = |line| self.reading.answers.to(line).flatten();
+        let has_given_up = self.has_given_up_task();
+        let code = (coursework().code)(
+            &attempt.lesson,
+            &attempt.student,
+            &opened.text,
+            &self.run,
+            &answer,
+            has_given_up,
+        );
+        let task = Task::of(&self.run).map(|task| if has_given_up { Task::Shown } else { task });
+        if let Some(code) = code {
+            attempt.code.get_or_init(|| (code, task));
+        }
+    }
+
+    /// The indexes of a question's choices in the order in which they are shown, if the lesson is a variant.
+    pub fn choice_order(&self, line: u32) -> Option<&[u8]> {
+        let orders = &self.reading.opened.as_ref()?.choice_orders;
+        orders.iter().find(|(asked, _)| *asked == line).map(|(_, order)| &**order)
     }
 }

@@ -59,10 +59,19 @@ impl Player {
     pub(crate) fn current_stop(&self) -> Option<usize> {
         let last = self.last_stop()?;
         let first = self.first_stop_here().unwrap_or(last);
-        match self.reading.chosen {
-            Some((moment, index)) if moment == self.run.moment() => Some(index.clamp(first, last)),
-            _ => Some(first),
-        }
+        let index = match self.reading.chosen {
+            Some((moment, index)) if moment == self.run.moment() => index.clamp(first, last),
+            _ => first,
+        };
+        Some(self.first_owed_stop().map_or(index, |owed| index.min(owed)))
+    }
+
+    /// The first question that a student hasn't answered. The student stays there even if the run has gone past it, as it does
+    /// when the host page seeks or acts. Otherwise its point would be lost.
+    fn first_owed_stop(&self) -> Option<usize> {
+        let line =
+            self.first_owed_line().filter(|_| self.must_answer_first() && self.reading.aside.is_none())?;
+        self.stops().position(|stop| stop.number == line)
     }
 
     /// Chooses among the [stops](Player::stops) at this moment.

@@ -1,7 +1,7 @@
 //! Opening a lesson, its steps and its questions.
 
 use lessons::Lesson;
-use player::{ANSWER_FIRST, parse_lesson_or_text};
+use player::{ANSWER_FIRST, QUESTIONS_FIRST, parse_lesson_or_text};
 use scenario::QuizAnswer;
 
 use super::State;
@@ -95,6 +95,10 @@ impl CommandHandler<State> for Command {
             ),
             Command::StopAutoPlay => {
                 Availability::visible_if(cx.player.has_scenario() && cx.player.reading().is_auto_playing())
+            }
+            // Only beginners get a cluster of their own to change.
+            Command::TryIt if !cx.player.is_for_beginners() => {
+                Availability::disabled_if(cx.player.must_answer_first(), QUESTIONS_FIRST)
             }
             Command::Hint => Availability::visible_if(cx.player.has_hint_left()),
             Command::UndoMove => Availability::visible_if(0 < cx.player.undoable_moves()),

@@ -17,6 +17,9 @@ use crate::words::unmarked;
 
 /// The answers with a button of their own.
 fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
+    if let Some(order) = player.choice_order(question.line).filter(|_| question.kind == AnswerKind::Choice) {
+        return order.iter().copied().map(QuizAnswer::Choice).collect();
+    }
     let numbers: Vec<i64> = match own_entries(player, question) {
         Some(entries) => entries.collect(),
         None => values(player, question).into_iter().collect(),
@@ -130,7 +133,9 @@ fn right(quiz: &Quiz) -> Option<QuizAnswer> {
 /// The button that goes back to a question that the run has decided, unless it is locked.
 pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let is_decided = right(&cx.player.quiz()?).is_some();
-    let is_offered = is_decided && cx.player.you().is_none() && !cx.is_locked(lesson::Command::TryIt);
+    let is_offered = is_decided
+        && cx.player.you().is_none()
+        && cx.availability(lesson::Command::TryIt) == Availability::Enabled;
     is_offered.then(|| cx.button(lesson::Command::TryIt, on))
 }
 

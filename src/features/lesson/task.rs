@@ -8,6 +8,9 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 use crate::words::unmarked;
 
+/// Why a student gets no point for a task.
+pub(crate) const GIVEN_UP: &str = translatable("You have seen the solution, so this task earns no point. ");
+
 /// The message for a reader who has done what a `never` line forbids.
 pub(crate) fn broken_rule(player: &Player) -> String {
     if let Some(happened) = player.dead_end() {
@@ -40,11 +43,13 @@ pub(crate) fn progress(player: &Player) -> Html {
     html! { <ul class="goals">{ for player.task_lines().into_iter().filter(is_shown).map(line) }</ul> }
 }
 
-/// The latest hint that the reader has asked for.
+/// The latest hint that the reader has asked for, or a reminder for a student who has come back after *Show me how*.
 pub(crate) fn hint(player: &Player) -> Html {
     html! {
         if let Some(hint) = player.hint() {
             <p class="task-hint"><b>{ translated("Hint: ") }</b>{ unmarked(&lesson_line(hint.as_str())) }</p>
+        } else if player.has_given_up_task() && !player.shows_solution() {
+            <p class="task-hint">{ translated(GIVEN_UP) }</p>
         }
     }
 }

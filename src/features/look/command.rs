@@ -259,7 +259,8 @@ fn answer_with(server: ServerId, cx: &ViewContext) -> Option<lesson::Command> {
     let is_asked =
         |quiz: &player::Quiz| quiz.stage == QuizStage::Open && cx.screen.detail(cx.player) != Detail::Tools;
     match cx.player.quiz().filter(is_asked)?.question.kind {
-        AnswerKind::Server => {
+        // A student who only wants to look at a server must not lose a point.
+        AnswerKind::Server if !cx.player.has_open_homework() => {
             Some(lesson::Command::Answer(QuizAnswer::Servers(ServerSet::from_iter([server]))))
         }
         AnswerKind::Servers => Some(lesson::Command::ChooseAnswer(server)),

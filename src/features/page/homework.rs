@@ -2,12 +2,14 @@
 
 use crate::features::prelude::*;
 use crate::features::shared::pane::HOMEWORK_FIRST;
-use crate::features::{Page, cluster, console, embed, figure, scenarios, share, time};
+use crate::features::{Page, cluster, console, embed, figure, look, scenarios, share, time};
 
 impl Page {
     /// What a command's feature says about it, unless homework forbids it.
     pub(super) fn availability_in_lesson(&self, command: &Command) -> Availability {
-        let gives_away = self.player.has_open_homework() && copies_lesson(command)
+        // In a presentation, Next shows the answer.
+        let presents = matches!(command, Command::Look(look::Command::Present));
+        let gives_away = self.player.has_open_homework() && (copies_lesson(command) || presents)
             || self.player.owes_answer() && looks_ahead(command, &self.player);
         match command.availability(self) {
             Availability::Enabled => Availability::disabled_if(gives_away, HOMEWORK_FIRST),
@@ -61,7 +63,8 @@ mod tests {
     #[test]
     fn a_student_gets_the_text_of_a_lesson_only_with_its_completion_code() {
         let mut page = page("scenario=log-you-append&for=4711&speed=1");
-        let ways: [Command; 5] = [
+        let ways: [Command; 6] = [
+            look::Command::Present.into(),
             embed::Command::Open.into(),
             share::Command::Open.into(),
             scenarios::Command::Copy.into(),
@@ -114,7 +117,8 @@ mod tests {
         let mut page = page("for=4711&speed=1");
         page.change(|player| player.open_host_text(text));
         act(&mut page, lesson::Command::Next);
-        page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::Crash));
+        let crash = player::HostRequest::read("crash S1", true).expect("a statement");
+        act(&mut page, cluster::Command::CarryOut(crash));
         act(&mut page, lesson::Command::Answer(QuizAnswer::No));
         for _ in 0..5 {
             act(&mut page, lesson::Command::Next);

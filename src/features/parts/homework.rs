@@ -1,8 +1,7 @@
 //! What `homework.js`, `check.js` and *Write Raft* ask about lessons and completion codes.
 
-use homework::{Assignment, Class, Code, Number, Past, Review, RunVerdict};
+use homework::{Assignment, Class, Code, Number, Past, Review, RunVerdict, SavedAnswers};
 use lessons::{LESSONS, Lesson, Path, Stop};
-use player::ANSWER_SEPARATOR;
 
 use crate::features::shared::part::entry;
 
@@ -10,6 +9,7 @@ use crate::features::shared::part::entry;
 pub(crate) struct HomeworkCode {
     pub(crate) check_codes: CheckCodes,
     pub(crate) course: fn() -> String,
+    pub(crate) workload: fn(&str) -> Result<String, String>,
     pub(crate) review: fn(&str) -> String,
     pub(crate) unfinished_code: fn(&str, &str, &str) -> Option<String>,
     pub(crate) written_code: fn(&str, &str, &str) -> Option<String>,
@@ -19,7 +19,7 @@ type CheckCodes = fn(Vec<u8>, &str, &[u8], char, &str) -> Result<String, String>
 
 entry! {
     pub(crate) fn functions() -> &'static HomeworkCode, in homework {
-        &HomeworkCode { check_codes, course, review, unfinished_code, written_code }
+        &HomeworkCode { check_codes, course, workload, review, unfinished_code, written_code }
     }
 }
 
@@ -36,6 +36,7 @@ fn check_codes(
     if let Some(assignment) = assignment {
         class.set_assignment(assignment);
     }
+    class.show_titles(Past::new(&texts));
     // As in `www/write/sandbox/grading.js`.
     class.take_verdicts(passes.iter().map(|verdict| match verdict {
         0 => RunVerdict::Fails,
@@ -53,6 +54,7 @@ fn check_codes(
         lines,
         class.completeness(),
         class.totals(),
+        class.warning(),
     ))
     .unwrap_or_default())
 }
@@ -67,13 +69,17 @@ fn course() -> String {
     serde_json::to_string(&LESSONS.iter().map(row).collect::<Vec<_>>()).unwrap_or_default()
 }
 
+fn workload(link: &str) -> Result<String, String> {
+    Ok(Assignment::of_link(link)?.workload())
+}
+
 fn review(text: &str) -> String {
     let Review { mistakes, doubts } = homework::review(text);
     serde_json::to_string(&vec![mistakes, doubts]).unwrap_or_default()
 }
 
 fn unfinished_code(lesson: &str, number: &str, answers: &str) -> Option<String> {
-    Some(Code::of_unfinished(lesson, &Number::typed(number)?, answers.split(ANSWER_SEPARATOR)).to_string())
+    Some(Code::of_saved(lesson, &Number::typed(number)?, &SavedAnswers::read(answers)).to_string())
 }
 
 fn written_code(task: &str, number: &str, text: &str) -> Option<String> {

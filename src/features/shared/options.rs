@@ -161,7 +161,8 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .read(|options, value| set(&mut options.student, Number::typed(value).map(Some).ok_or(None))),
     attribute("answers", "text", "none")
         .allowed("the answers from an `answer` event")
-        .describe("With `for`: restores the first answers from an interrupted lesson. The student can't change them.")
+        .describe("With `for`: restores the variant and the first answers of an interrupted lesson, and whether its solution was \
+             shown. The student can't change them.")
         .read(|options, value| set(&mut options.answers, Ok(Some(value.to_owned())))),
     attribute("write", "text", "none")
         .allowed("the number of an exercise, all, all-python, store, or empty for the next one")

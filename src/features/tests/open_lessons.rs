@@ -840,8 +840,8 @@ fn the_first_answers_of_a_student_stay_after_an_interruption() {
     let mut first = ask(lesson);
     assert!(first.player.waits_for_answer() && first.player.answers_so_far().is_empty());
     act(&mut first, lesson::Command::Answer(QuizAnswer::Number(5)));
-    assert_eq!(first.player.answers_so_far(), "5");
-    let mut again = ask(&format!("{lesson}&answers=5"));
+    assert_eq!(first.player.answers_so_far(), "5;v2");
+    let mut again = ask(&format!("{lesson}&answers=5;v2"));
     assert!(!again.player.waits_for_answer(), "the answer is given");
     read_through(&mut again);
     assert_eq!(checked(&again).replies[0].given, Some(QuizAnswer::Number(5)));

@@ -66,6 +66,14 @@ fn on(page: &mut Page, server: u8, action: ServerAction) {
 }
 
 #[test]
+fn a_task_that_starts_again_still_has_its_solution() {
+    let mut page = at_task();
+    update(&mut page, crate::features::cluster::Command::StartAgain);
+    read(&mut page, |_| None);
+    assert!(page.player.is_at_task() && page.player.has_solution());
+}
+
+#[test]
 #[ignore = "slow"]
 fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {

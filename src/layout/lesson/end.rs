@@ -14,7 +14,13 @@ const SHOWN: &str = translatable("That's one solution. The task stays open until
 
 /// Who has solved the task.
 pub(super) fn credit(player: &Player) -> &'static str {
-    if player.shows_solution() { translated(SHOWN) } else { translated(SOLVED) }
+    if player.has_given_up_task() {
+        translated(task::GIVEN_UP)
+    } else if player.shows_solution() {
+        translated(SHOWN)
+    } else {
+        translated(SOLVED)
+    }
 }
 
 /// What to remember, and where to go on with it.

@@ -15,7 +15,20 @@ pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Htm
     } else {
         buttons(cx, phase, on)
     };
-    row(cx, cx.button(Back, on), step::position(cx, phase, on), buttons)
+    let middle = give_up(cx, phase, on).unwrap_or_else(|| step::position(cx, phase, on));
+    row(cx, cx.button(Back, on), middle, buttons)
+}
+
+/// The button that costs a student a point. It stands in the middle of the row, where a second click on the main button can't hit it.
+fn give_up(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Option<Html> {
+    let button = match phase {
+        _ if !cx.player.has_open_homework() || cx.player.is_presenting => None,
+        Phase::Asked => Some(cx.button(ShowMe, on)),
+        Phase::Task if !cx.player.has_hint_left() => solve(cx, on),
+        Phase::Failed => solve(cx, on),
+        _ => None,
+    };
+    button.map(|button| html! { <div class="give-up">{ button }</div> })
 }
 
 /// The main button, and the others beside it.
@@ -23,13 +36,14 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
     let with_trial = |main| [main].into_iter().chain(question::try_it(cx, on)).collect();
     match phase {
         Phase::Reading | Phase::Detour | Phase::Replaying | Phase::OffCourse => vec![cx.button(Next, on)],
+        Phase::Asked if cx.player.has_open_homework() => vec![cx.button(Next, on)],
         Phase::Asked => vec![cx.button(ShowMe, on)],
         Phase::Answered => with_trial(cx.button(Next, on)),
         Phase::Refuted => vec![labeled_button(Next, translatable("Answer again"), on)],
         Phase::Task => help(cx, on),
         Phase::Failed => {
             let undo = labeled_button(UndoMove, translatable("Undo last move"), on);
-            ways_back(cx, undo, on).into_iter().chain([solve(cx, on)]).flatten().collect()
+            ways_back(cx, undo, on).into_iter().chain([solve_for_free(cx, on)]).flatten().collect()
         }
         Phase::Solved => vec![labeled_button(Next, translatable("Replay with the rule"), on)],
         Phase::Finished if cx.player.origin.is_drawn_logs() => end::after_drawn_logs(cx, on),
@@ -45,7 +59,7 @@ fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
         && (player.has_own_buttons() || turn::is_guided(player))
         && player.run.is_at_end()
         && !has_moved;
-    let advice = if player.has_hint_left() { Some(cx.button(Hint, on)) } else { solve(cx, on) };
+    let advice = if player.has_hint_left() { Some(cx.button(Hint, on)) } else { solve_for_free(cx, on) };
     let [undo, start_over] =
         if has_moved { ways_back(cx, cx.button(UndoMove, on), on) } else { [None, None] };
     [advice, (!awaits_move).then(|| play_or_pause(player, on)), undo, start_over]
@@ -62,6 +76,11 @@ fn ways_back(cx: &ViewContext, undo: Html, on: &Callback<Command>) -> [Option<Ht
 
 fn solve(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     cx.player.has_solution().then(|| labeled_button(ShowMe, translatable("Show me how"), on))
+}
+
+/// *Show me how*, unless it costs a point.
+fn solve_for_free(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    solve(cx, on).filter(|_| !cx.player.has_open_homework())
 }
 
 pub(super) fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {

@@ -286,6 +286,7 @@ pub const LESSONS: &[&str] = &[
     "tests/page/poster.",
     "tests/page/pseudo_language.",
     "tests/page/saved_pictures.",
+    "tests/page/second_click.",
 ];
 
 /// The files with sweeps over the pages of the site.

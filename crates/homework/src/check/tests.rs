@@ -169,11 +169,8 @@ fn an_own_scenario_has_codes_too() {
     let name = own_name(text);
     assert!(code.to_string().starts_with(&format!("raft1.{name}.4711.")), "{code}");
     assert_eq!(check(&code).err(), Some(Problem::NoText(name)));
-    assert_eq!(
-        code.to_string(),
-        "raft1.own-0999e84c.4711.b4fc5e8b.yes.5c23bcc9",
-        "codes stay valid for ever"
-    );
+    let released = "raft1.own-0999e84c.4711.b4fc5e8b.yes.5c23bcc9".parse().unwrap();
+    assert_eq!(check_own(&released, text).unwrap().points(), 1, "codes stay valid for ever");
     // The lecturer's file may have come back from a mail program.
     for text in [text.to_owned(), text.replace('\n', " \r\n")] {
         let Checked { lesson, replies, is_solved, .. } = check_own(&code, &text).unwrap();

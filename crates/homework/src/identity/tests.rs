@@ -54,7 +54,7 @@ fn code(lesson: &Lesson, text: &str, number: &str) -> Code {
     let variant = Variant::of_text(text, lesson.name, &number);
     Code {
         lesson: lesson.name.to_owned(),
-        digest: digest::of_variant(lesson.name, &number, &variant.text),
+        digest: digest::of_variant(lesson.name, &variant.text),
         number,
         answers: vec![None; variant.questions.len()],
         actions: Vec::new(),

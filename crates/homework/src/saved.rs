@@ -1,0 +1,113 @@
+//! The work in an unfinished lesson, as host pages, learning platforms and transfer links store it.
+
+use std::fmt::{self, Display, Formatter};
+
+use scenario::{QuizAnswer, QuizQuestion};
+
+use crate::Naming;
+use crate::code::SHOWN;
+
+const SEPARATOR: &str = ";";
+/// Marks answers to a variant with [`Naming::Drawn`].
+const DRAWN_MARK: &str = "v2";
+/// Marks that the student has chosen *Show me how*.
+const SOLUTION_MARK: &str = "solution";
+
+/// A student's first answers in one lesson, and what else decides their points.
+///
+/// As text, it has a field for each question, and then marks. A field is empty until its question is answered, and says `shown`
+/// after *Show answer*. The mark `v2` names the variant, and `solution` says that the student has seen how to solve the task.
+/// `www/homework/saved-answers.js` merges such texts.
+///
+/// ```
+/// use homework::{Naming, SavedAnswers};
+///
+/// assert_eq!(SavedAnswers::read("B;;shown;v2").naming, Naming::Drawn);
+/// assert_eq!(SavedAnswers::read("B;;shown").naming, Naming::BySeed);
+/// assert_eq!(SavedAnswers::read("").naming, Naming::Drawn);
+/// assert!(SavedAnswers::read("v2;solution").has_seen_solution);
+/// ```
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+#[non_exhaustive]
+pub struct SavedAnswers {
+    /// The variant that the answers belong to.
+    pub naming: Naming,
+    /// Whether the student has chosen *Show me how*.
+    pub has_seen_solution: bool,
+    pub(crate) fields: Vec<String>,
+}
+
+impl SavedAnswers {
+    /// Reads the text. Answers without a mark come from an earlier release, so they belong to its variant.
+    #[must_use]
+    pub fn read(text: &str) -> SavedAnswers {
+        let mut saved = SavedAnswers::default();
+        let mut is_marked = false;
+        for field in text.split(SEPARATOR) {
+            match field {
+                DRAWN_MARK => is_marked = true,
+                SOLUTION_MARK => saved.has_seen_solution = true,
+                answer => saved.fields.push(answer.to_owned()),
+            }
+        }
+        if !is_marked && !saved.is_empty() {
+            saved.naming = Naming::BySeed;
+        }
+        saved
+    }
+
+    /// Whether the student has done nothing yet that decides a point.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        !self.has_seen_solution && self.fields.iter().all(String::is_empty)
+    }
+
+    /// The line of each question that has an answer, with that answer. `None` stands for *Show answer*.
+    #[must_use]
+    pub fn given(&self, questions: &[QuizQuestion]) -> Vec<(u32, Option<QuizAnswer>)> {
+        let answer = |(question, field): (&QuizQuestion, &String)| match field.as_str() {
+            SHOWN => Some((question.line, None)),
+            text => Some((question.line, Some(question.read(text)?))),
+        };
+        questions.iter().zip(&self.fields).filter_map(answer).collect()
+    }
+
+    /// Replaces the answers. The list has an item for each question, which is `None` until the question is answered.
+    pub fn set_given(&mut self, given: impl Iterator<Item = Option<Option<QuizAnswer>>>) {
+        let field = |given| match given {
+            None => String::new(),
+            Some(None) => SHOWN.to_owned(),
+            Some(Some(answer)) => QuizAnswer::to_string(&answer),
+        };
+        self.fields = given.map(field).collect();
+    }
+}
+
+impl Display for SavedAnswers {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        if self.is_empty() {
+            return Ok(());
+        }
+        let mut fields: Vec<&str> = self.fields.iter().map(String::as_str).collect();
+        fields.extend((self.naming == Naming::Drawn).then_some(DRAWN_MARK));
+        fields.extend(self.has_seen_solution.then_some(SOLUTION_MARK));
+        f.write_str(&fields.join(SEPARATOR))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn saved_answers_are_written_as_they_were_read() {
+        for text in ["", "5", "B;;shown", "S1 S4;v2", ";no;v2;solution", "3;solution", "v2;solution"] {
+            assert_eq!(SavedAnswers::read(text).to_string(), text);
+        }
+    }
+
+    #[test]
+    fn a_student_without_answers_gets_todays_variant() {
+        assert_eq!(SavedAnswers::read(";;").naming, Naming::Drawn);
+    }
+}
