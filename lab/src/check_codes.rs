@@ -20,6 +20,7 @@ some of them:
   raft-lab check-codes class.csv own.raft
 
 With --grades, each right first answer is one point, and so is a solved task. A note says why a code earns no points.
+If FILE has the students' names, --grades and --table add them as the last column.
 
 The results go to standard output, with the same separator as in the file:
   row      the row in the file
@@ -50,6 +51,9 @@ pub(crate) struct Options {
     /// Print a row for each student, with `right/questions` in each lesson, `missing` or `invalid`.
     #[arg(long)]
     table: bool,
+    /// Name the lessons by their titles, for a table that people read.
+    #[arg(long)]
+    titles: bool,
     /// The link that the students have got, in quotes. The points then count what was set, and your own scenarios need no files.
     #[arg(long, value_name = "LINK", value_parser = Assignment::of_link)]
     homework: Option<Assignment>,
@@ -80,6 +84,9 @@ pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Termin
             let mut class = Class::check_with(&table, Past::new(&texts));
             if let Some(assignment) = &options.homework {
                 class.set_assignment(assignment.clone());
+            }
+            if options.titles {
+                class.show_titles(Past::new(&texts));
             }
             if options.grades {
                 class.grade_lines().for_each(|line| terminal.print(&line));

@@ -80,6 +80,9 @@ test("an invalid number is reported", async () => {
   await page.locator(".notice", { hasText: "for=Ada L: choose a number or a user name" }).waitFor();
 });
 
+const THREE_OF_FIVE = wordsOf("log-three-of-five", "title");
+const ONE_VOTE = wordsOf("election-one-vote", "title");
+
 const TABLE = `student;code
 4711;raft1.log-three-of-five.4711.b3c81e78.5.191b22c7
 4712;raft1.log-three-of-five.4711.b3c81e78.5.191b22c7
@@ -95,7 +98,7 @@ test("lecturers paste a table into a page, and get the results and the wrong ans
   await page.getByLabel("Students and codes").fill(TABLE);
   await page.getByRole("button", { name: "Check" }).press("Enter");
   await page.getByRole("status").filter({ hasText: "3 codes, 1 valid, 1 made for another student, 1 damaged" }).waitFor();
-  const notes = ["log-three-of-five: made for another student", "log-three-of-five: damaged"];
+  const notes = [`${THREE_OF_FIVE}: made for another student`, `${THREE_OF_FIVE}: damaged`];
   assert.deepEqual(await page.locator("#points td:last-child").allTextContents(), ["", ...notes]);
   const csv = await downloadedCsv(page);
   assert.deepEqual(csv.split("\r\n").slice(2), [`4712,0,0,${notes[0]}`, `4713,0,0,${notes[1]}`]);
@@ -121,7 +124,7 @@ test("lecturers choose an Excel workbook, and download the points of each studen
   const cell = (place, text) => `<c r="${place}" t="inlineStr"><is><t>${text}</t></is></c>`;
   const sheet = `<worksheet><sheetData><row r="1">${cell("A1", "Name")}${cell("B1", "Number")}</row>
     <row r="3">${cell("A3", "Ada")}<c r="B3" t="s"><v>0</v></c>${cell("D3", codes)}</row>
-    <row r="4">${cell("A4", "=1+1")}<c r="B4"><v>4.712E3</v></c></row></sheetData></worksheet>`;
+    <row r="4">${cell("A4", "Eve")}<c r="B4"><v>4.712E3</v></c></row></sheetData></worksheet>`;
   const buffer = zip({
     "xl/sharedStrings.xml": Buffer.from("<sst><si><t>04711</t></si></sst>"),
     "xl/worksheets/sheet1.xml": Buffer.from(sheet),
@@ -129,13 +132,13 @@ test("lecturers choose an Excel workbook, and download the points of each studen
   await page.locator("#file").setInputFiles({ name: "a.xlsx", mimeType: "application/octet-stream", buffer });
   await page.getByRole("status").filter({ hasText: "2 codes, 2 valid, 1 missing" }).waitFor();
   assert.deepEqual(await points(page), [
-    ["student", "election-one-vote (of 1)", "log-three-of-five (of 1)", "total (of 2)", "note"],
-    ["04711", "1", "0", "1", ""],
-    ["4.712E3", "0", "0", "0", "election-one-vote: missing; log-three-of-five: missing"],
+    ["student", "name", `${ONE_VOTE} (of 1)`, `${THREE_OF_FIVE} (of 1)`, "total (of 2)", "note"],
+    ["04711", "Ada", "1", "0", "1", ""],
+    ["4.712E3", "Eve", "0", "0", "0", `${ONE_VOTE}: missing; ${THREE_OF_FIVE}: missing`],
   ]);
   assert.deepEqual(await axeFindings(page), []);
   const csv = await downloadedCsv(page);
-  assert.match(csv, /\r\n"=""04711""",1,0,1,\r\n/, "points are numbers, and students keep their zeros");
+  assert.match(csv, /\r\n"=""04711""",1,0,1,,Ada\r\n/, "points are numbers, and students keep their zeros");
   // With an empty text field, the button is for the file.
   await page.getByRole("button", { name: "Check" }).click();
   await page.getByRole("status").filter({ hasText: "a.xlsx: 2 codes, 2 valid" }).waitFor();
@@ -154,8 +157,19 @@ test("codes of a lecturer's own scenario need its file", async () => {
   await page.locator("#file").setInputFiles({ name: "a.raft", mimeType: "text/plain", buffer });
   await page.getByRole("status").filter({ hasText: "1 code, 1 valid" }).waitFor();
   assert.deepEqual(await points(page), [
-    ["student", "own-0999e84c (of 1)", "total (of 1)", "note"],
+    ["student", "A (of 1)", "total (of 1)", "note"],
     ["4711", "1", "1", ""],
   ]);
   assert.deepEqual(errors, []);
+});
+
+test("a warning stands above the points if the codes are in the wrong rows", async () => {
+  const { page, errors } = await newPage(browser, { realFrames: true });
+  await page.goto(`${site.url}check.html`);
+  const codes = ["raft1.log-three-of-five.4711.b3c81e78.5.191b22c7", "raft1.election-split-vote.0047110.2cde9798.0.7b98e8ab"];
+  await page.getByLabel("Students and codes").fill(`0047110,${codes[0]}\n4711,${codes[1]}`);
+  await page.getByRole("button", { name: "Check" }).click();
+  await page.getByRole("alert").filter({ hasText: "has probably been shifted" }).waitFor();
+  await page.getByRole("status").filter({ hasText: "2 codes, 0 valid, 2 made for another student" }).waitFor();
+  assert.deepEqual([await axeFindings(page), errors], [[], []]);
 });

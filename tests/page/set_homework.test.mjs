@@ -42,9 +42,14 @@ test("a lecturer makes one link, and a student hands in one code for all lessons
   await page.getByRole("button", { name: "Make the link" }).click();
   const address = await page.getByRole("link", { name: "2 lessons" }).getAttribute("href");
   assert.deepEqual(await axeFindings(page), []);
+  // Each of the two lessons has one question.
+  const workload = await page.locator("#chosen").innerText();
+  assert.match(workload, /^2 lessons, 2 points, about \d minutes$/);
+  await page.getByText("These links work only on this computer.").waitFor();
 
   await page.goto("about:blank");
   await page.goto(address);
+  await page.getByText(workload).waitFor();
   await page.getByLabel("Your student number").fill("12345");
   await page.getByRole("button", { name: "Start" }).click();
   await page.getByText("12345 doesn't look like 0012345").waitFor();
@@ -120,6 +125,56 @@ test("students with unusual numbers keep their work apart", async () => {
   assert.deepEqual(errors, []);
 });
 
+test("another spelling of a student's number gives no second try", async () => {
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${site.url}homework.html#do=basics-1-crash&number=1001`);
+  await finish(page);
+  for (const number of ["01001", "1001.", "1001@uni.example"]) {
+    await page.getByRole("button", { name: "Another student" }).click();
+    await page.getByLabel("Your student number").fill(number);
+    await page.keyboard.press("Enter");
+    await page.getByText("Number 1001: all lessons are done.").waitFor();
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("Show me how still counts after a reload", async () => {
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${site.url}homework.html#do=task-new-leader&number=4711`);
+  const readToTask = async () => {
+    await holds(page, (state) => state.scenario);
+    while (!(await control(page, "task-hint").isVisible())) {
+      await page.locator('[data-control="next-sentence"]:visible').first().click();
+      await pass(page, 500);
+    }
+  };
+  await readToTask();
+  while (await control(page, "task-hint").isVisible()) await control(page, "task-hint").click();
+  await control(page, "show-answer").click();
+  await page.reload();
+  await readToTask();
+  await page.getByText("You have seen the solution, so this task earns no point.").waitFor();
+  const [leader] = (await look(page, (root) => root.querySelector(".goals").textContent)).match(/S\d/);
+  await page.evaluate(
+    (leader) => document.querySelector("raft-playground").run(`timeout ${leader}\nuntil ${leader} leads\nwait 100ms`),
+    leader,
+  );
+  await page.getByText("You got 0 of 1 point.").waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("homework that was begun with an earlier release keeps its variant and its answers", async () => {
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${site.url}homework.html#do=election-missing-entry&number=4712&answers=S1+S4`);
+  await holds(page, (state) => state.scenario);
+  await page.getByRole("button", { name: "Hand in what I have" }).click();
+  await page.getByText("You got 1 of 1 point.").waitFor();
+  await page.keyboard.press("Escape");
+  assert.equal(await readOn(page), "end");
+  await page.getByText("lesson 1 of 1 is done. You got 1 of 1 point.").waitFor();
+  assert.deepEqual(errors, []);
+});
+
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
 test("a lecturer's own scenario is checked when it is set, and opens as three students see it", async () => {
@@ -179,7 +234,7 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
   await checker.getByText("knows only what was handed in").waitFor();
   await checker.getByLabel("The homework’s link").fill(address);
   await checker.keyboard.press("Enter");
-  await checker.getByText("0 of 3 points. Missing: basics-1-crash").waitFor();
+  await checker.getByText("0 of 3 points. Missing: What happens to x?").waitFor();
   await checker.close();
 
   await page.getByRole("button", { name: "Back to the lesson" }).click();

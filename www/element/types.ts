@@ -24,6 +24,7 @@ export interface Program {
   locked(query: string): string[];
   lessons(): string[];
   course(): Promise<string>;
+  workload(link: string): Promise<string>;
   review(text: string): Promise<string>;
   check_codes(file: Uint8Array, past: string, passes: Uint8Array, separator: string, link: string): Promise<string>;
   unfinished_code(lesson: string, number: string, answers: string): Promise<string | undefined>;

@@ -39,16 +39,19 @@ async function check(table) {
     // The first pass finds the solutions for Write Raft. If there are any, a second pass counts their verdicts.
     const firstPass = await checkWith([]);
     const solutions = firstPass[3];
-    const [summary, grades, results, , csvLines, completeness] = solutions.length
+    const [summary, grades, results, , csvLines, completeness, , warning] = solutions.length
       ? await checkWith(await runSolutions(solutions, table))
       : firstPass;
     if (latestTable !== table) return;
-    byId("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(summaryLine));
-    fillTable("points", grades);
+    // The warning stands above the points.
+    const summaryLines = summary.split("\n").filter((line) => line && !(warning && line.endsWith(warning)));
+    byId("summary").replaceChildren(...summaryLines.map(summaryLine));
+    showGrades(grades);
     byId("completeness").textContent = completeness;
     fillTable("each", results);
     byId("download").href = URL.createObjectURL(new Blob([BYTE_ORDER_MARK, csvLines.join("\r\n")], { type: "text/csv" }));
     byId("results").hidden = !results[1];
+    byId("warning").textContent = warning;
     if (results[1]) showStatus(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
     else showError(`There are no codes in ${file ?? "this text"}.`);
   } catch (error) {
@@ -84,6 +87,12 @@ async function runSolutions(solutions, table) {
 function summaryLine(line) {
   const className = line.startsWith("   ") ? "answer" : line.startsWith(" ") ? "question" : "lesson";
   return Object.assign(document.createElement("p"), { className, textContent: line.trim() });
+}
+
+/** The names are the last column of the CSV file, but readers look for them beside the numbers. @param {string[][]} grades */
+function showGrades(grades) {
+  const hasNames = byId("points").classList.toggle("with-names", grades[0].at(-1) === "name");
+  fillTable("points", hasNames ? grades.map(([student, ...rest]) => [student, ...rest.slice(-1), ...rest.slice(0, -1)]) : grades);
 }
 
 /**

@@ -12,6 +12,15 @@ export const MAX_TEXT_LENGTH = 2 ** 20;
 /** The address of this page with these settings. @param {URLSearchParams | string[][]} settings */
 export const linkWith = (settings) => `${location.href.split("#")[0]}#${new URLSearchParams(settings)}`;
 
+/** The link that sets these lessons. @param {string[]} lessons */
+export const linkTo = (lessons) => linkWith(lessons.map((lesson) => ["do", lesson]));
+
+/** Whether a link leads to the computer that it is opened on, so that it works for nobody else. @param {string} link */
+export function isLocal(link) {
+  const { protocol, hostname } = new URL(link);
+  return protocol === "file:" || /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/.test(hostname);
+}
+
 /** @param {string} text */
 export const packScenario = async (text) => OWN_PREFIX + (await pack(text));
 

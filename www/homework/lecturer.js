@@ -2,7 +2,7 @@
 import { load as loadProgram } from "../element/program/load.js";
 import { element } from "../element/screens.js";
 import { byId } from "./by-id.js";
-import { linkWith, packScenario, WRITE_PREFIX } from "./homework-link.js";
+import { isLocal, linkTo, linkWith, packScenario, WRITE_PREFIX } from "./homework-link.js";
 import { copy, counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
 import { listLessons } from "./lesson-list.js";
 import { isStudentNumber, NUMBER_RULE, numberIn } from "./student-number.js";
@@ -22,7 +22,7 @@ const SAMPLE_NUMBERS = ["4711", "4712", "4713"];
 
 export async function showLecturerForm() {
   show("choose");
-  const [{ course, review }, { NAMES, titleOf }] = await Promise.all([loadProgram(), import("../write/tasks/tasks.js")]);
+  const [{ course, review, workload }, { NAMES, titleOf }] = await Promise.all([loadProgram(), import("../write/tasks/tasks.js")]);
   // Programming has no estimate of its minutes.
   const tasks = NAMES.map((name) => ["Write Raft", WRITE_PREFIX + name, titleOf(name), 1, 0, null]);
   listLessons([...JSON.parse(await course()), ...tasks], {
@@ -32,6 +32,7 @@ export async function showLecturerForm() {
   byId("close").addEventListener("click", () => byId("preview").close());
   byId("preview").addEventListener("close", () => byId("preview").open || byId("previewed").replaceChildren());
 
+  const form = formIn("choose");
   /** @type {(file: File) => Promise<OwnScenario>} */
   const reviewFile = async (file) => {
     const text = await file.text();
@@ -44,15 +45,27 @@ export async function showLecturerForm() {
     byId("made").replaceChildren();
     ownScenarios = Promise.all([...(byId("own").files ?? [])].map(reviewFile));
     ownScenarios.then((all) => byId("reviews").replaceChildren(...all.flatMap(renderReview)));
+    showWorkload();
   });
   // The browser keeps the files after a reload.
   byId("own").dispatchEvent(new Event("change"));
+  byId("lessons").addEventListener("change", showWorkload);
 
-  const form = formIn("choose");
+  /** The values of the link's settings `do`, for the chosen lessons and the scenarios that students can do. */
+  async function chosenLessons() {
+    const usable = (await ownScenarios).filter(({ mistakes }) => mistakes.length === 0);
+    const packed = await Promise.all(usable.map(({ text }) => packScenario(text)));
+    return [.../** @type {string[]} */ (new FormData(form).getAll("do")), ...packed];
+  }
+  async function showWorkload() {
+    const lessons = await chosenLessons();
+    byId("chosen").textContent = lessons.length ? await workload(linkTo(lessons)) : "You haven’t selected any lessons.";
+  }
   async function updateLinks() {
-    await showLinks(/** @type {string[]} */ (new FormData(form).getAll("do")), await ownScenarios, numberIn(byId("like")));
+    showLinks(await chosenLessons(), await ownScenarios, numberIn(byId("like")));
   }
   async function makeLinks() {
+    await showWorkload();
     await updateLinks();
     // The list of lessons lies between a path's button and its link.
     byId("made").querySelector("button")?.focus();
@@ -81,15 +94,14 @@ function preview(number, lesson) {
 /**
  * Shows the links for the students and for the projector, or what the lecturer has to fix first.
  *
- * @param {string[]} names the chosen lessons
+ * @param {string[]} lessons the values of the link's settings `do`
  * @param {OwnScenario[]} ownScenarios
  * @param {string} sampleNumber may be empty
  */
-async function showLinks(names, ownScenarios, sampleNumber) {
+function showLinks(lessons, ownScenarios, sampleNumber) {
   const broken = ownScenarios.find(({ mistakes }) => mistakes.length);
   if (broken) return showError("made", `Fix ${broken.file} first, and choose it again.`);
-  const packed = await Promise.all(ownScenarios.map(({ text }) => packScenario(text)));
-  const settings = [...names, ...packed].map((lesson) => ["do", lesson]);
+  const settings = lessons.map((lesson) => ["do", lesson]);
   if (settings.length === 0) return showError("made", "Choose at least one lesson.");
   if (sampleNumber && !isStudentNumber(sampleNumber)) {
     return showError("made", `“${sampleNumber}” isn't a valid student number. ${NUMBER_RULE}.`);
@@ -104,7 +116,13 @@ async function showLinks(names, ownScenarios, sampleNumber) {
     element("span", {}, ["For your students: ", forStudents]),
     button,
     element("span", {}, ["For the projector: ", forProjector]),
+    ...(isLocal(forStudents.href) ? [localLinkWarning()] : []),
   );
+}
+
+function localLinkWarning() {
+  const advice = " To set homework, put the playground on a web server that your students can reach, and make the link there.";
+  return element("span", { className: "error" }, [element("b", {}, ["These links work only on this computer."]), advice]);
 }
 
 /** Lists the problems of a scenario. If students can do it, buttons show it as they will see it. @param {OwnScenario} scenario */

@@ -49,7 +49,6 @@ export function listLessons(course, { onPath, onPreview }) {
     for (const { lessons, button } of paths) {
       button.setAttribute("aria-pressed", `${choices.every((choice) => choice.box.checked === lessons.includes(choice))}`);
     }
-    byId("chosen").textContent = total(choices.filter(({ box }) => box.checked));
   }
   byId("lessons").addEventListener("change", showChosen);
   showChosen();
@@ -62,13 +61,4 @@ function row({ name, title, points, minutes, path, box }, onPreview) {
   const label = ["Preview", element("span", { className: "unseen" }, [`: ${title}`])];
   const preview = element("button", { type: "button", onclick: () => onPreview(name) }, label);
   return element("div", { className: "choice" }, [element("label", {}, [box, words]), preview]);
-}
-
-/** @param {Choice[]} chosen */
-function total(chosen) {
-  if (chosen.length === 0) return "You haven’t selected any lessons from the list.";
-  const sum = (/** @type {"points" | "minutes"} */ what) => chosen.reduce((sum, choice) => sum + choice[what], 0);
-  const rest = chosen.every(({ minutes }) => minutes) ? "" : " without Write Raft";
-  const time = sum("minutes") ? `, about ${counted(sum("minutes"), "minute")}${rest}` : "";
-  return `${counted(chosen.length, "lesson")}, ${counted(sum("points"), "point")}${time}`;
 }

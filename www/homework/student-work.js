@@ -2,6 +2,8 @@
 import { pack } from "../write/storage/packed.js";
 import { storeOf } from "../write/storage/saved-code.js";
 import { linkWith, WRITE_PREFIX } from "./homework-link.js";
+import { mergeAnswers } from "./saved-answers.js";
+import { isSameStudent } from "./student-number.js";
 /** @import { StoredHomework, Work } from "./types.js" */
 
 /** @type {Work} */
@@ -11,8 +13,8 @@ const NO_WORK = { codes: [], answers: "" };
 function merge(first, second) {
   const codes = [...first.codes, ...second.codes.slice(first.codes.length)];
   // The answers of the one with fewer codes belong to a lesson that is finished.
-  const [one, other] = [first, second].map((work) => (work.codes.length === codes.length ? work.answers.split(";") : []));
-  return { codes, answers: (one.length < other.length ? other : one).map((_, index) => one[index] || other[index]).join(";") };
+  const [one, other] = [first, second].map((work) => (work.codes.length === codes.length ? work.answers : ""));
+  return { codes, answers: mergeAnswers(one, other) };
 }
 
 /** A homework, and the work of all students who use this browser. Other tabs write it too, so it is read before each use. */
@@ -33,15 +35,24 @@ export class Homework {
     this.#key = `raft-playground homework ${this.lessons.join(" ")}`;
     /** The student in this tab, if any. */
     this.number = this.#read().here;
-    if (settings.get("number")) {
-      this.setStudent(settings.get("number"));
-      this.add({ codes: settings.getAll("code"), answers: settings.get("answers") ?? "" });
+    const number = settings.get("number");
+    if (number) {
+      const work = { codes: settings.getAll("code"), answers: settings.get("answers") ?? "" };
+      // Each spelling of a number has its own variants, so work stays with the spelling that it was done under.
+      this.setStudent(work.codes.length || work.answers ? number : this.knownSpellingOf(number));
+      this.add(work);
     }
   }
 
   /** What the student has done, in any tab. */
   get work() {
     return this.add(NO_WORK);
+  }
+
+  /** The spelling under which this student has already begun, if any. Another spelling must not give a second try. @param {string} number */
+  knownSpellingOf(number) {
+    const known = this.#read().students.flatMap((student) => student.number ?? []);
+    return known.includes(number) ? number : (known.find((other) => isSameStudent(other, number)) ?? number);
   }
 
   /** @param {string | null} number null when the student leaves */

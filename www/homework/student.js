@@ -4,16 +4,17 @@ import { element } from "../element/screens.js";
 import { unpack } from "../write/storage/packed.js";
 import { storeOf } from "../write/storage/saved-code.js";
 import { byId } from "./by-id.js";
-import { linkWith, MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
-import { copy, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { linkTo, MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
+import { copy, counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { mergeAnswers } from "./saved-answers.js";
 import { isStudentNumber, NUMBER_RULE, numberIn, patternOf } from "./student-number.js";
 import { pointsOf } from "./student-points.js";
 /** @import { Homework } from "./student-work.js" */
 
 /**
- * The unfinished lesson in this tab: its index in the homework, the answers that it was opened with, and those that it has now.
+ * The unfinished lesson in this tab: its index in the homework, and the answers that this tab knows.
  *
- * @type {{ index: number, atStart: string, answers: string } | null}
+ * @type {{ index: number, answers: string } | null}
  */
 let currentLesson = null;
 
@@ -65,8 +66,9 @@ function goOn(homework) {
 }
 
 /** @param {Homework} homework */
-function askForNumber({ sampleNumber }) {
+function askForNumber({ lessons, sampleNumber }) {
   currentLesson = null;
+  showWorkload(lessons);
   byId("place").replaceChildren();
   show("work", false);
   show("who");
@@ -74,6 +76,17 @@ function askForNumber({ sampleNumber }) {
   const format = sampleNumber ? `It should look like ${sampleNumber}` : NUMBER_RULE;
   byId("takes").textContent = `${format}. Check it carefully: your questions and your code depend on it.`;
   byId("number").focus();
+}
+
+/** Tells the student how much work awaits them. @param {string[]} lessons */
+async function showWorkload(lessons) {
+  byId("workload").textContent = counted(lessons.length, "lesson");
+  try {
+    const { workload } = await loadProgram();
+    byId("workload").textContent = await workload(linkTo(lessons));
+  } catch {
+    // The lesson itself reports a damaged link or a failed download.
+  }
 }
 
 /** @param {Homework} homework */
@@ -85,7 +98,7 @@ function submitNumber(homework) {
   } else if (!isStudentNumber(number)) {
     showError("takes", `“${number}” isn't a student number. ${NUMBER_RULE}.`);
   } else {
-    homework.setStudent(number);
+    homework.setStudent(homework.knownSpellingOf(number));
     showWork(homework);
   }
 }
@@ -117,7 +130,7 @@ async function showWork(homework, notice = "") {
   const { codes, answers } = homework.work;
   const isFinished = lessons.length <= codes.length;
   const position = `lesson ${codes.length + 1} of ${lessons.length}`;
-  const thisLesson = isFinished ? null : { index: codes.length, atStart: answers, answers };
+  const thisLesson = isFinished ? null : { index: codes.length, answers };
   currentLesson = thisLesson;
   show("who", false);
   show("work");
@@ -136,7 +149,7 @@ async function showWork(homework, notice = "") {
   const playground = playgroundFor(number, lesson, answers);
   playground.addEventListener("answer", ({ detail }) => {
     if (currentLesson !== thisLesson) return;
-    thisLesson.answers = detail.answers;
+    thisLesson.answers = mergeAnswers(thisLesson.answers, detail.answers);
     homework.add({ codes, answers: detail.answers });
     syncWithOtherTabs(homework);
   });
@@ -163,10 +176,7 @@ async function showWork(homework, notice = "") {
 function syncWithOtherTabs(homework) {
   const { codes, answers } = homework.work;
   if (!currentLesson) return;
-  const ownAnswers = [currentLesson.atStart, currentLesson.answers];
-  /** @param {string} answer @param {number} index */
-  const isFromOtherTab = (answer, index) => answer && ownAnswers.every((own) => own.split(";")[index] !== answer);
-  if (currentLesson.index < codes.length || answers.split(";").some(isFromOtherTab)) {
+  if (currentLesson.index < codes.length || answers !== currentLesson.answers) {
     showWork(homework, ", with your answers from another tab");
   }
 }
@@ -200,7 +210,7 @@ async function showCodes(homework, codes) {
   const score = new Text("Counting your points …");
   byId("score").replaceChildren(score);
   byId("code").value = codes.join("+");
-  score.data = await describePoints(homework, codes, linkWith(homework.lessons.map((lesson) => ["do", lesson])));
+  score.data = await describePoints(homework, codes, linkTo(homework.lessons));
 }
 
 /** @param {Homework} homework @param {string[]} codes */

@@ -18,7 +18,7 @@ export type ElementWithId<Id extends string> = Id extends keyof SpecialElements 
 export interface Work {
   /** The completion codes of the finished lessons. */
   codes: string[];
-  /** The first answers in the unfinished lesson, with semicolons between them. */
+  /** The first answers in the unfinished lesson, as the event `answer` has them. */
   answers: string;
 }
 
@@ -38,6 +38,7 @@ export type CheckedCodes = [
   csvLines: string[],
   completeness: string,
   totals: [ofStudents: number[], most: number],
+  warning: string | null,
 ];
 
 /** What `course` in src/element.rs returns, as JSON. `path` has the minutes of the shortest path with the lesson. */

@@ -1,10 +1,11 @@
 //! What a lecturer has set, from the link that the students have got (`www/homework/homework-link.js`).
 
 use base64ct::{Base64UrlUnpadded, Encoding};
-use lessons::Lesson;
+use lessons::{Effort, Lesson, Stop};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use scenario::Scenario;
 
+use crate::counted;
 use crate::own::{OWN, own_name};
 use crate::task::has_goal;
 use crate::written::WRITE;
@@ -12,9 +13,28 @@ use crate::written::WRITE;
 /// The lessons of one homework.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Assignment {
-    /// The name of each lesson in codes, with its points.
-    pub(crate) lessons: Vec<(String, usize)>,
+    pub(crate) lessons: Vec<SetLesson>,
     own_texts: String,
+}
+
+/// A lesson, an own scenario or a task of *Write Raft* in a homework.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct SetLesson {
+    /// Its name in codes.
+    pub(crate) name: String,
+    pub(crate) points: usize,
+    /// Programming has no estimate.
+    minutes: Option<usize>,
+}
+
+impl SetLesson {
+    fn of(lesson: &'static Lesson) -> SetLesson {
+        SetLesson {
+            name: lesson.name.to_owned(),
+            points: lesson.questions() + usize::from(lesson.is_task()),
+            minutes: Some(Stop::Lesson(lesson).effort().minutes()),
+        }
+    }
 }
 
 impl Assignment {
@@ -37,10 +57,10 @@ impl Assignment {
                 (Some(packed), _) => assignment
                     .add_own(packed)
                     .ok_or("a scenario in the homework's link is damaged. Copy the whole link again")?,
-                (None, Some(lesson)) => {
-                    (lesson.name.to_owned(), lesson.questions() + usize::from(lesson.is_task()))
+                (None, Some(lesson)) => SetLesson::of(lesson),
+                (None, None) if name.starts_with(WRITE) => {
+                    SetLesson { name: name.to_owned(), points: 1, minutes: None }
                 }
-                (None, None) if name.starts_with(WRITE) => (name.to_owned(), 1),
                 (None, None) => {
                     return Err(format!(
                         "the homework's link names the unknown lesson “{name:.60}”. Copy the whole link again, or update your checker"
@@ -63,15 +83,38 @@ impl Assignment {
         &self.own_texts
     }
 
-    /// Keeps the text of a packed scenario, and returns its name and its points.
-    fn add_own(&mut self, packed: &str) -> Option<(String, usize)> {
+    /// How much work it is, such as “3 lessons, 4 points, about 12 minutes”.
+    #[must_use]
+    pub fn workload(&self) -> String {
+        let points = self.lessons.iter().map(|lesson| lesson.points).sum();
+        let minutes = self.lessons.iter().filter_map(|lesson| lesson.minutes).sum();
+        let mut workload = format!("{}, {}", counted(self.lessons.len(), "lesson"), counted(points, "point"));
+        if minutes > 0 {
+            workload += &format!(", about {}", counted(minutes, "minute"));
+            if self.lessons.iter().any(|lesson| lesson.minutes.is_none()) {
+                workload += " plus the time for programming";
+            }
+        }
+        workload
+    }
+
+    /// Keeps the text of a packed scenario.
+    fn add_own(&mut self, packed: &str) -> Option<SetLesson> {
         let bytes =
             decompress_to_vec_with_limit(&Base64UrlUnpadded::decode_vec(packed).ok()?, Scenario::MAX_BYTES)
                 .ok()?;
         let text = String::from_utf8(bytes).ok()?;
+        // The student's page treats an unchanged copy of a lesson as that lesson.
+        if let Some(lesson) = Lesson::with_text(&text) {
+            return Some(SetLesson::of(lesson));
+        }
         let scenario = Scenario::parse(&text).ok()?;
         self.own_texts += &format!("=== {OWN}\n{text}\n");
-        Some((own_name(&text), scenario.questions().count() + usize::from(has_goal(&scenario))))
+        Some(SetLesson {
+            name: own_name(&text),
+            points: scenario.questions().count() + usize::from(has_goal(&scenario)),
+            minutes: Some(Effort::of_scenario(&text).minutes()),
+        })
     }
 }
 
@@ -79,6 +122,11 @@ impl Assignment {
 mod tests {
     use super::*;
     use crate::{Class, Code, Number};
+
+    fn link_to_own(text: &str) -> String {
+        let packed = miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 6);
+        format!("#do=%7E{}", Base64UrlUnpadded::encode_string(&packed))
+    }
 
     fn class_with(task: &str) -> Class {
         let code = Code::of_written(task, &Number::read("4711").unwrap(), "code");
@@ -114,14 +162,30 @@ mod tests {
     #[test]
     fn a_link_brings_the_lecturers_own_scenario() {
         let text = "elect S1\nask Does S1 lead?\ndecide S1 leads\ngoal S2 leads";
-        let link = format!(
-            "#do=%7E{}",
-            Base64UrlUnpadded::encode_string(&miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 6))
-        );
+        let link = link_to_own(text);
         let assignment = Assignment::of_link(&link).unwrap();
-        assert_eq!(assignment.lessons, [(own_name(text), 2)]);
+        assert_eq!((&assignment.lessons[0].name, assignment.lessons[0].points), (&own_name(text), 2));
         assert!(assignment.own_texts().contains(text));
         assert!(Assignment::of_link(&link[..link.len() - 8]).unwrap_err().contains("damaged"));
+    }
+
+    #[test]
+    fn an_unchanged_copy_of_a_lesson_counts_as_that_lesson() {
+        let copy = link_to_own(Lesson::named("log-figure-8").unwrap().text());
+        assert_eq!(Assignment::of_link(&copy), Assignment::of_link("#do=log-figure-8"));
+    }
+
+    #[test]
+    fn the_workload_counts_own_scenarios_and_programming() {
+        let workload = |link: &str| Assignment::of_link(link).unwrap().workload();
+        // By the rule in docs/teaching.md, four questions take two minutes.
+        let own = link_to_own(&format!("elect S1\n{}", "ask Yes?\ndecide S1 leads\n".repeat(4)));
+        assert_eq!(workload(&own), "1 lesson, 4 points, about 2 minutes");
+        assert_eq!(
+            workload(&format!("{own}&do=write-7")),
+            "2 lessons, 5 points, about 2 minutes plus the time for programming"
+        );
+        assert_eq!(workload("#do=write-7"), "1 lesson, 1 point");
     }
 
     #[test]

@@ -1,12 +1,14 @@
 //! The completion codes of a class, in a table as a spreadsheet saves it.
 
 mod html;
+mod names;
 mod notes;
 mod points;
 mod read;
 mod students;
 mod summary;
 mod table;
+mod titles;
 mod verdict;
 
 use std::collections::BTreeMap;
@@ -17,7 +19,9 @@ use scenario::{QuizAnswer, QuizQuestion};
 use crate::number::NumberMatch;
 use crate::written::checked_after_run;
 use crate::{Assignment, Checked, Code, Number, Past, Problem, Reply, RunVerdict, Task};
+use read::Owners;
 use table::ClassTable;
+use titles::Titles;
 use verdict::Verdict;
 
 const OUTDATED: &str = "had passed when the code was made, but today's stricter check refuses it";
@@ -31,6 +35,8 @@ struct ClassRow {
     /// The number of its row in the file, from 1.
     row_number: usize,
     student: String,
+    /// The student's name, if the table has names besides the numbers.
+    name: String,
     /// [`Problem::NotACode`] if there is none.
     code: Result<Code, Problem>,
     checked: Result<Checked, Problem>,
@@ -46,7 +52,9 @@ struct ClassRow {
 pub struct Class {
     table: ClassTable,
     rows: Vec<ClassRow>,
+    owners: Owners,
     assignment: Option<Assignment>,
+    titles: Titles,
 }
 
 impl Class {
@@ -64,13 +72,36 @@ impl Class {
     #[must_use]
     pub fn check_with(table: &[u8], past: Past<'_>) -> Class {
         let table = ClassTable::read(table);
-        let rows = read::rows(&table.rows, past);
-        Class { table, rows, assignment: None }
+        let (rows, owners) = read::rows(&table.rows, past);
+        Class { table, rows, owners, assignment: None, titles: Titles::default() }
     }
 
     /// From now on, the points count the lessons that were set, whether or not they were handed in.
     pub fn set_assignment(&mut self, assignment: Assignment) {
         self.assignment = Some(assignment);
+    }
+
+    /// From now on, the tables and notes name each lesson by its title. `past` has the lecturer's own scenarios.
+    pub fn show_titles(&mut self, past: Past<'_>) {
+        self.titles = Titles::new(past);
+    }
+
+    /// A warning if no code has the student number of its row. The [summary](Class::summary) includes it.
+    #[must_use]
+    pub fn warning(&self) -> Option<&'static str> {
+        match self.owners {
+            Owners::Known => None,
+            Owners::Shifted => Some(
+                "No code matches the student number in its row, but the codes match other rows. One column of your table has \
+                 probably been shifted or sorted on its own. Export the table again.",
+            ),
+            // Such a code is already reported as another student's.
+            Owners::Unknown if self.rows.iter().all(|row| row.fit != NumberMatch::Yes) => None,
+            Owners::Unknown => Some(
+                "No code matches a student number in its row, so the checker can't tell whether students handed in their own \
+                 codes. Add a column with the student numbers, or compare each student with the column “number”.",
+            ),
+        }
     }
 
     /// What the totals count. With an assignment, a line follows for each student who lacks a lesson.
@@ -120,7 +151,7 @@ impl Class {
     }
 
     /// The table for a gradebook: the points as numbers, their total, and a note about what needs attention. The
-    /// column names say how many points there can be.
+    /// column names say how many points there can be. If the class's table has names, they follow in a last column.
     #[must_use]
     pub fn grades(&self) -> Vec<Vec<String>> {
         points::grades(self)
@@ -144,7 +175,7 @@ impl Class {
         let by_content = students::rows_by_content(&self.rows);
         [Class::COLUMNS.map(str::to_owned)]
             .into_iter()
-            .chain(self.rows.iter().map(move |row| row.results(&by_content)))
+            .chain(self.rows.iter().map(move |row| row.results(&by_content, &self.titles)))
     }
 
     /// The results in the format of the table that was read.
@@ -221,11 +252,11 @@ impl ClassRow {
     }
 
     /// Its cells in the table of results.
-    fn results(&self, by_content: &BTreeMap<String, Vec<usize>>) -> [String; 9] {
+    fn results(&self, by_content: &BTreeMap<String, Vec<usize>>, titles: &Titles) -> [String; 9] {
         let (number, lesson) = self
             .code
             .as_ref()
-            .map_or_else(|_| Default::default(), |code| (code.number.to_string(), code.lesson.clone()));
+            .map_or_else(|_| Default::default(), |code| (code.number.to_string(), titles.of(&code.lesson)));
         let checked = self.checked.as_ref();
         let count = |count: fn(&Checked) -> usize| {
             checked.map_or_else(|_| String::new(), |checked| count(checked).to_string())
@@ -255,11 +286,6 @@ fn count_verdicts(verdicts: impl IntoIterator<Item = Verdict>) -> BTreeMap<Verdi
         *counts.entry(verdict).or_default() += 1;
     }
     counts
-}
-
-/// Such as "1 code" or "2 codes".
-fn number_of_codes(count: usize) -> String {
-    format!("{count} code{}", if count == 1 { "" } else { "s" })
 }
 
 /// The flaws that weren't caught, or else the wrong answers with the lesson's replies.

@@ -26,6 +26,23 @@ pub struct Effort {
 }
 
 impl Effort {
+    /// The effort of any scenario, such as a lecturer's own.
+    #[must_use]
+    pub fn of_scenario(text: &str) -> Effort {
+        let solution = statements(text).skip_while(|statement| *statement != Statement::Solution);
+        let actions =
+            solution.filter(|statement| matches!(statement, Statement::Do(_) | Statement::Elect { .. }));
+        let questions =
+            statements(text).filter(|statement| matches!(statement, Statement::Quiz(QuizLine::Ask(_))));
+        let has_task = statements(text).any(|statement| matches!(statement, Statement::Goal(_)));
+        Effort {
+            words: count_words(&texts_of_scenario(text)),
+            questions: questions.count(),
+            actions: actions.count(),
+            puzzles: usize::from(has_task),
+        }
+    }
+
     /// How long it takes, to the nearest minute, and at least one.
     #[must_use]
     pub fn minutes(self) -> usize {
@@ -60,33 +77,19 @@ impl Stop {
     /// What a reader has to do here.
     #[must_use]
     pub fn effort(self) -> Effort {
-        let words = self.texts().iter().map(|text| text.split_whitespace().count()).sum();
-        let Stop::Lesson(lesson) = self else { return Effort { words, ..Effort::default() } };
-        let solution = statements(lesson.text()).skip_while(|statement| *statement != Statement::Solution);
-        let actions =
-            solution.filter(|statement| matches!(statement, Statement::Do(_) | Statement::Elect { .. }));
-        let puzzles = usize::from(lesson.is_task() && !lesson.is_story());
-        Effort { words, questions: lesson.questions(), actions: actions.count(), puzzles }
+        match self {
+            Stop::Lesson(lesson) if lesson.is_story() => {
+                Effort { puzzles: 0, ..Effort::of_scenario(lesson.text()) }
+            }
+            Stop::Lesson(lesson) => Effort::of_scenario(lesson.text()),
+            _ => Effort { words: count_words(&self.texts()), ..Effort::default() },
+        }
     }
 
-    /// What a reader reads here. One who solves a task doesn't see its solution, and the end is no part of the way.
+    /// What a reader reads here. The end is no part of the way.
     pub(crate) fn texts(self) -> Vec<String> {
         let texts = match self {
-            Stop::Lesson(lesson) => {
-                let read =
-                    statements(lesson.text()).take_while(|statement| *statement != Statement::Solution);
-                let again = statements(lesson.text()).filter_map(|statement| match statement {
-                    Statement::Again(_, block) => Some(block.0.into_iter().map(|line| line.statement)),
-                    _ => None,
-                });
-                let words = read.chain(again.flatten()).filter_map(|statement| match &statement {
-                    Statement::Quiz(QuizLine::Choice(_, text) | QuizLine::Reason(text)) => {
-                        Some(text.to_string())
-                    }
-                    _ => statement.prose().map(ToString::to_string),
-                });
-                return words.chain([lesson.known()]).collect();
-            }
+            Stop::Lesson(lesson) => return texts_of_scenario(lesson.text()),
             Stop::Opening(chapter) => vec![chapter.notes().problem, chapter.notes().idea],
             Stop::Recap(chapter) => {
                 let notes = chapter.notes();
@@ -97,6 +100,24 @@ impl Stop {
         };
         texts.into_iter().map(str::to_owned).collect()
     }
+}
+
+/// What a reader of a scenario reads. One who solves its task doesn't see the solution.
+fn texts_of_scenario(text: &str) -> Vec<String> {
+    let read = statements(text).take_while(|statement| *statement != Statement::Solution);
+    let again = statements(text).filter_map(|statement| match statement {
+        Statement::Again(_, block) => Some(block.0.into_iter().map(|line| line.statement)),
+        _ => None,
+    });
+    let words = read.chain(again.flatten()).filter_map(|statement| match &statement {
+        Statement::Quiz(QuizLine::Choice(_, text) | QuizLine::Reason(text)) => Some(text.to_string()),
+        _ => statement.prose().map(ToString::to_string),
+    });
+    words.chain([crate::known(text)]).collect()
+}
+
+fn count_words(texts: &[String]) -> usize {
+    texts.iter().map(|text| text.split_whitespace().count()).sum()
 }
 
 fn statements(text: &str) -> impl Iterator<Item = Statement> {

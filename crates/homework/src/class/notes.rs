@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use super::titles::Titles;
 use super::verdict::Verdict;
-use super::{ClassRow, NOT_SET, OUTDATED, REPEATED, count_verdicts, number_of_codes};
-use crate::Task;
+use super::{ClassRow, NOT_SET, OUTDATED, REPEATED, count_verdicts};
+use crate::{Task, counted};
 
 /// The note for the rows of one student. `lessons` are those that count for the total.
-pub(super) fn note(student: &[&ClassRow], lessons: &[&str]) -> String {
+pub(super) fn note(student: &[&ClassRow], lessons: &[&str], titles: &Titles) -> String {
     let unreadable: Vec<Verdict> =
         student.iter().filter(|row| row.is_unreadable()).map(|row| row.verdict()).collect();
     let has_code = |lesson: &str| student.iter().any(|row| row.lesson() == Some(lesson));
@@ -17,10 +18,11 @@ pub(super) fn note(student: &[&ClassRow], lessons: &[&str]) -> String {
     for &lesson in lessons {
         let remarks =
             if has_code(lesson) { remarks(student, lesson) } else { vec![why_no_code(&unreadable, lacking)] };
-        notes.extend(remarks.iter().map(|remark| format!("{lesson}: {remark}")));
+        notes.extend(remarks.iter().map(|remark| format!("{}: {remark}", titles.of(lesson))));
     }
     for row in student {
         let Some(lesson) = row.lesson().filter(|lesson| !lessons.contains(lesson)) else { continue };
+        let lesson = titles.of(lesson);
         notes.push(format!("{lesson}: {NOT_SET}"));
         if !row.verdict().counts() {
             notes.push(format!("{lesson}: {}", row.verdict().label()));
@@ -29,7 +31,7 @@ pub(super) fn note(student: &[&ClassRow], lessons: &[&str]) -> String {
     // Otherwise the lessons without a code have already named the unreadable ones.
     if lacking == 0 {
         for (verdict, count) in count_verdicts(unreadable) {
-            notes.push(format!("{} {}", number_of_codes(count), verdict.label()));
+            notes.push(format!("{} {}", counted(count, "code"), verdict.label()));
         }
     }
     notes.join("; ")

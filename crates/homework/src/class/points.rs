@@ -10,17 +10,18 @@ use crate::Checked;
 
 /// A table with a row for each student, and `right/questions` for each lesson.
 pub(super) fn of(class: &Class) -> Vec<Vec<String>> {
-    let rows = &class.rows;
+    let students = students(&class.rows);
     let lessons: Vec<&str> = counted(class).into_iter().map(|(name, _)| name).collect();
-    let titles = ["student"].iter().chain(&lessons).map(|&name| name.to_owned()).collect();
-    let row = |student: Vec<&ClassRow>| {
+    let titles =
+        ["student".to_owned()].into_iter().chain(lessons.iter().map(|name| class.titles.of(name))).collect();
+    let row = |student: &Vec<&ClassRow>| {
         let points = lessons.iter().map(|name| {
-            result(&student, name)
+            result(student, name)
                 .map_or_else(str::to_owned, |done| format!("{}/{}", done.right(), done.questions()))
         });
         [student[0].label()].into_iter().chain(points).collect()
     };
-    [titles].into_iter().chain(students(rows).into_iter().map(row)).collect()
+    with_names([titles].into_iter().chain(students.iter().map(row)).collect(), &students)
 }
 
 /// A table with a row for each student, and points that a spreadsheet can add up.
@@ -28,16 +29,29 @@ pub(super) fn grades(class: &Class) -> Vec<Vec<String>> {
     let lessons = counted(class);
     let students = students(&class.rows);
     let mut titles = vec!["student".to_owned()];
-    titles.extend(lessons.iter().map(|(name, most)| format!("{name} (of {most})")));
+    titles.extend(lessons.iter().map(|(name, most)| format!("{} (of {most})", class.titles.of(name))));
     titles.extend([format!("total (of {})", most_points(&lessons)), "note".to_owned()]);
     let names: Vec<&str> = lessons.iter().map(|(name, _)| *name).collect();
     let row = |student: &Vec<&ClassRow>| {
         let mut cells = vec![student[0].label()];
         cells.extend(names.iter().map(|name| result(student, name).map_or(0, Checked::points).to_string()));
-        cells.extend([total(student, &lessons).to_string(), note(student, &names)]);
+        cells.extend([total(student, &lessons).to_string(), note(student, &names, &class.titles)]);
         cells
     };
-    [titles].into_iter().chain(students.iter().map(row)).collect()
+    with_names([titles].into_iter().chain(students.iter().map(row)).collect(), &students)
+}
+
+/// Adds the students' names, if there are any. They come last, so that scripts find the other columns in the same places.
+fn with_names(mut table: Vec<Vec<String>>, students: &[Vec<&ClassRow>]) -> Vec<Vec<String>> {
+    let name_of =
+        |student: &Vec<&ClassRow>| student.iter().map(|row| row.name.clone()).find(|name| !name.is_empty());
+    if students.iter().any(|student| name_of(student).is_some()) {
+        let names = students.iter().map(|student| name_of(student).unwrap_or_default());
+        for (row, name) in table.iter_mut().zip(["name".to_owned()].into_iter().chain(names)) {
+            row.push(name);
+        }
+    }
+    table
 }
 
 pub(super) fn totals(class: &Class) -> (Vec<usize>, usize) {
@@ -53,10 +67,11 @@ pub(super) fn completeness(class: &Class) -> String {
     let most = most_points(&lessons);
     let mut lines = vec!["The total counts all lessons of the homework's link.".to_owned()];
     for student in students(&class.rows) {
-        let missing: Vec<&str> = lessons
+        let missing: Vec<String> = lessons
             .iter()
             .map(|(name, _)| *name)
             .filter(|name| result(&student, name).err() == Some(Verdict::Missing.label()))
+            .map(|name| class.titles.of(name))
             .collect();
         if !missing.is_empty() {
             let label = student[0].label().replace(char::is_control, " ");
@@ -85,13 +100,21 @@ fn counted(class: &Class) -> Vec<(&str, usize)> {
     let in_codes = |name| {
         students.iter().filter_map(|student| result(student, name).ok()).map(Checked::most_points).max()
     };
+    // If no code of a lesson counts, the others still show how many points it has.
+    let in_any_code = |name| {
+        let rows = class.rows.iter().filter(|row| row.lesson() == Some(name));
+        rows.flat_map(|row| &row.checked).map(Checked::most_points).max()
+    };
     match &class.assignment {
         Some(set) => set
             .lessons
             .iter()
-            .map(|(name, most)| (name.as_str(), in_codes(name.as_str()).unwrap_or(*most)))
+            .map(|lesson| (lesson.name.as_str(), in_codes(lesson.name.as_str()).unwrap_or(lesson.points)))
             .collect(),
-        None => lessons(&class.rows).into_iter().map(|name| (name, in_codes(name).unwrap_or(0))).collect(),
+        None => lessons(&class.rows)
+            .into_iter()
+            .map(|name| (name, in_codes(name).or_else(|| in_any_code(name)).unwrap_or(0)))
+            .collect(),
     }
 }
 

@@ -2,12 +2,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::ClassRow;
-use crate::number::{NumberMatch, is_number};
+use super::{ClassRow, names};
+use crate::number::{NumberMatch, is_number, spellings_in};
 use crate::{Code, Past, Problem, check_with, codes_in, find};
 
 /// The student is in one of this many columns. Codes can be anywhere.
 const MAX_COLUMNS: usize = 200;
+
+/// Whether the table says whose code each is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Owners {
+    /// Codes match the student numbers in their rows, or the table has nothing but codes.
+    Known,
+    /// A column has the numbers of the codes, but each in another row.
+    Shifted,
+    /// The table has students, but not the numbers that the codes were made for.
+    Unknown,
+}
 
 /// What a row of the table has.
 struct RowContent<'a> {
@@ -18,15 +29,10 @@ struct RowContent<'a> {
 }
 
 /// All codes of a table, and the students who have none.
-pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
+pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> (Vec<ClassRow>, Owners) {
     let found: Vec<RowContent<'_>> =
         (1..).zip(table).map(|(row_number, cells)| RowContent::read(row_number, cells)).collect();
-    // Forms add columns such as the time, and lists have a running number.
-    let mut fits = [0; MAX_COLUMNS];
-    for row in &found {
-        (0..row.cells.len()).filter(|column| row.fits(*column)).for_each(|column| fits[column] += 1);
-    }
-    let column = (0..MAX_COLUMNS).rev().max_by_key(|column| fits[*column]).filter(|column| 0 < fits[*column]);
+    let (column, owners) = number_column(&found);
     let mut numbers = found.iter().flat_map(|row| &row.codes).flatten().map(|code| &code.number);
     let first = numbers.next();
     // Without the numbers of the students, no code can belong to another one.
@@ -45,18 +51,27 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
         row.student(column).is_some_and(|student| is_in_list || is_number(student))
     };
 
+    let students: Vec<&RowContent<'_>> =
+        found[titles..].iter().filter(|row| !row.codes.is_empty() || is_student(row)).collect();
+    let headings = found[..titles].last().map_or(&[][..], |row| &row.cells);
+    let cells: Vec<&[&str]> = students.iter().map(|row| &*row.cells).collect();
+    let name_columns =
+        match column.or_else(|| students.first()?.cells.iter().position(|cell| !cell.is_empty())) {
+            Some(numbers) => names::columns(headings, &cells, numbers),
+            None => Vec::new(),
+        };
+
     let mut rows = Vec::new();
-    for mut row in found.into_iter().skip(titles) {
-        if row.codes.is_empty() && is_student(&row) {
-            row.codes.push(Err(Problem::NotACode));
-        }
-        for code in std::mem::take(&mut row.codes) {
+    for row in students {
+        let codes = if row.codes.is_empty() { vec![Err(Problem::NotACode)] } else { row.codes.clone() };
+        for code in codes {
             let (student, fit) = row.owner(column, code.as_ref().ok());
             let is_unknown =
                 !has_numbers || !row.cells.iter().any(|cell| is_number(cell)) && column.is_none();
             rows.push(ClassRow {
                 row_number: row.row_number,
                 student: student.to_owned(),
+                name: row.name(&name_columns),
                 checked: code.as_ref().map_err(Clone::clone).and_then(|code| check_with(code, past)),
                 code,
                 fit: if is_unknown || student.is_empty() { NumberMatch::Yes } else { fit },
@@ -66,7 +81,39 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
         }
     }
     mark_repeated(&mut rows);
-    rows
+    (rows, owners)
+}
+
+/// The column with the students' numbers. Forms add columns such as the time, and lists have a running number.
+fn number_column(rows: &[RowContent<'_>]) -> (Option<usize>, Owners) {
+    if let Some((column, _)) = best_column(rows, RowContent::fits) {
+        return (Some(column), Owners::Known);
+    }
+    let with_codes = || rows.iter().filter(|row| row.codes.iter().any(Result::is_ok));
+    let mut in_codes = BTreeSet::new();
+    in_codes
+        .extend(with_codes().flat_map(|row| &row.codes).flatten().flat_map(|code| code.number.spellings()));
+    let fits_any_code = |row: &RowContent<'_>, column: usize| {
+        spellings_in(row.cells[column]).iter().any(|spelling| in_codes.contains(spelling))
+    };
+    // One running number or score can equal a student's number by chance.
+    match best_column(rows, fits_any_code).filter(|(_, count)| with_codes().count() <= 2 * count) {
+        Some((column, _)) => (Some(column), Owners::Shifted),
+        None if with_codes().any(|row| row.student(None).is_some()) => (None, Owners::Unknown),
+        None => (None, Owners::Known),
+    }
+}
+
+/// The first of the columns that fit in the most rows, with the number of those rows.
+fn best_column<'a>(
+    rows: &[RowContent<'a>],
+    fits: impl Fn(&RowContent<'a>, usize) -> bool,
+) -> Option<(usize, usize)> {
+    let mut counts = [0; MAX_COLUMNS];
+    for row in rows {
+        (0..row.cells.len()).filter(|column| fits(row, *column)).for_each(|column| counts[column] += 1);
+    }
+    counts.into_iter().enumerate().rev().max_by_key(|(_, count)| *count).filter(|(_, count)| 0 < *count)
 }
 
 /// In a table with names and no numbers, a copied code shows only by being in more than one row.
@@ -103,6 +150,12 @@ impl<'a> RowContent<'a> {
         cell.is_some_and(|cell| {
             self.codes.iter().flatten().any(|code| code.number.fit(cell) != NumberMatch::No)
         })
+    }
+
+    fn name(&self, columns: &[usize]) -> String {
+        let parts =
+            columns.iter().filter_map(|column| self.cells.get(*column)).filter(|part| !part.is_empty());
+        parts.copied().collect::<Vec<_>>().join(" ")
     }
 
     /// The cell with the student.

@@ -9,13 +9,14 @@ use scenario::{QuizAnswer, QuizQuestion, Scenario, flaw_does};
 
 use super::students::students;
 use super::verdict::Verdict;
-use super::{Class, NOT_SET, REPEATED, count_verdicts, number_of_codes, quoted_choice};
-use crate::{Checked, Reply, Task, identity, own_name};
+use super::{Class, NOT_SET, REPEATED, count_verdicts, quoted_choice};
+use crate::{Checked, Reply, Task, counted, identity, own_name};
 
 /// The [`overview`], and how many students chose each wrong answer.
 pub(super) fn of(class: &Class) -> String {
     let rows = &class.rows;
     let mut lines = vec![overview(class)];
+    lines.extend(class.warning().map(|warning| format!("Warning: {warning}")));
     // What students have written has no questions.
     let asked =
         rows.iter().filter(|row| row.is_valid() && row.code.as_ref().is_ok_and(|code| code.task().is_none()));
@@ -73,11 +74,11 @@ fn overview(class: &Class) -> String {
         students(&class.rows).iter().filter(|student| student.iter().all(|row| row.is_missing())).count();
     let repeated = codes().filter(|row| row.is_repeated && row.verdict().counts()).count();
     let not_set = class.assignment.as_ref().map_or(0, |assignment| {
-        let is_set = |lesson: &str| assignment.lessons.iter().any(|(name, _)| name == lesson);
+        let is_set = |lesson: &str| assignment.lessons.iter().any(|set| set.name == lesson);
         codes().filter_map(|row| row.lesson()).filter(|lesson| !is_set(lesson)).count()
     });
 
-    let mut line = format!("{}, {valid} valid", number_of_codes(codes().count()));
+    let mut line = format!("{}, {valid} valid", counted(codes().count(), "code"));
     if outdated > 0 {
         line += &format!(", {outdated} of them refused by today's stricter check");
     }
@@ -93,7 +94,7 @@ fn overview(class: &Class) -> String {
     // These codes also have a verdict above, so they stand apart from the counts that add up.
     for (count, remark) in [(repeated, REPEATED), (not_set, NOT_SET)] {
         if count > 0 {
-            line += &format!("; {} {remark}", number_of_codes(count));
+            line += &format!("; {} {remark}", counted(count, "code"));
         }
     }
     line

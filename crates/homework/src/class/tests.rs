@@ -199,3 +199,82 @@ fn a_code_without_answers_stays_unfinished_although_its_lesson_may_never_have_be
     assert_eq!(overview(&class), "1 code, 0 valid, 1 unfinished");
     assert!(class.is_valid());
 }
+
+/// A table in which each of these students hands in the code of the student who is `shift` rows further down.
+fn shifted_table(students: usize, shift: usize) -> String {
+    let number = |index: usize| (1001 + index % students).to_string();
+    let row =
+        |index| format!("{},{},{}\n", index + 1, number(index), finished(QUESTION, &number(index + shift)));
+    (0..students).map(row).collect()
+}
+
+#[test]
+fn a_shifted_column_earns_no_points_and_gets_a_warning() {
+    for students in [2, 3, 30] {
+        let class = check(&shifted_table(students, 0));
+        assert!(class.is_valid() && class.warning().is_none());
+        for shift in [1, students - 1] {
+            let class = check(&shifted_table(students, shift));
+            assert_eq!(
+                overview(&class),
+                format!("{students} codes, 0 valid, {students} made for another student")
+            );
+            assert!(!class.is_valid() && class.summary().contains("has probably been shifted"));
+            assert_eq!(class.totals(), (vec![0; students], 1));
+        }
+    }
+}
+
+#[test]
+fn a_table_without_the_numbers_of_its_codes_gets_a_warning_but_bare_codes_do_not() {
+    let [ada, eve] = ["1001", "1002"].map(|student| finished(QUESTION, student));
+    for table in [format!("Ada,{ada}\nEve,{eve}"), format!("7001,{ada}\n7002,{eve}"), format!("Ada,{ada}")] {
+        let class = check(&table);
+        assert!(
+            class.is_valid() && class.summary().contains("can't tell whether students handed in their own"),
+            "{table}"
+        );
+    }
+    for table in [format!("{ada}\n{eve}"), format!("code\n{ada}"), format!("7001,{ada}")] {
+        assert_eq!(check(&table).warning(), None, "{table}");
+    }
+}
+
+#[test]
+fn the_names_of_the_students_follow_the_other_columns() {
+    let [ada, eve] = ["1001", "1002"].map(|student| finished(QUESTION, student));
+    for table in [
+        format!("Name,Number,Code\nAda Lovelace,1001,{ada}\n李明,1002,{eve}\nZoë O'Neil,1003,"),
+        format!("1001;{ada};Ada Lovelace\n1002;{eve};李明\n1003;;Zoë O'Neil"),
+        format!("done,Ada,Lovelace,1001,{ada}\ndone,李明,,1002,{eve}\ndone,Zoë,O'Neil,1003,"),
+        format!(
+            "Remark,Vorname,Gruppe,Nachname,Benutzername,Code\nEasy,Ada,A,Lovelace,1001@uni.example,{ada}\n\
+             Too hard,李明,B,,1002@uni.example,{eve}\nIll,Zoë,C,O'Neil,1003@uni.example,"
+        ),
+    ] {
+        let class = check(&table);
+        for (rows, width) in [(class.grades(), 5), (class.points(), 3)] {
+            let names: Vec<&str> = rows.iter().map(|cells| &*cells[width - 1]).collect();
+            assert_eq!(names, ["name", "Ada Lovelace", "李明", "Zoë O'Neil"], "{table}");
+        }
+        assert_eq!(class.grades()[0][2..4], ["total (of 1)", "note"]);
+    }
+    let without_names = check(&format!("1001,done,{ada}\n1002,done,{eve}"));
+    assert_eq!(without_names.grades()[0].last().unwrap(), "note");
+}
+
+#[test]
+fn with_titles_no_table_or_note_shows_the_name_of_a_lesson() {
+    let twin = QUESTION.replace("term 1", "");
+    let past = format!("=== own\n{QUESTION}=== own\n{twin}=== own\n{QUESTION}");
+    let codes = [QUESTION, &twin, "log-figure-8"].map(|lesson| unfinished(lesson, "1001").to_string());
+    let table = format!("1001,{}+{}\n1002,", codes.join("+"), program("7", "1001"));
+    let mut class = Class::check_with(table.as_bytes(), Past::new(&past));
+    class.show_titles(Past::new(&past));
+    let figure_8 = lessons::Lesson::named("log-figure-8").unwrap().title();
+    let titles = [figure_8, "A", &format!("A ({})", own_name(&twin)), "Write Raft, exercise 7"];
+    assert_eq!(class.points()[0][1..], titles);
+    assert_eq!(class.grades()[0][2], "A (of 1)");
+    assert_eq!(notes(&class)[1], titles.map(|title| format!("{title}: missing")).join("; "));
+    assert_eq!(class.results().nth(1).unwrap()[3], "A");
+}

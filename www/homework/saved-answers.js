@@ -1,0 +1,31 @@
+// The text of the event `answer`, such as `B;;shown;v2`: the first answer to each question, and then marks. The format is described
+// in crates/homework/src/saved.rs.
+
+const SEPARATOR = ";";
+/** Answers without this mark belong to the variant that earlier versions gave the student. */
+const VARIANT_MARK = "v2";
+const MARKS = [VARIANT_MARK, "solution"];
+
+/** @param {string} text */
+function read(text) {
+  const fields = text ? text.split(SEPARATOR) : [];
+  return { given: fields.filter((field) => !MARKS.includes(field)), marks: fields.filter((field) => MARKS.includes(field)) };
+}
+
+/**
+ * The answers and marks of both texts. Where they differ, the first text counts.
+ *
+ * @param {string} first
+ * @param {string} second
+ */
+export function mergeAnswers(first, second) {
+  if (!first) return second;
+  const one = read(first);
+  const other = read(second);
+  // An answer such as “S2” means something else in another variant.
+  if (one.marks.includes(VARIANT_MARK) !== other.marks.includes(VARIANT_MARK)) return first;
+  const length = Math.max(one.given.length, other.given.length);
+  const given = Array.from({ length }, (_, index) => one.given[index] || other.given[index] || "");
+  const marks = MARKS.filter((mark) => one.marks.includes(mark) || other.marks.includes(mark));
+  return [...given, ...marks].join(SEPARATOR);
+}
