@@ -65,8 +65,8 @@ pub struct PlanForm([String; FormField::ALL.len()]);
 impl PlanForm {
     /// The maximum number of members.
     pub const MOST_MEMBERS: usize = 9;
-    /// The maximum number of regions with clients.
-    pub const MOST_CLIENTS: usize = 5;
+    /// The maximum number of regions with clients. By default, each member's site has some.
+    pub const MOST_CLIENTS: usize = PlanForm::MOST_MEMBERS;
 
     /// What was entered.
     #[must_use]
@@ -304,8 +304,7 @@ impl PlanForm {
         } else {
             placement.clients.clone()
         };
-        let clients: Vec<&str> =
-            clients.iter().take(PlanForm::MOST_CLIENTS).map(|client| &*client.name).collect();
+        let clients: Vec<&str> = clients.iter().map(|client| &*client.name).collect();
         let with_members = |members: &[&str]| {
             self.with_named_round_trips(&blueprint)
                 .with(FormField::Members, members.join(", "))

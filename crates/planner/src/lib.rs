@@ -15,6 +15,7 @@
 //! time, always in the same order. The page, the terminal and the SVG file show the same [`PlanReport`].
 //! `tests/real_etcd.rs` and `tests/real_hashicorp.rs` hold the simulation to the measurements of real clusters.
 
+mod accents;
 mod assumptions;
 mod blueprint;
 mod flags;
@@ -22,6 +23,7 @@ mod forecast;
 mod form;
 mod loose;
 mod majority;
+mod meaning;
 mod pairs;
 mod ping;
 mod place;

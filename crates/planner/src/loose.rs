@@ -1,5 +1,7 @@
 //! Times that are not exact, as people write them from memory: `~18ms`, `about 12 ms`, `< 5ms`, `10-15ms`.
 
+use formats::time::decimal;
+
 use crate::times::{exact, micros};
 
 const ABOUT: &str = "as if it were exact";
@@ -49,10 +51,13 @@ const BEFORE: [(&[&str], &str); 3] = [
 ];
 const AFTER: [(&[&str], &str); 3] =
     [(&["or so", "ish"], ABOUT), (&["or less", "at most", "max"], AT_MOST), (&["or more", "+"], AT_LEAST)];
-pub(crate) const UNITS: [(&[&str], &str); 3] = [
-    (&["milliseconds", "millisecond", "millis", "msecs", "msec", "ms"], "ms"),
-    (&["microseconds", "us", "µs", "μs"], "us"),
-    (&["seconds", "second", "secs", "sec", "s"], "s"),
+/// The names of each unit. A name comes before any that it begins with, and `秒` after those that end with it.
+#[rustfmt::skip]
+pub(crate) const UNITS: [(&[&str], &str); 4] = [
+    (&["millisecondes", "milisegundos", "milliseconds", "millisecond", "millisekunden", "millis", "milli", "msecs", "msec", "ms", "мс", "毫秒"], "ms"),
+    (&["microsecondes", "microsegundos", "microseconds", "microsecond", "mikrosekunden", "micros", "micro", "usecs", "usec", "µsec", "μsec", "us", "µs", "μs", "мкс", "微秒"], "us"),
+    (&["nanoseconds", "nanosecond", "nanosekunden", "nanos", "nano", "nsecs", "nsec", "ns", "纳秒"], "ns"),
+    (&["secondes", "segundos", "seconds", "second", "sekunden", "secs", "sec", "s", "秒"], "s"),
 ];
 
 /// One time of a text.
@@ -92,6 +97,10 @@ impl Scanner<'_> {
         let end =
             text.find(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign)).unwrap_or(text.len());
         let number = text[..end].trim_end_matches(['.', ',']);
+        if let Some((scientific, rest)) = with_exponent(text, number.len()) {
+            self.0 = rest;
+            return Some((without_exponent(scientific)?, self.one_of(&UNITS)));
+        }
         // `40,80` may be one number or two.
         if number.split_once(',').is_some_and(|(whole, part)| whole != "0" && 1 < part.len()) {
             return None;
@@ -125,6 +134,21 @@ impl Scanner<'_> {
         self.skip(&["rtt"]);
         Some(LooseTime { entered: start[..start.len() - self.0.len()].trim().to_owned(), plain, how })
     }
+}
+
+/// Splits a text after the exponent that follows its first bytes, as in `1.25e+01 ms`.
+fn with_exponent(text: &str, mantissa_bytes: usize) -> Option<(&str, &str)> {
+    let exponent = text[mantissa_bytes..].strip_prefix('e').filter(|_| mantissa_bytes > 0)?;
+    let digits = exponent.strip_prefix(['+', '-']).unwrap_or(exponent);
+    let rest = digits.trim_start_matches(|sign: char| sign.is_ascii_digit());
+    (rest.len() < digits.len()).then(|| text.split_at(text.len() - rest.len()))
+}
+
+/// `12.5` for `1.25e+01` or `1,25e+01`.
+fn without_exponent(number: &str) -> Option<String> {
+    let billionths = decimal(&number.replace(',', "."), 9)?;
+    let plain = format!("{}.{:09}", billionths / 1_000_000_000, billionths % 1_000_000_000);
+    Some(plain.trim_end_matches('0').trim_end_matches('.').to_owned())
 }
 
 /// The times of a text that has nothing else.

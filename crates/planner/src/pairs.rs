@@ -1,14 +1,19 @@
 //! Reads round trips that name their two ends: in lines, as CSV, or as a matrix.
 
 mod cell;
+mod layout;
+mod matrix;
+mod remarks;
 mod table;
 
 use crate::blueprint::Reading;
+use crate::meaning::Meaning;
 use crate::ping::Line;
 use crate::place::Place;
-use crate::times::{LONGEST, exact, micros};
-use crate::{loose, ping};
+use crate::times::{LONGEST, exact};
+use crate::{accents, loose, ping};
 use cell::{cells, is_name, separator};
+pub(crate) use remarks::Comment;
 use table::Table;
 
 /// Looking up the names of a longer text would block the page.
@@ -40,16 +45,39 @@ pub(crate) struct Reader<'a> {
     pub(crate) known: &'a [Place],
     /// If the members have no names, each place in the text becomes a member.
     pub(crate) has_named_members: bool,
+    pub(crate) comments: &'a [Comment<'a>],
     pub(crate) reading: &'a mut Reading,
 }
 
-impl Reader<'_> {
+/// A row of CSV without a heading: `oslo,rome,40,leased line`.
+struct BareRow {
+    ends: [Place; 2],
+    time: String,
+    notes: Vec<String>,
+}
+
+impl BareRow {
+    fn of(line: &str) -> Option<BareRow> {
+        let separator = separator(line);
+        let [one, two, time, notes @ ..] = &cells(line, separator)[..] else { return None };
+        // With only spaces between the cells, a note may be part of a name or of a time.
+        let are_notes =
+            notes.iter().all(|note| separator.is_some() && (note.is_empty() || cell::is_text(note)));
+        cell::time(time).filter(|_| are_notes)?;
+        Some(BareRow { ends: places(one, two)?, time: time.clone(), notes: notes.to_vec() })
+    }
+}
+
+impl<'a> Reader<'a> {
     /// The pairs of a text, or `None` if it is neither a list of pairs nor a table.
     pub(crate) fn read(mut self, text: &str) -> Option<Result<Vec<Pair>, String>> {
         // Markdown has a rule below the heading of a table.
         let has_words = |(_, line): &Line<'_>| line.contains(char::is_alphanumeric);
-        let start = &text[..text.floor_char_boundary(MAX_BYTES)];
-        let lines: Vec<_> = ping::lines(start).filter(has_words).collect();
+        let start = accents::composed(&text[..text.floor_char_boundary(MAX_BYTES)]);
+        let lines: Vec<_> = ping::lines(&start).filter(has_words).collect();
+        let last_line = ping::lines_with_comments(&start).count();
+        self.comments =
+            &self.comments[..self.comments.partition_point(|comment| comment.line.0 <= last_line)];
         let begins_with_pair = self.is_pair(lines.first()?.1);
         let is_ping = !begins_with_pair && lines.iter().any(|(_, line)| ping::is_output(line));
         // Two replies of `ping` have the shape of a matrix, but the lines above them are no captions.
@@ -59,7 +87,7 @@ impl Reader<'_> {
         } else if !is_ping && lines.iter().any(|(_, line)| self.is_pair(line)) {
             self.list(&lines)
         } else {
-            Err(table::unknown_layout(&lines)?)
+            Err(layout::unknown_layout(&lines)?)
         };
         if is_ping && pairs.is_err() {
             return None;
@@ -78,14 +106,26 @@ impl Reader<'_> {
     }
 
     fn is_pair(&self, line: &str) -> bool {
-        Reader { reading: &mut Reading::new(), ..*self }.listed(line).is_some()
+        Reader { reading: &mut Reading::new(), ..*self }.listed(line, Meaning::default()).is_some()
+    }
+
+    /// The comments that have a line of their own.
+    fn captions(&self) -> Vec<Line<'a>> {
+        self.comments.iter().filter(|comment| comment.is_caption()).map(|comment| comment.line).collect()
     }
 
     /// Reads a text that has only pairs.
     fn list(&mut self, lines: &[Line<'_>]) -> Result<Vec<Pair>, String> {
+        let mut meaning = Meaning::default();
+        for caption in self.captions() {
+            remarks::check_subject(caption)?;
+            meaning = self.with_caption(meaning, caption)?;
+        }
         let mut pairs = Vec::new();
         for &line in lines {
-            let found = self.listed(line.1).ok_or_else(|| {
+            let notes = BareRow::of(line.1).map(|row| row.notes).unwrap_or_default();
+            let meaning = self.with_row(meaning, notes.into_iter().map(|note| ("", note)), line)?;
+            let found = self.listed(line.1, meaning).ok_or_else(|| {
                 format!(
                     "{} isn't two sites and their round trip. Write it like oslo - rome: 40 ms, or delete it",
                     ping::quoted(line)
@@ -98,16 +138,16 @@ impl Reader<'_> {
     }
 
     /// `oslo,rome,40`, `oslo-rome 40`, or `oslo-rome 40, oslo-bern 30`
-    fn listed(&mut self, line: &str) -> Option<Vec<Pair>> {
+    fn listed(&mut self, line: &str, meaning: Meaning) -> Option<Vec<Pair>> {
         let parts = line.split(';').flat_map(|part| part.split(", ")).filter(|part| !part.trim().is_empty());
-        parts.map(|part| self.pair(part)).collect::<Option<_>>().or_else(|| {
-            let [one, two, time] = &cells(line, separator(line))[..] else { return None };
-            Some(vec![Pair { ends: places(one, two)?, time: self.time(time)? }])
+        parts.map(|part| self.pair(part, meaning)).collect::<Option<_>>().or_else(|| {
+            let BareRow { ends, time, .. } = BareRow::of(line)?;
+            Some(vec![Pair { ends, time: self.time(&time, meaning)? }])
         })
     }
 
     /// Two names, and after them a time or the summary of `ping`.
-    fn pair(&mut self, text: &str) -> Option<Pair> {
+    fn pair(&mut self, text: &str, meaning: Meaning) -> Option<Pair> {
         if text.len() > MAX_PAIR_BYTES || text.contains('"') {
             return None;
         }
@@ -117,7 +157,7 @@ impl Reader<'_> {
         text.match_indices([' ', '\t', ':', '=']).find_map(|(at, _)| {
             let time = text[at..].trim_start_matches([' ', '\t', ':', '=', '-']);
             loose::times(time)?;
-            Some(Pair { ends: self.ends(text[..at].trim_end_matches(','))?, time: self.time(time)? })
+            Some(Pair { ends: self.ends(text[..at].trim_end_matches(','))?, time: self.time(time, meaning)? })
         })
     }
 
@@ -136,9 +176,9 @@ impl Reader<'_> {
         known.or(clearest.and_then(|found| found.first())).cloned()
     }
 
-    fn time(&mut self, text: &str) -> Option<u64> {
+    fn time(&mut self, text: &str, meaning: Meaning) -> Option<u64> {
         let loose = cell::time(text)?;
-        let time = micros(&loose.plain)?;
+        let time = meaning.round_trip(&loose.plain)?;
         if let Some(note) = loose.note(time) {
             self.note(note);
         }

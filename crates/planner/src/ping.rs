@@ -78,15 +78,26 @@ pub(crate) fn loss(text: &str) -> Option<&str> {
     shares.filter(|share| micros(share).is_some_and(|share| 0 < share)).max_by_key(|share| micros(share))
 }
 
-/// The lines that aren't empty, with their numbers and without comments.
-pub(crate) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
+/// All lines, with their numbers.
+pub(crate) fn lines_with_comments(text: &str) -> impl Iterator<Item = Line<'_>> {
     let lines =
         text.trim_start_matches('\u{feff}').lines().flat_map(|line| line.trim_end_matches('\r').split('\r'));
+    (1..).zip(lines.map(str::trim_start))
+}
+
+/// A line without its comment, and that comment.
+pub(crate) fn split_comment(line: &str) -> (&str, Option<&str>) {
+    let parts = line.strip_prefix('#').map(|comment| ("", comment)).or_else(|| line.split_once(" #"));
+    parts.map_or((line, None), |(content, comment)| (content, Some(comment)))
+}
+
+/// The lines that aren't empty, with their numbers and without comments.
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
     // In a table, the tabs at the end of a line are empty cells.
     let is_space = |sign: char| sign.is_whitespace() && sign != '\t';
-    let lines = lines
-        .map(move |line| line.split(" #").next().unwrap_or(line).trim_start().trim_end_matches(is_space));
-    (1..).zip(lines).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
+    let lines = lines_with_comments(text)
+        .map(move |(number, line)| (number, split_comment(line).0.trim_end_matches(is_space)));
+    lines.filter(|(_, line)| !line.is_empty())
 }
 
 /// The average in the summary of a run.

@@ -1,6 +1,6 @@
 //! What a name says about where a member or a client is. Names alone decide what fails together.
 
-use crate::regions;
+use crate::{accents, regions};
 
 /// A site, or one zone of it. Places are equal however their names are spelled.
 #[derive(Clone, Debug)]
@@ -21,8 +21,9 @@ impl PartialEq for Place {
 
 impl Place {
     pub(crate) fn named(name: &str) -> Place {
-        let name = regions::in_table(name)
-            .unwrap_or(name)
+        let name = accents::composed(name);
+        let name = regions::in_table(&name)
+            .unwrap_or(&name)
             .replace(|sign: char| sign.is_control() || sign.is_whitespace(), " ");
         let site = site_of(&name);
         let (rest, end) = split_zone(&name);

@@ -2,6 +2,8 @@
 
 use std::sync::LazyLock;
 
+use crate::accents;
+
 const ROUND_TRIPS: &str = include_str!("../regions.txt");
 const NEIGHBOURS: &str = include_str!("../neighbours.txt");
 const PROVIDERS: &str = "aws amazon azure gcp gce google cloud oci oracle hetzner ovh scaleway linode vultr digitalocean do region zone az";
@@ -88,7 +90,7 @@ pub(crate) fn is_of_cloud(name: &str) -> bool {
 /// The words and numbers of a name, in lower case and without accents: `Zürich-DC2` has zurich, dc and 2.
 fn words(name: &str) -> Vec<String> {
     let (mut words, mut before) = (Vec::<String>::new(), None);
-    for sign in name.to_lowercase().chars() {
+    for sign in accents::composed(name).to_lowercase().chars() {
         let sign = "ãáäéöü"
             .chars()
             .zip("aaaeou".chars())

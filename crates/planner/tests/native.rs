@@ -1,5 +1,6 @@
 //! The tests of this crate, as one program.
 
+mod meanings;
 mod pasted;
 mod placements;
 mod plans;

@@ -105,7 +105,7 @@ fn a_wrong_field_is_named_with_what_to_write() {
     for (field, text, advice) in [
         (Members, "Atlantis", "choose from East US"),
         (Members, ",", "name 1 to 9 regions"),
-        (Clients, "a,b,c,d,e,f", "name 1 to 5 regions"),
+        (Clients, "a,b,c,d,e,f,g,h,i,j", "name 1 to 9 regions"),
         (Ping, "Request timeout for icmp_seq 0", "Paste its last line"),
         (Ping, "1 2 3 4 5", "these are 5 round trips"),
         (Disk, "fast", "write something like 2 ms"),
@@ -115,6 +115,19 @@ fn a_wrong_field_is_named_with_what_to_write() {
     ] {
         let (wrong, why) = form(&[(field, text)]).read().unwrap_err();
         assert!(wrong == field && why.contains(advice), "{text}: {why}");
+    }
+}
+
+#[test]
+fn each_site_of_a_member_has_clients_by_default() {
+    let regions: Vec<&str> = planner::regions().collect();
+    for count in 1..=PlanForm::MOST_MEMBERS {
+        let by_name = form(&[(Members, &regions[..count].join(","))]);
+        let by_ping = form(&[(Members, &count.to_string()), (Ping, "40")]);
+        assert_eq!(by_name.list(Clients).len(), count);
+        for plan in [by_name, by_ping] {
+            assert_eq!(plan.read().unwrap().clients.len(), count, "{}", plan.line());
+        }
     }
 }
 

@@ -8,24 +8,24 @@ use crate::plans::{forecast, form};
 const SITES: [&str; 4] = ["north", "south", "dc3", "far-east"];
 
 /// A table, with its heading first.
-type Cells = Vec<Vec<String>>;
+pub(crate) type Cells = Vec<Vec<String>>;
 
 /// The round trip between two of the sites, in ms.
 fn round_trip(one: usize, two: usize) -> u64 {
     10 * (one + two) as u64 + (one * two) as u64
 }
 
-fn row(cells: &[&str]) -> Vec<String> {
+pub(crate) fn row(cells: &[&str]) -> Vec<String> {
     cells.iter().map(|cell| (*cell).to_owned()).collect()
 }
 
-fn list(sites: usize) -> Cells {
+pub(crate) fn list(sites: usize) -> Cells {
     let pairs = (0..sites).flat_map(|one| (one + 1..sites).map(move |two| (one, two)));
     let rows = pairs.map(|(one, two)| row(&[SITES[one], SITES[two], &round_trip(one, two).to_string()]));
     [row(&["from", "to", "avg"])].into_iter().chain(rows).collect()
 }
 
-fn matrix(sites: usize, diagonal: &str) -> Cells {
+pub(crate) fn matrix(sites: usize, diagonal: &str) -> Cells {
     let mut cells = vec![[row(&["site"]), row(&SITES[..sites])].concat()];
     for (one, name) in SITES[..sites].iter().enumerate() {
         let time = |two| if one == two { diagonal.to_owned() } else { round_trip(one, two).to_string() };
@@ -34,12 +34,12 @@ fn matrix(sites: usize, diagonal: &str) -> Cells {
     cells
 }
 
-fn pick<T: Copy>(dice: &mut Dice, all: &[T]) -> T {
+pub(crate) fn pick<T: Copy>(dice: &mut Dice, all: &[T]) -> T {
     all[dice.below(all.len() as u64) as usize]
 }
 
 /// The text of a table, and the number of the lines above its heading.
-fn written(cells: &Cells, dice: &mut Dice) -> (String, usize) {
+pub(crate) fn written(cells: &Cells, dice: &mut Dice) -> (String, usize) {
     let (start, between, end) = pick(
         dice,
         &[
@@ -69,7 +69,7 @@ fn written(cells: &Cells, dice: &mut Dice) -> (String, usize) {
 }
 
 /// Whether a text gives exactly this many of the sites, with their round trips.
-fn is_read(text: &str, sites: usize) -> Result<bool, String> {
+pub(crate) fn is_read(text: &str, sites: usize) -> Result<bool, String> {
     let plan = form(&[(Ping, text)]).read().map_err(|(_, why)| why)?;
     let number = |site: usize| SITES.iter().position(|name| *name == plan.sites[site]);
     let is_right = |one: usize, two: usize| {
@@ -79,7 +79,7 @@ fn is_read(text: &str, sites: usize) -> Result<bool, String> {
     Ok(plan.members.len() == sites && (0..sites).all(|one| (0..one).all(|two| is_right(one, two))))
 }
 
-fn error(text: &str) -> String {
+pub(crate) fn error(text: &str) -> String {
     form(&[(Ping, text)]).read().expect_err(text).1
 }
 
@@ -189,7 +189,7 @@ fn the_error_of_a_table_or_a_list_has_its_own_cause() {
             "from;to;avg\noslo;rome;40,5\noslo;lyon;1.200",
             "line 3 (“oslo;lyon;1.200”) has “1.200”, whose point may",
         ),
-        (",oslo,rome\noslo,4E-01,4E+01\nrome,4E+01,4E-01", "line 2 (“oslo,4E-01,4E+01”) has “4E-01” instead"),
+        (",oslo,rome\noslo,0,4E+\nrome,40,0", "line 2 (“oslo,0,4E+”) has “4E+” instead"),
         (&long, "limited to 20 KB"),
     ] {
         assert!(error(text).contains(cause), "{text}: {}", error(text));

@@ -2,7 +2,8 @@
 
 use super::{FormField, PlanForm};
 use crate::blueprint::{Blueprint, Reading, pairs_below};
-use crate::pairs::{self, Pair};
+use crate::meaning::Meaning;
+use crate::pairs::{self, Comment, Pair};
 use crate::place::{Place, distinct};
 use crate::placement::Placement;
 use crate::times::exact;
@@ -57,14 +58,23 @@ impl PlanForm {
         let is_meant = |named: &Result<Vec<Pair>, String>| {
             plain.is_err() || named.as_ref().is_ok_and(|pairs| pairs.iter().any(is_known))
         };
+        let comments = Comment::all(text);
         let reader = pairs::Reader {
+            comments: &comments,
             known: &known,
             has_named_members: self.has_named_members(),
             reading: &mut of_named,
         };
         let (round_trips, notes) = match reader.read(text).filter(is_meant) {
             Some(named) => (RoundTrips::Named(named?), of_named),
-            None => (RoundTrips::Plain(plain?), of_plain),
+            None => {
+                let times = plain?;
+                // `ping` prints its own units, whatever a comment says.
+                if !ping::lines(text).any(|(_, line)| ping::is_output(line)) {
+                    comments.iter().try_for_each(|comment| comment.check(Meaning::default()))?;
+                }
+                (RoundTrips::Plain(times), of_plain)
+            }
         };
         reading.extend(notes);
         Ok(round_trips)
@@ -76,12 +86,10 @@ impl PlanForm {
         reading: &mut Reading,
     ) -> Result<(), (FormField, String)> {
         if self.has_ping() {
-            self.put_by_ping(blueprint, reading)?;
+            self.put_by_ping(blueprint, reading)
         } else {
-            self.put_in_regions(blueprint, reading)?;
+            self.put_in_regions(blueprint, reading)
         }
-        blueprint.clients.truncate(PlanForm::MOST_CLIENTS);
-        Ok(())
     }
 
     fn put_in_regions(
@@ -122,6 +130,13 @@ impl PlanForm {
                 placement.by_order(&results, blueprint, reading)
             }
             RoundTrips::Plain(results) => {
+                let ignored = |client: &Place| {
+                    [
+                        format!("clients in {}", client.name),
+                        "ignored: name the sites of the members, too".to_owned(),
+                    ]
+                };
+                reading.extend(placement.clients.iter().map(ignored));
                 blueprint.put_by_ping(&results, self.names(FormField::Members).len(), reading)
             }
         };

@@ -23,12 +23,30 @@ pub(super) fn cells(line: &str, separator: Option<char>) -> Vec<String> {
     let without_markdown = |cell: &String| cell.trim().trim_matches(['*', '`']).to_owned();
     match separator {
         Some(separator) => csv::cells(line, separator).iter().map(without_markdown).collect(),
-        None => line
-            .split_whitespace()
-            .filter(|word| *word != "ms" || !line.contains(char::is_numeric))
-            .map(str::to_owned)
-            .collect(),
+        None => spaced_cells(line),
     }
+}
+
+/// The words of a line. A unit belongs to the word before it: `RTT (µs)`, `450 us`.
+fn spaced_cells(line: &str) -> Vec<String> {
+    let mut cells: Vec<String> = Vec::new();
+    for word in line.split_whitespace() {
+        // A longer word, such as `second`, may begin a note.
+        let is_unit =
+            word.chars().count() <= 2 && loose::UNITS.iter().any(|(names, _)| names.contains(&word));
+        // The first cell may be the number of its row.
+        let follows_number = cells.len() > 1
+            && cells.last().is_some_and(|last| {
+                last.ends_with(|sign: char| sign.is_ascii_digit()) && time(last).is_some()
+            });
+        match cells.last_mut() {
+            Some(last) if word.starts_with(['(', '[']) || is_unit && follows_number => {
+                *last += &format!(" {word}")
+            }
+            _ => cells.push(word.to_owned()),
+        }
+    }
+    cells
 }
 
 pub(super) fn time(cell: &str) -> Option<LooseTime> {
@@ -64,13 +82,8 @@ pub(super) fn is_name(text: &str) -> bool {
     text.contains(char::is_alphanumeric) && !text.contains([',', ':', '=']) && loose::times(text).is_none()
 }
 
-pub(super) fn words(cell: &str) -> impl Iterator<Item = &str> {
+fn words(cell: &str) -> impl Iterator<Item = &str> {
     cell.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty())
-}
-
-/// Whether a cell has one of these lower-case words.
-pub(super) fn has_word(cell: &str, wanted: &[&str]) -> bool {
-    words(&cell.to_lowercase()).any(|word| wanted.contains(&word))
 }
 
 pub(super) fn is_summary(cell: &str) -> bool {
