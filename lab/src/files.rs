@@ -13,33 +13,46 @@ const GZIP_MAGIC: &[u8] = b"\x1f\x8b";
 /// The length of a member's header without its optional fields.
 const GZIP_HEADER_BYTES: usize = 10;
 
-/// Reads a file, and decompresses it if it is gzip. `-` is standard input.
+/// What a file has, after decompression.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct Content {
+    pub(crate) bytes: Vec<u8>,
+    /// Whether it is a gzip file whose end is missing.
+    pub(crate) is_cut_off: bool,
+}
+
+/// The bytes of [`read_content`].
 pub(crate) fn read_log(name: &str, platform: &dyn Platform) -> Result<Vec<u8>, String> {
+    read_content(name, platform).map(|content| content.bytes)
+}
+
+/// Reads a file, and decompresses it if it is gzip. `-` is standard input.
+pub(crate) fn read_content(name: &str, platform: &dyn Platform) -> Result<Content, String> {
     let mut bytes = Vec::new();
     let read = platform.open(name).and_then(|mut source| source.read_to_end(&mut bytes));
     read.map_err(|why| format!("can't read this file: {why}"))?;
     match incident::other_packing(name, &bytes) {
         Some(why) => Err(why),
         None if bytes.starts_with(GZIP_MAGIC) => gunzip(&bytes, MAX_BYTES),
-        None => Ok(bytes),
+        None => Ok(Content { bytes, is_cut_off: false }),
     }
 }
 
 /// Decompresses all members of a gzip file, and verifies their checksums. It ignores padding after the last member, and
 /// reads a log that is still being written as far as it goes.
-fn gunzip(file: &[u8], max_bytes: u64) -> Result<Vec<u8>, String> {
+fn gunzip(file: &[u8], max_bytes: u64) -> Result<Content, String> {
     let (mut decoder, mut content) = (MultiGzDecoder::new(file), Vec::new());
     let result = decoder.by_ref().take(max_bytes + 1).read_to_end(&mut content);
     if max_bytes < content.len() as u64 {
         return Err(format!("unpacked, this file is larger than {} GB", max_bytes / 1_000_000_000));
     }
-    let Err(error) = result else { return Ok(content) };
+    let Err(error) = result else { return Ok(Content { bytes: content, is_cut_off: false }) };
     let is_truncated = error.kind() == ErrorKind::UnexpectedEof;
     // The decoder reads padding as the header of another member, and rejects it.
     let last_header = &file[file.len().saturating_sub(decoder.get_ref().len() + GZIP_HEADER_BYTES)..];
     let is_padded = decoder.header().is_none() && !last_header.starts_with(GZIP_MAGIC);
     if (is_truncated || is_padded) && !content.is_empty() {
-        Ok(content)
+        Ok(Content { bytes: content, is_cut_off: !is_padded })
     } else {
         Err("this gzip file is damaged".to_owned())
     }
@@ -69,7 +82,7 @@ mod tests {
             .read_to_end(&mut member)
             .expect("it is in memory");
         let file = member.repeat(2);
-        assert_eq!(gunzip(&file, 1_000), Ok(vec![b'x'; 1_000]));
+        assert_eq!(gunzip(&file, 1_000).map(|content| content.bytes), Ok(vec![b'x'; 1_000]));
         assert!(gunzip(&file, 999).is_err_and(|error| error.contains("larger than")));
     }
 }

@@ -4,7 +4,7 @@ use clap::Args;
 use incident::{Citation, ClusterLogs, Complaint, EpisodeKind, Incident, Insight, Naming, RaftGroup};
 use serde::Serialize;
 
-use crate::files::read_log;
+use crate::files::{Content, read_content};
 use crate::platform::Platform;
 use crate::terminal::{Style, Terminal, sanitize};
 
@@ -16,6 +16,7 @@ leader, and why. Of any other log, it ranks and quotes the errors (docs/incident
 
 With --json, the object has:
   system, headline, notes [text], regions? [number], servers [{name, id?, has_log}]
+  unchecked [text], those notes that say what was skipped, cut off or missing
   findings  [{kind, from, to, headline, detail, advice, causes [name], lines}]
   episodes  [{kind, server?, other?, term?, from, to, perhaps_to, text, lines}]
   quotes    [{text, file?, line?, count, is_key}], ranked; is_key if it is right below the headline
@@ -62,6 +63,7 @@ pub(crate) struct Options {
 struct IncidentJson<'a> {
     system: &'a str,
     headline: &'a str,
+    unchecked: &'a [String],
     quotes: Vec<CitationJson<'a>>,
     notes: &'a [String],
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -145,9 +147,17 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         terminal.print_error(&sanitize(&format!("{what}: {why}")));
     };
     for name in &options.files {
-        match read_log(name, platform) {
-            Ok(bytes) => logs.add(name, &bytes),
-            Err(why) => fail(terminal, name, &why),
+        match read_content(name, platform) {
+            Ok(Content { bytes, is_cut_off }) => {
+                logs.add(name, &bytes);
+                if is_cut_off {
+                    logs.note_unread(name, "this gzip file is cut off");
+                }
+            }
+            Err(why) => {
+                logs.note_unread(name, &why);
+                fail(terminal, name, &why);
+            }
         }
     }
     let groups = logs.groups();
@@ -212,7 +222,8 @@ fn text(incident: &Incident, groups: &[RaftGroup], logs: Option<&ClusterLogs>, i
         };
         plain(&format!("  > {text}  ({note})"))
     };
-    let mut lines = vec![(worst.headline.clone(), Some(Style::Title)), plain(&worst.advice)];
+    let caveat = worst.caveat().unwrap_or_default();
+    let mut lines = vec![(worst.headline.clone(), Some(Style::Title)), plain(&caveat), plain(&worst.advice)];
     lines.extend(key_lines.iter().map(quote));
     lines.extend([
         plain(&worst.detail),
@@ -229,9 +240,9 @@ fn text(incident: &Incident, groups: &[RaftGroup], logs: Option<&ClusterLogs>, i
     let more = (0 < rest).then(|| dim(format!("  --all prints {rest} more.")));
     // A single row would only repeat the headline.
     section(rows.filter(|_| 1 < findings.len()).chain(more).collect());
-    let others = (1 < groups.len())
-        .then(|| format!("The logs also have {}. Choose a region with --region.", list_groups(&groups[1..])));
-    section(others.into_iter().chain(incident.notes.iter().cloned()).map(dim).collect());
+    let has_regions = groups.iter().filter(|group| group.region.is_some()).count() > 1;
+    let hint = has_regions.then(|| "Choose another region with --region.".to_owned());
+    section(hint.into_iter().chain(incident.other_notes().cloned()).map(dim).collect());
     let title = errors.first().map(|_| plain(&format!("{}:", Complaint::TITLE)));
     section(title.into_iter().chain(errors.iter().map(quote)).collect());
     lines
@@ -243,7 +254,8 @@ fn print_text(lines: &[Line], is_all: bool, terminal: &mut Terminal<'_>) {
         heights.scan(0, |sum, height| Some(*sum + height).inspect(|end| *sum = *end)).collect();
     let mut shown = lines;
     if !is_all && ends.last() > Some(&ROWS) {
-        shown = &lines[..ends.partition_point(|end| *end < ROWS).max(1)];
+        // The headline is never shown without the line after it, which says what wasn't checked.
+        shown = &lines[..ends.partition_point(|end| *end < ROWS).max(2)];
         // Neither a gap nor a heading ends the answer.
         while let [rest @ .., (last, _)] = shown
             && (last.is_empty() || last.ends_with(':'))
@@ -316,6 +328,7 @@ fn json<'a>(incident: &'a Incident, groups: &[RaftGroup], logs: Option<&'a Clust
         quotes: quotes.collect(),
         system: &incident.system,
         headline: incident.headline(),
+        unchecked: incident.insights[incident.worst()].omissions(),
         notes: &incident.notes,
         regions: groups.iter().filter_map(|group| group.region).collect(),
         servers: servers.collect(),

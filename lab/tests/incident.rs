@@ -1,7 +1,10 @@
 //! What `raft-lab incident` says about the logs of a real cluster.
 
+use std::io::Write;
 use std::process::Command;
 
+use flate2::Compression;
+use flate2::write::GzEncoder;
 use serde_json::{Value, json};
 
 /// The exit status, the output and the errors, in a folder of recorded logs.
@@ -106,10 +109,30 @@ fn a_file_that_is_missing_is_an_error_and_the_others_are_still_read() {
 }
 
 #[test]
+fn what_was_not_checked_follows_the_headline_and_is_in_the_json() {
+    let folder = tempfile::tempdir().unwrap();
+    let cut_off = folder.path().join("old.log.gz");
+    let mut packed = GzEncoder::new(Vec::new(), Compression::none());
+    packed.write_all("2026-12-26T11:00:00Z all is well\n".repeat(50).as_bytes()).unwrap();
+    std::fs::write(&cut_off, &packed.finish().unwrap()[..500]).unwrap();
+    for (file, words) in [("node-9.log", "can't read this file"), (cut_off.to_str().unwrap(), "is cut off")] {
+        let files = [&FILES[..], &[file]].concat();
+        let (_, text, _) = incident("etcd-healthy", &files);
+        assert!(
+            text.starts_with("The logs show no trouble") && text.lines().nth(1).unwrap().contains(words),
+            "{text}"
+        );
+        let (_, json, _) = incident("etcd-healthy", &[&files[..], &["--json"]].concat());
+        let unchecked = &serde_json::from_str::<Value>(&json).unwrap()["unchecked"];
+        assert!(unchecked[0].as_str().unwrap().contains(words), "{unchecked}");
+    }
+}
+
+#[test]
 fn the_errors_of_any_log_are_quoted_right_below_the_headline_and_in_the_json() {
     let line = "[ERR] Error trying to connect to route (attempt 1): dial tcp 127.0.0.1:25011";
     let (status, text, _) = incident("../other-systems", &["nats.log"]);
-    assert!(status == Some(0) && text.lines().nth(2).unwrap().contains(line), "{text}");
+    assert!(status == Some(0) && text.lines().nth(3).unwrap().contains(line), "{text}");
     assert!(text.contains("We can't see the leaders of NATS"), "{text}");
     let (_, json, _) = incident("../other-systems", &["nats.log", "--json"]);
     let first = &serde_json::from_str::<Value>(&json).unwrap()["quotes"][0];

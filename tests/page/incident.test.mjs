@@ -150,7 +150,7 @@ test("the log of a system that we don't know gets its decisive line right below 
 test("TiKV has a menu of regions, and CockroachDB and a damaged zip archive get advice", async () => {
   const { page } = await open("?seed=1");
   await bring(page, "I261223 05:00:00.000000 14 1@cli/start.go:1 ⋮ [T1,n1] 23  CockroachDB node starting at 2026-12-23\n");
-  await page.locator(".incident-more", { hasText: "--vmodule=raft=2" }).waitFor();
+  await page.locator(".incident-head", { hasText: "--vmodule=raft=2" }).waitFor();
   await bring(page, [{ name: "logs.zip", buffer: Buffer.from("PK\x03\x04") }]);
   await notice(page, "Unpack it first").waitFor();
   await bring(page, filesOf("form-tikv-regions"));

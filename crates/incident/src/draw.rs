@@ -157,10 +157,12 @@ impl Incident {
         const WIDTH: i64 = 1000;
         let shown = &self.insights[insight];
         let when = format!("{}, {}", self.system, self.clock.span(shown.from, shown.to));
+        let caveat = shown.caveat().unwrap_or_default();
         let (mut children, mut y) = (Vec::new(), 14);
         for (text, size, paint) in [
             (&shown.headline, 20, INK),
             (&when, 13, SOFT),
+            (&caveat, 13, INK),
             (&shown.detail, 13, INK),
             (&shown.advice, 13, INK),
         ] {

@@ -3,8 +3,8 @@
 //! `clusters` keeps different clusters apart, `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find
 //! each server's troubles, `gaps` the times between leaders, `spells` and `outage` those in which servers say that they have
 //! none, and `elections` the failed elections. `causes` has the causes that lines spell out, `causes::recovery` finds their ends, and
-//! `complaints` ranks all errors. `losses` names the cause of each change of leader, and `insights` and `errors` have the
-//! sentences.
+//! `complaints` ranks all errors. `losses` names the cause of each change of leader, and `insights`, `errors` and `notes` have
+//! the sentences. `hearsay`, `silence` and `causes::onset` keep late news and symptoms from being taken for proof.
 //!
 //! # Invariants
 //!
@@ -21,19 +21,24 @@ mod elections;
 mod errors;
 mod gaps;
 mod health;
+mod hearsay;
 mod insights;
 mod leaders;
 mod losses;
+mod notes;
 mod outage;
+mod silence;
 mod spells;
 mod troubles;
 mod voters;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::clue::{ClueKind, Proof, Remark, Setting, between};
 use crate::model::{Episode, EpisodeKind, Incident, InsightKind, Member};
 use crate::read::{BlindSpots, ClusterLogs, Library, Naming, RaftGroup, Roster};
+use crate::summary::count;
 use crate::time::{MINUTE, Millis, SECOND, WallClock};
 use causes::NamedCause;
 use troubles::TroubleIndex;
@@ -58,6 +63,8 @@ struct Analysis {
     named: Vec<NamedCause>,
     complaints: Vec<complaints::Group>,
     suffrage: Suffrage,
+    /// In the order of time.
+    removals: Vec<silence::Removal>,
     /// Each server that returns with a new ID, and the server that it then is.
     successors: BTreeMap<usize, usize>,
     troubles: TroubleIndex,
@@ -88,8 +95,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         successors,
         product,
         clock,
-        unread,
-        advice,
+        mut omissions,
         unassigned,
         is_picked,
         blind_spots,
@@ -105,15 +111,13 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         remarks.iter().filter(|end| end.kind == ClueKind::Cut).filter_map(|end| end.at).collect();
     let cuts: Vec<[Millis; 2]> =
         ends.as_chunks().0.iter().map(|&[one, two]| [one.min(two), one.max(two)]).collect();
-    notes.extend(cuts.iter().map(|[from, to]| {
-        format!("These logs are very long, so in one file only the errors were read for {}. Open that part separately to see more.", clock.span(*from, *to))
-    }));
     proofs.sort_by_key(|proof| proof.at);
     remarks.sort_by_key(|remark| remark.at);
     contact::drop_repeats(&mut proofs);
     if group.library == Library::Hashicorp {
         health::find_starts(&mut proofs, members.len());
     }
+    let removals = silence::removals(&proofs, members.len());
     let suffrage = Suffrage::take(&mut proofs, members.len(), &outsiders.non_members);
     // Other programs go on complaining when the cluster has long been silent.
     let telling = remarks.iter().filter(|remark| {
@@ -135,6 +139,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         named: Vec::new(),
         complaints: Vec::new(),
         suffrage,
+        removals,
         successors,
         members,
         clock,
@@ -178,15 +183,10 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     let trouble = worst.filter(|worst| InsightKind::Errors < worst.kind).map(|worst| (worst.from, worst.to));
     let (ranked, complaints, unlisted) =
         complaints::listed(&complaints::ranked(&analysis.complaints, trouble));
-    notes.extend(advice.map(|advice| format!("No election was read: {advice}.")));
-    notes.extend(unread.into_iter().chain(unlisted));
-    notes.extend(missing_data_notes(&analysis, unassigned));
-    if !outsiders.servers.is_empty() {
-        let names = analysis.names(&outsiders.servers);
-        notes.push(format!(
-            "{names} belonged to another cluster. If that cluster had leaders, open its logs separately to see them."
-        ));
-    }
+    omissions.extend(notes::omissions(&analysis, unassigned, &outsiders.servers));
+    notes.extend(omissions.iter().cloned().chain(unlisted).chain(notes::about_times(&analysis)));
+    let omissions: Arc<[String]> = omissions.into();
+    insights.iter_mut().for_each(|insight| insight.omissions = omissions.clone());
     notes.extend(leaders::contradiction(&analysis, &tenures));
     episodes.append(&mut analysis.troubles.all);
     episodes.retain(|episode| !analysis.spans_cut(episode.from, episode.to));
@@ -231,47 +231,6 @@ fn settings(proofs: &[Proof]) -> Vec<Setting> {
         }
     }
     settings
-}
-
-/// Notes about what is missing from the logs.
-fn missing_data_notes(analysis: &Analysis, unassigned: usize) -> Vec<String> {
-    let mut notes = Vec::new();
-    let BlindSpots { terse, unmatched } = &analysis.blind_spots;
-    if !terse.is_empty() {
-        notes.push(format!("The logs have only warnings and errors from {}. Election wins, starts and shutdowns are logged at the INFO level.", analysis.names(terse)));
-    }
-    if !unmatched.is_empty() {
-        notes.push(format!(
-            "At this log level, we can't tell whether any of these logs came from {}, so a server may appear twice.",
-            analysis.names(unmatched)
-        ));
-    }
-    let absent: Vec<usize> =
-        (0..analysis.members.len()).filter(|server| analysis.lacks_log(*server)).collect();
-    if !absent.is_empty() {
-        notes.push(format!("There is no log from {}.", analysis.names(&absent)));
-    }
-    if !analysis.unchecked_clocks.is_empty() {
-        notes.push(format!(
-            "Nothing in the logs lets us check the clock of {}, so the timestamps are used as they are.",
-            analysis.names(&analysis.unchecked_clocks)
-        ));
-    }
-    if analysis.proofs.iter().any(|proof| proof.at < proof.latest) {
-        notes.push("Some timestamps are only accurate to the second.".to_owned());
-    }
-    if 0 < unassigned {
-        notes.push(format!(
-            "{} ignored, because a file mixes several servers and doesn't say which one wrote each line. Use one file per server to see more.",
-            count(unassigned, "line is", "lines are")
-        ));
-    }
-    if analysis.product().is_some_and(|(name, _)| name == "rqlite")
-        && !analysis.proofs.iter().any(Proof::is_campaign)
-    {
-        notes.push("rqlite prints its elections only with -raft-log-level INFO.".to_owned());
-    }
-    notes
 }
 
 impl Analysis {
@@ -399,10 +358,6 @@ fn shortened(mut lines: Vec<usize>) -> Vec<usize> {
 /// A server without a name may begin a sentence.
 fn capitalized(text: String) -> String {
     format!(". {text}").replace(". this server", ". This server").split_off(2)
-}
-
-fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
 }
 
 /// The servers in order, each once.

@@ -31,6 +31,9 @@
 //! - A cause is about the cluster's own servers or data, and new at the trouble (`tests/noise.rs`). No advice destroys data on
 //!   a guess (`tests/advice.rs`).
 //! - What comes later never erases an outage, and is never its cause (`tests/later.rs`).
+//! - A leader's own log outranks news about it, silence is no proof of a failed link, and a symptom never becomes a cause
+//!   (`tests/symptoms.rs`).
+//! - Whatever was skipped or cut off is named next to the headline (`tests/omissions.rs`).
 //! - An orderly shutdown is no failure and hides no cause, and a cause that has ended isn't said to go on (`tests/endings.rs`).
 //! - No error is passed over in silence: each line with a level or a word of trouble is in a [`Complaint`], and their ranking
 //!   needs no table of causes (`tests/quotes.rs`).

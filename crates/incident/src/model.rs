@@ -1,5 +1,7 @@
 //! What the logs of a Raft group show.
 
+use std::sync::Arc;
+
 use crate::replay_setup::ReplaySetup;
 use crate::time::{Millis, WallClock};
 
@@ -181,6 +183,8 @@ pub struct Insight {
     /// The kind that it is as serious as. That is its own, unless a cause that hasn't ended changes the order.
     pub(crate) rank: InsightKind,
     pub(crate) replay_setup: Option<ReplaySetup>,
+    /// All insights of an incident share these.
+    pub(crate) omissions: Arc<[String]>,
 }
 
 /// The kinds of findings, from the least to the most serious.
@@ -217,6 +221,19 @@ pub enum InsightKind {
 }
 
 impl Insight {
+    /// What it doesn't cover, in sentences: the files, lines, servers and times that were skipped, cut off or missing.
+    #[must_use]
+    pub fn omissions(&self) -> &[String] {
+        &self.omissions
+    }
+
+    /// Its omissions as one paragraph, which every view shows next to the headline.
+    #[must_use]
+    pub fn caveat(&self) -> Option<String> {
+        (!self.omissions.is_empty())
+            .then(|| format!("Not everything was checked. {}", self.omissions.join(" ")))
+    }
+
     pub(crate) fn seriousness(&self) -> (bool, InsightKind, Millis) {
         (self.is_exit, self.rank, self.to - self.from)
     }
@@ -237,6 +254,13 @@ impl Incident {
     #[must_use]
     pub fn worst(&self) -> usize {
         self.most_serious(1)[0]
+    }
+
+    /// The notes that aren't in the [`Insight::caveat`] already.
+    pub fn other_notes(&self) -> impl Iterator<Item = &String> {
+        self.notes
+            .iter()
+            .filter(|note| self.insights.first().is_none_or(|first| !first.omissions.contains(note)))
     }
 
     /// A time of day, with its date if the logs have several.

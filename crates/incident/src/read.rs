@@ -12,6 +12,7 @@ mod hashicorp;
 mod json;
 mod level;
 mod line;
+mod omissions;
 mod pattern;
 mod prefix;
 mod products;
@@ -123,8 +124,9 @@ pub struct ClusterLogs {
     has_text: bool,
     /// The name of a system whose leaders we can't see, if a file is of one, and what to say about that.
     other_system: Option<(&'static str, &'static str)>,
-    /// The files of archives that can't be read, each with the reason.
-    unread: Vec<(String, String)>,
+    /// Whether an archive can't be read in full.
+    has_bad_archive: bool,
+    skipped: omissions::Skipped,
     file: FileState,
     ignores_causes: bool,
 }
@@ -200,7 +202,10 @@ impl ClusterLogs {
                 self.begin(name);
                 self.push(bytes, true);
             }
-            Err(why) => self.unread.push((name.to_owned(), why)),
+            Err(why) => {
+                self.has_bad_archive = true;
+                self.note_unread(name, &why);
+            }
         });
     }
 
@@ -241,7 +246,8 @@ impl ClusterLogs {
         self.thin_out();
         self.files_with_info.extend(other.files_with_info.iter().map(|file| self.files.len() + file));
         self.files.extend(other.files);
-        self.unread.extend(other.unread);
+        self.has_bad_archive |= other.has_bad_archive;
+        self.skipped.join(other.skipped);
         self.count += other.count;
         self.ordinary += other.ordinary;
         self.has_text |= other.has_text;
@@ -322,7 +328,7 @@ impl ClusterLogs {
             )
         } else if let Some((_, advice)) = self.other_system {
             Some(advice)
-        } else if !self.unread.is_empty() {
+        } else if self.has_bad_archive {
             Some("the archive is damaged, encrypted or too large. Unpack it first")
         } else if self.lines.iter().any(|line| line.group.library == Library::Tikv) {
             Some("this TiKV log has no Raft messages. TiKV prints them at the log level info")

@@ -20,6 +20,9 @@ impl Incident {
             self.system,
             self.clock.span(shown.from, shown.to)
         );
+        if let Some(caveat) = shown.caveat() {
+            let _ = writeln!(text, "\n{}", escape(&caveat));
+        }
         // Indented code can't be ended by what a line contains.
         let cited = |one: &Citation<'_>| format!("    {}\n      ({})", one.text, one.note);
         let [key, others] =
@@ -51,9 +54,13 @@ impl Incident {
         let findings = self.most_serious(MAX_FINDINGS).into_iter().map(|index| &self.insights[index]);
         let findings =
             findings.map(|finding| format!("- {} {}", self.moment(finding.from), escape(&finding.headline)));
-        section("All findings", findings.filter(|_| 1 < self.insights.len()).collect());
+        let title = match self.insights.len() {
+            ..=MAX_FINDINGS => "All findings".to_owned(),
+            number => format!("The {MAX_FINDINGS} most serious of {number} findings"),
+        };
+        section(&title, findings.filter(|_| 1 < self.insights.len()).collect());
         section(Complaint::TITLE, others);
-        section("What was read", self.notes.iter().map(|note| format!("- {}", escape(note))).collect());
+        section("What was read", self.other_notes().map(|note| format!("- {}", escape(note))).collect());
         text
     }
 
@@ -78,6 +85,11 @@ impl Incident {
 impl Complaint {
     /// The heading of their list.
     pub const TITLE: &str = "Other errors and warnings";
+}
+
+/// *1 line*, *2 lines*
+pub(crate) fn count(number: usize, one: &str, many: &str) -> String {
+    format!("{number} {}", if number == 1 { one } else { many })
 }
 
 /// *once*, *2 times*

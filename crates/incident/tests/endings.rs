@@ -5,7 +5,7 @@ use raft::Dice;
 
 use crate::recordings::{pasted, read};
 use crate::written::Product::{self, *};
-use crate::written::{Log, SUPERVISORS, Supervisor, answer, check_seeds, etcd_id, pick};
+use crate::written::{Log, SUPERVISORS, Supervisor, answer, check_seeds, etcd_id, pick, says};
 
 const CLUSTER: &str = "c0c0c0c0c0c0c0c0";
 const OTHER_CLUSTER: &str = "d0d0d0d0d0d0d0d0";
@@ -26,13 +26,6 @@ fn running(dice: &mut Dice, product: Product) -> Log {
     }
     log.wait(120_000 + dice.below(60_000) as i64);
     log
-}
-
-fn says(incident: &Incident, words: &str) -> bool {
-    incident
-        .insights
-        .iter()
-        .any(|one| [&one.headline, &one.detail, &one.advice].iter().any(|text| text.contains(words)))
 }
 
 fn says_it_goes_on(incident: &Incident) -> bool {

@@ -79,6 +79,8 @@ fn servers_beyond_the_limit_are_counted_in_a_note() {
         )
     };
     let files: LogFiles = (1..=90).map(|server| (format!("node-{server}.log"), log(server))).collect();
-    assert!(read(&files).unwrap().notes.concat().contains("90 servers, and only the first 32"));
+    assert!(
+        read(&files).unwrap().insights[0].omissions().concat().contains("90 servers, and only the first 32")
+    );
     assert!(!read(&files[..32]).unwrap().notes.concat().contains("only the first"));
 }

@@ -255,7 +255,7 @@ fn sweep_of_a_cluster_that_flaps_for_days_a_limited_number_of_lines_is_kept_and_
     let incident = answer(&logs, Naming::Own);
     assert!(
         logs.size().2 <= 300_000
-            && incident.notes.iter().any(|note| note.contains("only the errors were read"))
+            && incident.insights[0].omissions().iter().any(|note| note.contains("only the errors were read"))
     );
     assert!(
         incident.insights.iter().all(|insight| insight.to - insight.from < 10_000),

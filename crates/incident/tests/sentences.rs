@@ -117,7 +117,7 @@ fn tikv_says_who_deposed_a_leader_and_why_a_vote_was_refused() {
     ];
     assert_eq!(
         read(&pasted(&log.concat())).unwrap().headline(),
-        "peer 4 lost the lead at 05:00:30: peer 5 didn't hear from peer 4 for a while, and forced an election when contact resumed."
+        "peer 4 lost the lead at 05:00:30: peer 5 didn't hear from peer 4 for a while, and forced an election."
     );
 }
 

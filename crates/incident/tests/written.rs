@@ -148,7 +148,7 @@ impl Log {
         self.has_systemd() || self.supervisor == Supervisor::Compose
     }
 
-    fn raft(&mut self, message: &str) -> &mut Log {
+    pub(crate) fn raft(&mut self, message: &str) -> &mut Log {
         let logger = match self.product {
             Product::Consul => "agent.server.raft",
             Product::Nomad => "nomad.raft",
@@ -286,6 +286,14 @@ pub(crate) fn answer(written: &[&Log]) -> Incident {
         written.iter().map(|log| (format!("box-{}.log", log.number), log.text.clone())).collect();
     let logs = logs(&files);
     logs.incident(logs.group().expect("any text has a group"), Naming::Own)
+}
+
+/// Whether any finding has these words.
+pub(crate) fn says(incident: &Incident, words: &str) -> bool {
+    incident
+        .insights
+        .iter()
+        .any(|one| [&one.headline, &one.detail, &one.advice].iter().any(|text| text.contains(words)))
 }
 
 /// Runs a case for each seed, and fails with the logs and the findings of the first ones that are answered wrongly.

@@ -1,15 +1,18 @@
 //! The causes that lines spell out: what we say about each, whom it concerns, and how serious it is.
 
+mod onset;
 mod recovery;
 
 use std::collections::BTreeMap;
 
 use super::activity::{sealed_since, takes_part};
+use super::contact::MAX_DETECTION_TIME;
 use super::{Analysis, distinct, shortened};
 use crate::clue::Cause::{self, *};
 use crate::clue::{ClueKind, Remark, between};
 use crate::model::{Episode, EpisodeKind, InsightKind};
 use crate::time::{MINUTE, Millis, SECOND};
+use onset::Silences;
 use recovery::{Ending, LastMention};
 
 /// Lines that name the same cause are about the same trouble, unless they are further apart than this.
@@ -90,7 +93,7 @@ pub(super) fn row(cause: Cause) -> Row {
             ("", "One side was started as a new cluster, and these lines don't say which. Compare --initial-cluster, --initial-cluster-token and the data directories."),
         ]),
         Unresolved => link("name not found", "a name didn't resolve", &[
-            ("", "On that server, try to resolve the name in these lines. In Kubernetes, a pod's name resolves only while the pod exists. Until the pod is ready, its headless service also needs publishNotReadyAddresses."),
+            ("", "First check whether the server with that name is running: in Docker and Kubernetes, a name resolves only while its container or pod exists. If it is, try to resolve the name where these lines were logged. Until a pod is ready, its headless service also needs publishNotReadyAddresses."),
         ]),
         NoRoute => link("no route", "there was no route to the host", &[
             ("", "Check whether that machine is up and still has the address in these lines, and whether a firewall rejects the port."),
@@ -184,6 +187,8 @@ pub(super) struct NamedCause {
     pub(super) is_lasting: bool,
     /// The time by which it had ended, if a line proves that.
     pub(super) ended_by: Option<Millis>,
+    /// When contact was lost, if that had happened with another error before these lines.
+    pub(super) lost_at: Option<Millis>,
     /// Whether it has ended with an ordinary start.
     is_of_start: bool,
     episodes: Vec<Episode>,
@@ -191,10 +196,11 @@ pub(super) struct NamedCause {
 
 /// In the order of time.
 pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
+    let silences = Silences::of(analysis);
     let mut groups: BTreeMap<_, Vec<(Millis, Remark)>> = BTreeMap::new();
     for remark in &analysis.remarks {
         let (ClueKind::Names(cause), Some(at)) = (remark.kind, remark.at) else { continue };
-        if follows_from_shutdown(analysis, cause, at, remark) {
+        if follows_from_absence(analysis, &silences, cause, at, remark) {
             continue;
         }
         let (cause, by) = match cause {
@@ -219,7 +225,7 @@ pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
         // Each start of Vault has the same lines.
         let pause = if cause == Sealed { 10 * SECOND } else { MAX_PAUSE };
         for remarks in remarks.chunk_by(|(one, _), (two, _)| two - one <= pause) {
-            let named = NamedCause::new(analysis, cause, remarks);
+            let named = NamedCause::new(analysis, &silences, cause, remarks);
             // The other end's reason says more.
             let mut reasons = all.iter().take_while(|other| cause.is_vaguer_than(other.cause));
             // Both ends log a failed handshake, but not in the same millisecond.
@@ -249,20 +255,36 @@ pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
     all
 }
 
-/// Whether a line only names a cause because a server was told to stop.
-fn follows_from_shutdown(analysis: &Analysis, cause: Cause, at: Millis, remark: &Remark) -> bool {
+/// Whether a line only names a cause because a server is stopping, or is gone already.
+fn follows_from_absence(
+    analysis: &Analysis,
+    silences: &Silences,
+    cause: Cause,
+    at: Millis,
+    remark: &Remark,
+) -> bool {
     match cause {
         NoLeader | Unpublished | NoPeers | NoVoter | Lease => {
             remark.by.is_some_and(|by| analysis.is_stopping(by, at, remark.line))
         }
-        // A pod loses its name when it stops, and a machine that is shut down can't be reached.
-        Unresolved | NoRoute => remark.other.is_some_and(|peer| analysis.is_shut_down(peer, at)),
+        // A container loses its name when it stops, and a machine that is down can't be reached.
+        Unresolved | NoRoute => {
+            let is_gone = |peer: usize| analysis.is_down(peer, at) || silences.since(peer, at).is_some();
+            // A line that names no peer may be about any of them.
+            let mut peers = (0..analysis.members.len()).filter(|peer| Some(*peer) != remark.by);
+            remark.other.map_or_else(|| peers.any(is_gone), is_gone)
+        }
         _ => false,
     }
 }
 
 impl NamedCause {
-    fn new(analysis: &Analysis, cause: Cause, remarks: &[(Millis, Remark)]) -> NamedCause {
+    fn new(
+        analysis: &Analysis,
+        silences: &Silences,
+        cause: Cause,
+        remarks: &[(Millis, Remark)],
+    ) -> NamedCause {
         let last_mentions: BTreeMap<_, _> = remarks
             .iter()
             .map(|(at, remark)| ((remark.by, remark.other), LastMention { analysis, cause, at: *at, remark }))
@@ -293,6 +315,7 @@ impl NamedCause {
             lines,
             is_lasting: false,
             ended_by: if let Ending::Proven(at) = ending { Some(at) } else { None },
+            lost_at: remarks[0].1.other.and_then(|peer| silences.since(peer, from)),
             is_of_start: false,
             episodes,
         };
@@ -318,6 +341,16 @@ impl NamedCause {
 
     pub(super) fn touches(&self, from: Millis, to: Millis) -> bool {
         self.from <= to && from <= self.to
+    }
+
+    /// Whether its first line is early enough for it to be the cause of a trouble that lasts from `onset` to `end`.
+    pub(super) fn is_in_time(&self, onset: Millis, end: Millis) -> bool {
+        // Some causes only show when a server tries to connect, or when its election timer fires.
+        let shows_late =
+            self.row.scope == Scope::Link || matches!(self.cause, NoPeers | NoVoter | Removed | Loopback);
+        let delay = if shows_late { MAX_DETECTION_TIME } else { 2 * SECOND };
+        // What only keeps a server from reconnecting can prolong a trouble, but doesn't explain one that is over.
+        self.from <= onset + delay && (self.lost_at.is_none() || self.from <= end)
     }
 
     pub(super) fn concerns(&self, server: usize) -> bool {
@@ -384,6 +417,9 @@ impl NamedCause {
                 "A program's connections failed".to_owned()
             }
             Scope::Link if peers.is_empty() => format!("Connections of {names} failed"),
+            Scope::Link if self.lost_at.is_some() => {
+                format!("{names} couldn't reconnect to {}", analysis.names(&peers))
+            }
             Scope::Link => format!("{names} {effect} {}", analysis.names(&peers)),
             Scope::Server => format!("{names} {effect}"),
         };

@@ -6,7 +6,12 @@ use super::{Analysis, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{LinkError, Proof, between};
 use crate::model::{Episode, EpisodeKind};
-use crate::time::{Millis, SECOND};
+use crate::time::{MINUTE, Millis, SECOND};
+
+/// A server logs within this time that it can't reach another. The slowest is hashicorp/raft, whose requests time out after 10 s.
+pub(super) const MAX_DETECTION_TIME: Millis = 15 * SECOND;
+/// While a server can't be reached, the errors about it are at most this far apart, even in an excerpt.
+pub(super) const MAX_RETRY_PAUSE: Millis = 5 * MINUTE;
 
 /// Drops the lines without an error that stand beside one with it.
 pub(super) fn drop_repeats(proofs: &mut Vec<Proof>) {
@@ -39,11 +44,20 @@ pub(super) fn lost_contacts(analysis: &Analysis) -> Vec<Episode> {
     }
     let mut episodes = Vec::new();
     for ((server, other), failures) in pairs {
-        for failures in failures.chunk_by(|one, two| two.at - one.at <= 15 * SECOND) {
-            let (first, last) = (failures[0], failures[failures.len() - 1]);
-            let is_contact = |proof: &&Proof| {
-                proof.other == Some(other) && matches!(proof.kind, Reaches | Counts | SeesLeader | Answers(_))
+        let is_contact = |proof: &&Proof| {
+            proof.other == Some(other) && matches!(proof.kind, Reaches | Counts | SeesLeader | Answers(_))
+        };
+        let goes_on = |one: &&Proof, two: &&Proof| {
+            // A failed attempt to connect again is no new loss of contact.
+            let is_retry = || {
+                two.link_error() == Some(LinkError::Other)
+                    && two.at - one.at <= MAX_RETRY_PAUSE
+                    && !between(&analysis.own[server], one.at, two.at).iter().any(|proof| is_contact(&proof))
             };
+            two.at - one.at <= 15 * SECOND || is_retry()
+        };
+        for failures in failures.chunk_by(goes_on) {
+            let (first, last) = (failures[0], failures[failures.len() - 1]);
             let again = between(&analysis.own[server], last.at + 1, analysis.end).iter().find(is_contact);
             // Gossip doesn't say when a server is back.
             let is_gossip = failures

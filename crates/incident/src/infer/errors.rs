@@ -148,6 +148,10 @@ impl InsightsBuilder<'_> {
                 count(named.count, "line says", "lines say"),
                 until.unwrap_or_default()
             );
+            if let Some(lost_at) = named.lost_at {
+                detail +=
+                    &format!(" Contact had been lost at {}, with another error.", analysis.time(lost_at));
+            }
             if named.cause == Cause::Lease {
                 detail = LEASE.to_owned();
                 self.blame_for_lease(named.from, &mut cause);

@@ -105,11 +105,14 @@ impl Analysis {
             || goes_on && self.remarks_between(at - STOP_TIME, at).iter().any(is_order)
     }
 
-    /// Whether a server was shut down before a time, and hasn't been back for long enough to be reachable.
-    pub(super) fn is_shut_down(&self, server: usize, at: Millis) -> bool {
+    /// Whether a server's own log shows that it didn't run at a time, or hadn't been back for long enough to be reachable.
+    pub(super) fn is_down(&self, server: usize, at: Millis) -> bool {
         let before = between(&self.own[server], Millis::MIN, at + SECOND).iter().rev();
         let mut turns = before.take_while(|proof| at - STOP_TIME < proof.at || !is_running(proof));
-        turns.any(|proof| proof.kind == Stops)
+        // After a crash, the next line is that of a start. A server that ran would complain about the failed link, too.
+        let mut later = between(&self.own[server], at, self.end).iter();
+        let next = later.find(|proof| is_running(proof) || proof.is_end() || proof.link_error().is_some());
+        turns.any(Proof::is_end) || next.is_some_and(|next| next.kind == Starts)
     }
 
     /// When a server stopped, if it didn't start again.

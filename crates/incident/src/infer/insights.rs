@@ -1,6 +1,7 @@
 //! A sentence for each thing that an engineer on call should know.
 
 use std::cmp::Reverse;
+use std::sync::Arc;
 
 use super::causes::NamedCause;
 use super::elections::{Candidacy, refusal};
@@ -205,6 +206,7 @@ impl<'a> InsightsBuilder<'a> {
             is_exit,
             rank,
             replay_setup,
+            omissions: Arc::default(),
         });
     }
 
@@ -393,6 +395,7 @@ impl<'a> InsightsBuilder<'a> {
             analysis,
             &outage.leaderless,
             outage.from - 15 * SECOND,
+            outage.from,
             outage.view.1,
         );
         let before = outage.succession.map(|index| &self.successions[index]);
@@ -410,6 +413,7 @@ impl<'a> InsightsBuilder<'a> {
         }
         let stops = cause.troubles.iter().filter(|trouble| trouble.kind == EpisodeKind::Stopped);
         let mut detail: Vec<String> = stops.map(|stop| stop.text.clone()).collect();
+        detail.extend(cause.detail.take());
         let rounds = self.rounds_between(outage.from, outage.view.1);
         if let Some(last) = rounds.last() {
             let candidates = analysis.names(&distinct(rounds.iter().map(|round| round.server)));
@@ -469,6 +473,13 @@ impl<'a> InsightsBuilder<'a> {
                 "The logs don't show whether it won.".to_owned(),
                 cause,
             );
+        }
+        if let Some(removal) = analysis.removal(server, from) {
+            let mut cause = removal.diagnosis(analysis);
+            cause.summary += &format!(", and asked for votes {}.", times(rounds.len()));
+            cause.lines.extend(lines);
+            let detail = cause.detail.take().unwrap_or_default();
+            return self.add(InsightKind::Campaign, (from, to), detail, cause);
         }
         // The cause outranks its symptoms: the insight about the slow disk mentions them.
         let is_cause = |trouble: &&Episode| {
@@ -531,6 +542,7 @@ impl<'a> InsightsBuilder<'a> {
             let all: Vec<usize> = (0..analysis.members.len()).collect();
             let advice = ask_for_logs(analysis, &all).unwrap_or(match all.len() {
                 1 => "Add the logs of the other servers, which should say why.".to_owned(),
+                _ if silent.is_empty() => analysis.silence_advice(server),
                 _ => format!("Look at the network and the load of {name}."),
             });
             return self.add(
@@ -540,33 +552,33 @@ impl<'a> InsightsBuilder<'a> {
                 Diagnosis { summary, advice, troubles, lines, ..Diagnosis::default() },
             );
         }
+        let current = self.leader_at(from).map(|one| one.leader.server);
+        // The leader is only named if its link to the candidate has failed.
         let leader =
-            self.leader_at(from).map(|one| one.leader.server).filter(|leader| silent.contains(leader));
+            current.filter(|leader| analysis.has_link_failed([server, *leader], from, to + 6 * SECOND));
         let leader_name = leader.map_or("the leader", |leader| analysis.name(leader));
-        let others: Vec<usize> = hearing.into_iter().filter(|voter| Some(*voter) != leader).collect();
+        let others: Vec<usize> = hearing.into_iter().filter(|voter| Some(*voter) != current).collect();
         let although = if others.is_empty() {
             String::new()
         } else {
             format!(", although {} did", analysis.names(&others))
         };
-        let cause = Diagnosis {
+        let known = Diagnosis {
             summary: format!("{name} didn't hear from {leader_name} for {}{although}.", at_least(to - from)),
-            advice: format!("Look at the link between {name} and {leader_name}."),
-            causes: distinct([server].into_iter().chain(leader)),
-            faults: leader
-                .map(|leader| (Fault::Cut(server, leader), from - SECOND, to + SECOND))
-                .into_iter()
-                .collect(),
+            advice: analysis.silence_advice(server),
             troubles,
             lines,
             ..Diagnosis::default()
         };
-        self.add(
-            InsightKind::Link,
-            (from, to),
-            format!("{name} asked for votes {times}.{}", self.calm_since(from, to)),
-            cause,
-        );
+        let detail = format!("{name} asked for votes {times}.{}", self.calm_since(from, to));
+        let Some(leader) = leader else { return self.add(InsightKind::Campaign, (from, to), detail, known) };
+        let cause = Diagnosis {
+            advice: format!("Look at the link between {name} and {leader_name}."),
+            causes: distinct([server, leader]),
+            faults: vec![(Fault::Cut(server, leader), from - SECOND, to + SECOND)],
+            ..known
+        };
+        self.add(InsightKind::Link, (from, to), detail, cause);
     }
 
     /// *The logs show no leader change*, if that is so and they show a leader.
@@ -682,6 +694,7 @@ impl<'a> InsightsBuilder<'a> {
                 && Some(InsightKind::Cause) <= named.kind()
                 && named.concerns(other)
                 && named.touches(from, to)
+                && named.is_in_time(from, to)
         };
         if analysis.named.iter().any(is_cause) {
             return;

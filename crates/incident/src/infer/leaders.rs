@@ -1,6 +1,7 @@
 //! Who led, and since when.
 
 use super::Analysis;
+use super::hearsay::Roles;
 use crate::clue::ClueKind::*;
 use crate::clue::{Proof, between};
 use crate::time::{Millis, SECOND};
@@ -23,6 +24,7 @@ pub(super) struct Tenure {
 
 /// All tenures in the logs, oldest first.
 pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
+    let roles = Roles::of(analysis);
     let mut all: Vec<Tenure> = Vec::new();
     for proof in &analysis.proofs {
         let (server, term, is_now) = match proof.kind {
@@ -35,6 +37,10 @@ pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
             _ => continue,
         };
         let Some(server) = server else { continue };
+        // Without a term, news that is out of date would look like another election.
+        if proof.kind == SeesLeader && term.is_none() && roles.refutes(server, proof) {
+            continue;
+        }
         let new = || Tenure { server, term, first: *proof, win: None, proven: None, lines: Vec::new() };
         let index = match find(analysis, &all, proof, (server, term, is_now)) {
             _ if all.last().is_some_and(|last| has_led_again(analysis, last, proof)) => {
@@ -59,7 +65,9 @@ pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
         let tenure = &mut all[index];
         tenure.term = tenure.term.or(term);
         tenure.win = tenure.win.or((proof.kind == Wins).then_some(*proof));
-        if is_now && (term.is_some() || proof.at - tenure.first.at <= MAX_ELECTION_SPREAD) {
+        let is_late_news =
+            proof.kind == SeesLeader && tenure.win.is_some() && roles.is_out_of_office(server, proof.at);
+        if is_now && !is_late_news && (term.is_some() || proof.at - tenure.first.at <= MAX_ELECTION_SPREAD) {
             tenure.proven = Some((tenure.proven.map_or(proof.at, |(from, _)| from), proof.at));
         }
         tenure.lines.push(proof.line);

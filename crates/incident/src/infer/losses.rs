@@ -2,11 +2,13 @@
 
 use super::activity::sealed_since;
 use super::causes::{NamedCause, Scope};
+use super::contact::MAX_DETECTION_TIME;
 use super::elections::Candidacy;
 use super::gaps::Succession;
+use super::spells::MAX_SILENCE;
 use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Cause, Delay, Proof, Remark, VoteAnswer, between};
+use crate::clue::{Cause, Delay, LinkError, Proof, Remark, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::read::Library;
 use crate::replay_setup::Fault;
@@ -74,6 +76,7 @@ pub(super) fn diagnosis<'a>(
         LeaderLoss::failed,
         LeaderLoss::stalled,
         LeaderLoss::cut_off,
+        LeaderLoss::readmitted,
         LeaderLoss::deposed,
         LeaderLoss::without_majority,
         LeaderLoss::unheard,
@@ -81,7 +84,7 @@ pub(super) fn diagnosis<'a>(
     ];
     let cause = causes.into_iter().find_map(|cause| cause(&loss)).unwrap_or_else(|| loss.unknown());
     cause
-        .explained(analysis, &[leader], at - 10 * SECOND, at.max(until.min(at + 30 * SECOND)) + 6 * SECOND)
+        .explained(analysis, &[leader], at - 10 * SECOND, at, until)
         .with_late_heartbeats(analysis, leader, at)
 }
 
@@ -128,17 +131,20 @@ impl<'a> Diagnosis<'a> {
         }
     }
 
-    /// With the cause that lines name for these servers, if it is new at that time, and there is no cause of its own.
+    /// With the cause that lines name for these servers, if there is no cause of its own. It must be new between `from` and
+    /// the `onset` of the trouble, which lasts until `end`.
     pub(super) fn explained(
         mut self,
         analysis: &Analysis,
         servers: &[usize],
         from: Millis,
-        to: Millis,
+        onset: Millis,
+        end: Millis,
     ) -> Diagnosis<'a> {
         let is_it = |named: &NamedCause| {
             // A connection that fails for good is tried again less and less often.
-            let is_near = named.touches(if named.is_lasting { from - 30 * SECOND } else { from }, to);
+            let earliest = if named.is_lasting { from - 30 * SECOND } else { from };
+            let is_near = earliest <= named.to && named.is_in_time(onset, end);
             let is_new =
                 from - 30 * SECOND <= named.from && servers.iter().any(|server| named.concerns(*server));
             // A port that refuses connections looks like a dead server, but at a loopback address it is our own.
@@ -184,8 +190,10 @@ impl<'a> LeaderLoss<'a> {
             (EpisodeKind::NoContact(other), by) if !is_own && other == self.leader => Some((by, episode)),
             _ => None,
         };
-        let (from, to) =
-            (self.at - 10 * SECOND, self.at.max(self.until.min(self.at + 30 * SECOND)) + 6 * SECOND);
+        let from = self.at - 10 * SECOND;
+        // A leader that meets a higher term still has contact, so what fails after that is no reason.
+        let delay = if self.higher_term().is_some() { SECOND } else { MAX_DETECTION_TIME };
+        let to = (self.at.max(self.until) + 6 * SECOND).min(self.at + delay);
         self.analysis
             .troubles
             .between(from, to)
@@ -345,6 +353,11 @@ impl<'a> LeaderLoss<'a> {
             .filter(|proof| proof.is_campaign())
             .collect();
         let to = alone.last().filter(|_| alone[0].at < self.until + 20 * SECOND)?.at + SECOND;
+        // A candidate that gets answers isn't cut off.
+        let answers = between(&self.analysis.own[self.leader], alone[0].at, alone[0].latest + SECOND / 2);
+        if answers.iter().any(|proof| proof.kind == IsRefused) {
+            return None;
+        }
         let others = (0..self.analysis.members.len()).filter(|other| *other != self.leader);
         Some(Diagnosis {
             summary: format!("{} was cut off from the majority", self.name),
@@ -389,42 +402,78 @@ impl<'a> LeaderLoss<'a> {
         })
     }
 
-    /// A server that didn't hear the leader came back with a higher term (thesis 9.6).
-    fn deposed(&self) -> Option<Diagnosis<'a>> {
-        let higher = self.higher_term()?;
-        let other = higher.other?;
-        let is_disconnected = |round: &&Candidacy| {
-            round.server == other
-                && round.refusals.iter().any(|(_, answer)| *answer == Some(VoteAnswer::HasLeader))
+    /// The campaigns of a server that others refused during this leader's time, in the series that lasts until the loss.
+    fn refused_rounds(&self, server: usize) -> Vec<&'a Candidacy> {
+        let is_refusal = |(_, answer): &(usize, Option<VoteAnswer>)| {
+            matches!(answer, Some(VoteAnswer::HasLeader | VoteAnswer::NoMember))
         };
         let rounds =
             &self.rounds[self.rounds.partition_point(|round| round.at < self.succession.leader.since())..];
-        let rounds: Vec<&Candidacy> =
-            rounds.iter().take_while(|round| round.at < self.at - SECOND).filter(is_disconnected).collect();
-        let (first, name) = (rounds.first()?, self.analysis.name(other));
-        let lost_contacts = [self.lost_contacts(true), self.lost_contacts(false)].concat();
-        Some(Diagnosis {
-            summary: format!(
-                "{name} didn't hear from {} for a while, and forced an election when contact resumed",
-                self.name
-            ),
-            advice: format!(
-                "Look at the link between {name} and {}. With pre-vote, the leader would have stayed.",
-                self.name
-            ),
+        let own: Vec<&Candidacy> = rounds
+            .iter()
+            .take_while(|round| round.at < self.at - SECOND)
+            .filter(|round| round.server == server)
+            .collect();
+        let series = own.chunk_by(|one, two| two.at - one.at <= MAX_SILENCE).next_back();
+        let series = series.filter(|series| self.at - series[series.len() - 1].at <= MAX_SILENCE);
+        series
+            .unwrap_or_default()
+            .iter()
+            .copied()
+            .filter(|round| round.refusals.iter().any(is_refusal))
+            .collect()
+    }
+
+    /// A removed server had raised its term, and deposed the leader with it (thesis 4.2.3).
+    fn readmitted(&self) -> Option<Diagnosis<'a>> {
+        let higher = self.higher_term()?;
+        let other = higher.other?;
+        let rounds = self.refused_rounds(other);
+        let mut times = [self.at].into_iter().chain(rounds.iter().map(|round| round.at));
+        let removal = times.find_map(|at| self.analysis.removal(other, at))?;
+        let is_back = removal.added.is_some_and(|added| added.at <= self.at);
+        let mut cause = removal.diagnosis(self.analysis);
+        cause.summary += ", and forced an election";
+        cause.summary += if is_back { " when it was added again" } else { " with a higher term" };
+        cause.lines.extend(rounds.iter().flat_map(|round| round.lines.clone()).chain([higher.line]));
+        Some(cause)
+    }
+
+    /// A server that didn't hear the leader deposed it with a higher term (thesis 9.6).
+    fn deposed(&self) -> Option<Diagnosis<'a>> {
+        let higher = self.higher_term()?;
+        let other = higher.other?;
+        let rounds = self.refused_rounds(other);
+        let first = rounds.first()?;
+        let name = self.analysis.name(other);
+        let known = Diagnosis {
+            summary: format!("{name} didn't hear from {} for a while, and forced an election", self.name),
+            advice: self.analysis.silence_advice(other),
             detail: Some(format!(
                 "{name} had been asking for votes without success since {}.",
                 self.analysis.time(first.at)
             )),
+            lines: rounds.iter().flat_map(|round| round.lines.clone()).chain([higher.line]).collect(),
+            ..Diagnosis::default()
+        };
+        if !self.analysis.has_link_failed([other, self.leader], first.at, self.at) {
+            return Some(known);
+        }
+        let lost_contacts = [self.lost_contacts(true), self.lost_contacts(false)].concat();
+        Some(Diagnosis {
+            summary: format!("{} when contact resumed", known.summary),
+            advice: format!(
+                "Look at the link between {name} and {}. With pre-vote, the leader would have stayed.",
+                self.name
+            ),
             causes: distinct([other, self.leader]),
             troubles: lost_contacts
                 .into_iter()
                 .filter(|(server, _)| *server == other)
                 .map(|(_, episode)| episode)
                 .collect(),
-            lines: rounds.iter().flat_map(|round| round.lines.clone()).chain([higher.line]).collect(),
             faults: vec![(Fault::Cut(other, self.leader), first.at - SECOND, self.at)],
-            ..Diagnosis::default()
+            ..known
         })
     }
 
@@ -478,7 +527,13 @@ impl<'a> LeaderLoss<'a> {
         let advice = format!("Find out whether {} crashed, hung or lost its network.", self.name);
         let is_silent = self.analysis.own[self.leader].last().is_some_and(|last| last.at <= from);
         let end = if is_silent { ", whose log ends before that" } else { "" };
+        let is_closed =
+            |proof: &&Proof| (proof.kind, proof.other) == (Misses(LinkError::Closed), Some(self.leader));
+        let closed = between(&self.analysis.proofs, from - SECOND, from + SECOND).iter().find(is_closed);
         Some(Diagnosis {
+            detail: closed.map(|closed| {
+                format!("A connection to {} was closed at {}.", self.name, self.analysis.time(closed.at))
+            }),
             summary: format!("{} lost contact with {}{end}", self.analysis.names(&disconnected), self.name),
             advice: ask_for_logs(self.analysis, &[self.leader]).unwrap_or(advice),
             troubles: lost_contacts.into_iter().map(|(_, episode)| episode).collect(),

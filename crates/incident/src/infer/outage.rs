@@ -2,6 +2,7 @@
 //! later erases it.
 
 use super::activity::takes_part;
+use super::contact::MAX_DETECTION_TIME;
 use super::gaps::Succession;
 use super::losses::{Diagnosis, ask_for_logs, stopped};
 use super::spells::{MAX_SILENCE, MIN_DURATION, Spell, Spells, is_sign};
@@ -277,6 +278,9 @@ impl Outage {
         };
         let near = analysis.troubles.between(self.from, self.to.min(self.from + MINUTE));
         let (links, troubles): (Vec<_>, Vec<_>) = near.into_iter().filter_map(link).unzip();
+        // A link that fails later belongs to the outage, but isn't why it began.
+        let links =
+            &links[..troubles.partition_point(|trouble| trouble.from <= self.from + MAX_DETECTION_TIME)];
         let (first, _) = *links.first()?;
         let missed_by =
             |server| distinct(links.iter().filter(|(by, _)| *by == server).map(|(_, other)| *other));
@@ -295,6 +299,12 @@ impl Outage {
     }
 
     pub(super) fn diagnosis<'a>(&self, analysis: &'a Analysis) -> Diagnosis<'a> {
+        if let [server] = self.leaderless[..]
+            && !self.is_total
+            && let Some(removal) = analysis.removal(server, self.from)
+        {
+            return removal.diagnosis(analysis);
+        }
         let others = || (0..analysis.members.len()).filter(|server| !self.leaderless.contains(server));
         // By the end of an outage that is over, the servers are back.
         let at = if self.is_open { analysis.end } else { self.from + MIN_DURATION };
@@ -305,6 +315,8 @@ impl Outage {
             .filter(|server| !cause.causes.contains(server))
             .map(|server| (server, unanswered(analysis, server, self.view)))
             .filter(|(_, failures)| failures.last().is_some_and(|last| self.from - 15 * SECOND <= last.at))
+            // A server that fails later isn't why the outage began.
+            .filter(|(_, failures)| failures[0].at <= self.from + MAX_DETECTION_TIME)
             .collect();
         let (silent, here) =
             (distinct(missed.iter().map(|(server, _)| *server)), analysis.names(&self.leaderless));

@@ -37,8 +37,11 @@ impl<F: FnMut(&str, Result<&[u8], String>)> Unpacker<'_, F> {
                     false => self.packed(&file.name, DeflateDecoder::new(file.data), depth),
                 }
             }
-        } else if let Some(files) = untarred(bytes) {
+        } else if let Some(Tar { files, is_whole }) = untarred(bytes) {
             files.into_iter().for_each(|(name, bytes)| self.file(&name, bytes, depth + 1));
+            if !is_whole {
+                (self.each)(name, Err("this tar archive is damaged or cut off".to_owned()));
+            }
         } else {
             (self.each)(name, other_packing(name, bytes).map_or(Ok(bytes), Err));
         }
@@ -62,16 +65,32 @@ impl<F: FnMut(&str, Result<&[u8], String>)> Unpacker<'_, F> {
     }
 }
 
-/// The names and contents of the files in a tar archive, if it is one. A truncated archive is read as far as it goes.
-fn untarred(bytes: &[u8]) -> Option<Vec<(String, &[u8])>> {
+/// The content of a tar archive.
+struct Tar<'a> {
+    /// The name and the content of each file.
+    files: Vec<(String, &'a [u8])>,
+    is_whole: bool,
+}
+
+/// The content of a tar archive, if it is one. A truncated archive is read as far as it goes.
+fn untarred(bytes: &[u8]) -> Option<Tar<'_>> {
+    /// An archive ends with blocks of zeros.
+    const END: [u8; 512] = [0; 512];
     let mut archive = tar::Archive::new(Cursor::new(bytes));
-    let entries = archive.entries_with_seek().ok()?.map_while(Result::ok);
-    let files = entries.filter(|entry| entry.header().entry_type().is_file()).filter_map(|entry| {
-        let content = bytes.get(usize::try_from(entry.raw_file_position()).ok()?..)?;
-        let size = usize::try_from(entry.size()).unwrap_or(usize::MAX).min(content.len());
-        Some((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), &content[..size]))
-    });
-    Some(files.collect::<Vec<_>>()).filter(|files| !files.is_empty())
+    let mut tar = Tar { files: Vec::new(), is_whole: bytes.ends_with(&END) };
+    for entry in archive.entries_with_seek().ok()? {
+        let Ok(entry) = entry else {
+            tar.is_whole = false;
+            break;
+        };
+        if entry.header().entry_type().is_file() {
+            let start = usize::try_from(entry.raw_file_position()).unwrap_or(usize::MAX);
+            let content = bytes.get(start..).unwrap_or_default();
+            let size = usize::try_from(entry.size()).unwrap_or(usize::MAX).min(content.len());
+            tar.files.push((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), &content[..size]));
+        }
+    }
+    (!tar.files.is_empty()).then_some(tar)
 }
 
 /// The error message for a compressed file that is neither gzip nor zip.

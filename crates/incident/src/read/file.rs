@@ -11,6 +11,8 @@ use crate::clue::{Clue, ClueKind};
 use crate::model::Severity;
 use crate::time::Timestamp;
 
+/// The rest of a longer line is ignored.
+pub(super) const MAX_LINE_BYTES: usize = 4_000;
 /// Of the errors of one shape, so many are kept, and after that one in so many. The others are only counted.
 const MAX_ALIKE: usize = 100;
 /// An error that has grown to this size takes no more lines.
@@ -26,6 +28,9 @@ pub(super) struct FileState {
     timed: Vec<u8>,
     /// Whether the last request to stop has no time, as in `==> Caught signal`. It gets that of the next line with one.
     has_untimed_request: bool,
+    /// The number of lines that aren't empty, and of those that have a zero byte.
+    lines: usize,
+    binary_lines: usize,
     /// The number of lines below a warning so far.
     ordinary: u32,
     /// For each shape of an error, the number of its lines, and the index of the last one that is kept.
@@ -40,7 +45,12 @@ impl ClusterLogs {
         if self.thin_out() {
             self.file.shapes.clear();
         }
-        self.has_text = self.has_text || !line.contains(&0);
+        let is_binary = memchr::memchr(0, line).is_some();
+        self.has_text |= !is_binary;
+        self.file.lines += 1;
+        self.file.binary_lines += usize::from(is_binary);
+        self.skipped.long_lines += usize::from(!is_binary && line.trim_ascii_end().len() > MAX_LINE_BYTES);
+        let line = &line[..line.len().min(MAX_LINE_BYTES)];
         let level = complaint::level(line).map(|(level, _)| level);
         let is_kept = level.is_none() && self.go_on(finder, line) || self.sift(finder, line, level, number);
         let state = &mut self.file;
@@ -94,6 +104,10 @@ impl ClusterLogs {
         self.ordinary += u64::from(self.file.ordinary);
         self.files_with_info.extend((self.file.ordinary > 0).then_some(file));
         super::share_zones(&mut self.lines[first..]);
+        // A crash may leave a few zero bytes in a text file.
+        if self.file.lines < 4 * self.file.binary_lines {
+            self.note_unread(&self.files[file].clone(), "it isn't text");
+        }
         self.file = FileState::default();
     }
 
@@ -162,6 +176,11 @@ impl ClusterLogs {
         let timed = prefix::time_and_host(text, hit.before.len());
         if timed.is_none() {
             self.has_untimed_lines |= !hit.own.is_empty();
+            // A fatal line is quoted even without a time.
+            let is_fatal = hit.clues.iter().any(|clue| clue.kind == ClueKind::Dies);
+            let is_of_raft = hit.clues.iter().any(|clue| !clue.kind.is_remark());
+            // For any other reason, the line is read for the second time.
+            self.skipped.untimed_lines += usize::from(is_of_raft && !is_fatal && reason == Reason::Words);
             self.file.has_untimed_request |= hit.step == Some(Step::Request);
             line::without_time(&mut hit);
         }

@@ -8,7 +8,7 @@ use crate::clue::{Cause, Clue, ClueKind, Delay, LinkError, Setting, VoteAnswer};
 #[rustfmt::skip]
 pub(super) const PATTERNS: &[Pattern] = &[
     ("initial configuration", started),
-    ("updating configuration", configuration),
+    ("updating configuration", updated),
     ("entering follower state", follows),
     ("entering candidate state", |hit| entered(hit, MayCampaign, hit.number("term").or(hit.behind("in term ").and_then(number)))),
     ("entering leader state", |hit| entered(hit, Wins, None)),
@@ -197,6 +197,18 @@ fn configuration(hit: &mut Hit<'_>) -> Option<()> {
         hit.add_about(Votes(suffrage == "Voter"), id, None);
     }
     hit.after.contains("servers").then_some(())
+}
+
+/// `command=RemoveServer server-id=a servers=[…]`, or `with RemoveServer (a, ) to […]`
+fn updated(hit: &mut Hit<'_>) -> Option<()> {
+    if hit.after.contains("RemoveServer")
+        && let Some(server) = hit.field("server-id").or(hit.behind("RemoveServer ("))
+    {
+        hit.add_about(Removes, server, None);
+        configuration(hit);
+        return Some(());
+    }
+    configuration(hit)
 }
 
 fn started(hit: &mut Hit<'_>) -> Option<()> {

@@ -32,8 +32,10 @@ pub(super) fn of(
         .collect();
     // The errors of a server's clients are quoted, whichever product they mention.
     let is_shown = |line: &super::UsefulLine| line.is_in(group) || line.origin != Origin::Server;
-    for (index, line) in logs.lines.iter().enumerate().filter(|(_, line)| is_shown(line)) {
-        for clue in line.clues.iter().filter(|clue| clue.kind.is_remark()) {
+    for (index, line) in logs.lines.iter().enumerate() {
+        // A cut concerns all groups in its file, whichever one its line is about.
+        let is_wanted = |kind: ClueKind| kind == ClueKind::Cut || kind.is_remark() && is_shown(line);
+        for clue in line.clues.iter().filter(|clue| is_wanted(clue.kind)) {
             let known = &sources[line.source];
             let after = known.get(known.partition_point(|(other, _)| *other < index)).map(|(_, by)| *by);
             let before =
@@ -60,6 +62,7 @@ pub(super) fn of(
                     alarm.is_explained &= at.is_some() || alarm.weight != Weight::Named;
                     (ClueKind::Complains(alarm), message.clone())
                 }
+                ClueKind::Cut => (ClueKind::Cut, silent.clone()),
                 _ if at.is_none() || !line.is_in(group) => continue,
                 kind => (kind, silent.clone()),
             };

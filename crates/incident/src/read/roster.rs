@@ -25,10 +25,8 @@ pub(crate) struct Roster {
     pub(crate) successors: BTreeMap<usize, usize>,
     pub(crate) product: Option<Setting>,
     pub(crate) clock: WallClock,
-    /// The files of archives that can't be read, and the servers beyond the limit, in sentences.
-    pub(crate) unread: Vec<String>,
-    /// Why no line of Raft was read.
-    pub(crate) advice: Option<&'static str>,
+    /// What wasn't read, in sentences.
+    pub(crate) omissions: Vec<String>,
     /// The number of lines that no server could be found for.
     pub(crate) unassigned: usize,
     /// Whether the logs have so few ordinary lines that somebody has picked them.
@@ -204,18 +202,15 @@ impl Roster {
                     (format!("server-{number}"), member.id.as_ref().map(|_| number.to_string()));
             }
         }
-        let unread = logs.unread.iter().take(5).map(|(file, why)| {
-            format!("Not all of {} was read: {why}.", if naming == Naming::Own { file } else { "a file" })
-        });
         let beyond = (all_sets.len() > MAX_SERVERS).then(|| format!("These logs have {} servers, and only the first {MAX_SERVERS} are used. Give only the logs of one cluster's servers.", all_sets.len()));
-        let advice = logs.advice().filter(|_| (!is_known || proofs.is_empty()) && logs.unread.is_empty());
+        let advice = logs.advice().filter(|_| (!is_known || proofs.is_empty()) && !logs.has_bad_archive);
+        let no_election = advice.map(|advice| format!("No election was read: {advice}."));
         Roster {
             blind_spots: if is_known {
                 BlindSpots::of(logs, &members, &written, &proofs)
             } else {
                 BlindSpots::default()
             },
-            advice,
             successors: successors(logs, &proofs),
             members,
             proofs,
@@ -226,7 +221,7 @@ impl Roster {
                 logs.other_system.map(|(name, _)| Setting::Product(name, SECOND))
             },
             clock,
-            unread: unread.chain(beyond).collect(),
+            omissions: no_election.into_iter().chain(logs.omissions(group, naming)).chain(beyond).collect(),
             unassigned,
             is_picked: logs.ordinary < 40,
         }

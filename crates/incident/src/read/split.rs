@@ -5,9 +5,6 @@ use formats::utf16::Transcoder;
 use super::json;
 use super::unwrap::{self, Columns, Compactor};
 
-/// The rest of a longer line is ignored.
-const MAX_LINE_BYTES: usize = 4_000;
-
 /// Cuts a file that arrives in parts.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(super) struct Splitter {
@@ -84,7 +81,7 @@ fn unwrapped(record: &[u8], number: u64, each: &mut impl FnMut(&[u8], u64)) {
     let line = inner.as_ref().map_or(record, |inner| inner.as_bytes());
     let ordered = json::in_order(line);
     let line = ordered.as_ref().map_or(line, |ordered| ordered.as_bytes());
-    each(&line[..line.len().min(MAX_LINE_BYTES)], number);
+    each(line, number);
 }
 
 /// Some tools glue JSON objects together, and some end a line with a carriage return.

@@ -86,6 +86,9 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     { " " }{ incident.clock.span(insight.from, insight.to) }
                 </p>
                 <h2 id="headline">{ &insight.headline }</h2>
+                if let Some(caveat) = insight.caveat() {
+                    <p>{ caveat }</p>
+                }
                 if !insight.advice.is_empty() {
                     <p><b>{ "Next: " }</b>{ &insight.advice }</p>
                 }
@@ -132,7 +135,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     <ul class="complaints">{ for errors.iter().map(citation) }</ul>
                 }
                 <h3>{ "What was read" }</h3>
-                <p>{ read }{ for incident.notes.iter().map(|note| format!(" {note}")) }</p>
+                <p>{ read }{ for incident.other_notes().map(|note| format!(" {note}")) }</p>
             </div>
         </>
     }
