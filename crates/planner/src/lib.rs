@@ -15,7 +15,6 @@
 //! time, always in the same order. The page, the terminal and the SVG file show the same [`PlanReport`].
 //! `tests/real_etcd.rs` and `tests/real_hashicorp.rs` hold the simulation to the measurements of real clusters.
 
-mod accents;
 mod assumptions;
 mod blueprint;
 mod flags;

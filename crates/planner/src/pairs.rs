@@ -6,12 +6,14 @@ mod matrix;
 mod remarks;
 mod table;
 
+use unicode_normalization::UnicodeNormalization;
+
 use crate::blueprint::Reading;
 use crate::meaning::Meaning;
 use crate::ping::Line;
 use crate::place::Place;
 use crate::times::{LONGEST, exact};
-use crate::{accents, loose, ping};
+use crate::{loose, ping};
 use cell::{cells, is_name, separator};
 pub(crate) use remarks::Comment;
 use table::Table;
@@ -73,7 +75,7 @@ impl<'a> Reader<'a> {
     pub(crate) fn read(mut self, text: &str) -> Option<Result<Vec<Pair>, String>> {
         // Markdown has a rule below the heading of a table.
         let has_words = |(_, line): &Line<'_>| line.contains(char::is_alphanumeric);
-        let start = accents::composed(&text[..text.floor_char_boundary(MAX_BYTES)]);
+        let start: String = text[..text.floor_char_boundary(MAX_BYTES)].nfc().collect();
         let lines: Vec<_> = ping::lines(&start).filter(has_words).collect();
         let last_line = ping::lines_with_comments(&start).count();
         self.comments =

@@ -1,6 +1,8 @@
 //! What a name says about where a member or a client is. Names alone decide what fails together.
 
-use crate::{accents, regions};
+use unicode_normalization::UnicodeNormalization;
+
+use crate::regions;
 
 /// A site, or one zone of it. Places are equal however their names are spelled.
 #[derive(Clone, Debug)]
@@ -21,7 +23,8 @@ impl PartialEq for Place {
 
 impl Place {
     pub(crate) fn named(name: &str) -> Place {
-        let name = accents::composed(name);
+        // macOS writes `ü` as two characters in file names (NFD), and a keyboard types it as one (NFC).
+        let name: String = name.nfc().collect();
         let name = regions::in_table(&name)
             .unwrap_or(&name)
             .replace(|sign: char| sign.is_control() || sign.is_whitespace(), " ");

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use crate::accents;
+use unicode_normalization::UnicodeNormalization;
 
 const ROUND_TRIPS: &str = include_str!("../regions.txt");
 const NEIGHBOURS: &str = include_str!("../neighbours.txt");
@@ -90,7 +90,7 @@ pub(crate) fn is_of_cloud(name: &str) -> bool {
 /// The words and numbers of a name, in lower case and without accents: `Zürich-DC2` has zurich, dc and 2.
 fn words(name: &str) -> Vec<String> {
     let (mut words, mut before) = (Vec::<String>::new(), None);
-    for sign in accents::composed(name).to_lowercase().chars() {
+    for sign in name.nfc().collect::<String>().to_lowercase().chars() {
         let sign = "ãáäéöü"
             .chars()
             .zip("aaaeou".chars())
