@@ -8,6 +8,7 @@
 //! - `complete` checks whether the events are numbered and none is missing. Then everything that a server has seen is
 //!   known, and every difference counts. Otherwise, it names the gaps.
 //! - `promises` and `interrupted` allow a crash to undo what no other server relies on yet.
+//! - `extent` says which indexes a replay can hold, and `exact` whether it has to guess any state.
 //! - `suspicion` finds what isn't proven, but wrong unless something happened that the log doesn't show.
 //!
 //! A mistake with the effect of a lost message is only listed (`Mistake::is_harmless`), and the replay continues. A log
@@ -18,6 +19,8 @@ mod complete;
 mod election_proof;
 mod elections;
 mod evidence;
+mod exact;
+mod extent;
 mod installs;
 mod interrupted;
 mod promises;
@@ -46,10 +49,24 @@ pub struct Trace {
     /// The events outside the servers: faults, and the clients' calls and answers.
     surroundings: Arc<[(Time, EventKind)]>,
     commands: Arc<[SeenCommand]>,
+    /// For each command, the position of the report that shows it.
+    command_positions: Arc<[Option<usize>]>,
     lines: Option<Arc<[LogLine]>>,
-    /// See [`Trace::with_short_restart()`].
-    pub(crate) short_restart: Option<(u32, LogIndex)>,
+    /// The ordinals of each report. If there are none, each event has a line of its own.
+    ordinals: Arc<[Ordinals]>,
+    /// See [`Trace::with_short_restart()`]. The restart is given by the position of its report.
+    pub(crate) short_restart: Option<(usize, LogIndex)>,
+    event_count: usize,
+    is_partly_checked: bool,
     pub(crate) code: &'static TraceCode,
+}
+
+/// [`Report::line`] and [`Report::settled`], as if each event had a line of its own. Reports with the same ordinal come from
+/// the same event.
+#[derive(Clone, Copy, Debug)]
+struct Ordinals {
+    event: u32,
+    settled: u32,
 }
 
 /// The function table for traces. It is reached only through a [`Trace`], so a program that makes none doesn't contain it.
@@ -217,8 +234,12 @@ impl Trace {
             reports: Arc::default(),
             surroundings: Arc::default(),
             commands: Arc::default(),
+            command_positions: Arc::default(),
             lines: None,
+            ordinals: Arc::default(),
             short_restart: None,
+            event_count: 0,
+            is_partly_checked: false,
             code,
         }
     }
@@ -255,7 +276,8 @@ impl Trace {
     /// Sets the commands of the trace's entries.
     #[must_use]
     pub fn with_commands(self, commands: Vec<SeenCommand>) -> Trace {
-        Trace { commands: commands.into(), ..self }
+        let command_positions = commands::positions(&self.reports, &commands).into();
+        Trace { commands: commands.into(), command_positions, ..self }
     }
 
     /// The commands of its entries, as far as they are known.
@@ -268,7 +290,54 @@ impl Trace {
     /// has no sign. With it comes the length of that list. The report itself has no log.
     #[must_use]
     pub fn with_short_restart(self, short_restart: Option<(u32, LogIndex)>) -> Trace {
+        let short_restart = short_restart.and_then(|(line, kept)| {
+            let is_restart = |report: &Report| report.line == line && report.told == Told::Start;
+            Some((self.reports.iter().position(is_restart)?, kept))
+        });
         Trace { short_restart, ..self }
+    }
+
+    /// Sets the real line numbers of a trace that was built as if each event had a line of its own. Events that share a
+    /// line stay separate events. Call it after [`Trace::with_commands()`] and [`Trace::with_short_restart()`].
+    #[must_use]
+    pub fn with_line_numbers(mut self, line_of: &dyn Fn(u32) -> u32) -> Trace {
+        self.ordinals = (0..self.reports.len()).map(|position| self.ordinals(position)).collect();
+        for report in Arc::make_mut(&mut self.reports) {
+            report.line = line_of(report.line);
+            report.settled = line_of(report.settled);
+        }
+        for command in Arc::make_mut(&mut self.commands) {
+            command.line = line_of(command.line);
+        }
+        self
+    }
+
+    fn ordinals(&self, position: usize) -> Ordinals {
+        let Report { line, settled, .. } = self.reports[position];
+        self.ordinals.get(position).copied().unwrap_or(Ordinals { event: line, settled })
+    }
+
+    /// Whether the reports at these positions come from one event, such as a request and its reply.
+    fn is_same_event(&self, one: usize, other: usize) -> bool {
+        self.ordinals(one).event == self.ordinals(other).event
+    }
+
+    /// Sets how many events the log has, and whether some of its decisions can't be checked.
+    #[must_use]
+    pub fn with_coverage(self, event_count: usize, is_partly_checked: bool) -> Trace {
+        Trace { event_count, is_partly_checked, ..self }
+    }
+
+    /// The number of events in the log that it was read from. An event can have several reports, or none.
+    #[must_use]
+    pub fn event_count(&self) -> usize {
+        self.event_count
+    }
+
+    /// Whether the log has decisions that the replay can't check, so that finding no mistake doesn't clear it.
+    #[must_use]
+    pub fn is_partly_checked(&self) -> bool {
+        self.is_partly_checked
     }
 
     /// Sets the lines that the trace was read from.

@@ -18,7 +18,12 @@ fn a_suspicion_names_exactly_what_was_taken_from_a_log_that_proves_the_mistake()
     };
     check(&log.replace("number", "other"), "MissingSupport");
     check(&with_line(8, "{", ""), "[(Skipped, 10)]");
-    check(&with_line(2, "{", ""), "[(Beginning, 5)]");
+    // A follower's line has all that it knows, but a candidate may have counted votes before its first line.
+    assert_eq!(found(&with_line(2, "{", "")), "14: LedWithoutMajority");
+    let is_early = |at: usize, line: &str| at < 13 && line.contains(r#""server":2"#);
+    let late: Vec<&str> =
+        (1..).zip(log.lines()).map(|(at, line)| if is_early(at, line) { "" } else { line }).collect();
+    check(&late.join("\n"), "[(VoteRequests, 0), (Heartbeats, 0), (Beginning, 13)]");
     check(&with_line(8, "number", "other"), "[(Unnumbered, 8)]");
     check(&with_line(8, "commitIndex", "other"), "[(Commit, 8)]");
     check(&with_line(8, "votedFor", "other"), "[(Vote, 8)]");

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use raft::{LogIndex, ServerId, Term};
 
-use super::Trace;
+use super::{Report, Trace};
 use crate::Mistake;
 
 /// The command of an entry, in the first line in which a server has it there.
@@ -23,6 +23,18 @@ pub struct SeenCommand {
     pub digest: u64,
 }
 
+/// For each command, the position of the report that shows it.
+pub(super) fn positions(reports: &[Report], commands: &[SeenCommand]) -> Vec<Option<usize>> {
+    if commands.is_empty() {
+        return Vec::new();
+    }
+    let mut positions = BTreeMap::new();
+    for (position, report) in reports.iter().enumerate().filter(|(_, report)| report.after.log.is_some()) {
+        positions.entry((report.line, report.server)).or_insert(position);
+    }
+    commands.iter().map(|command| positions.get(&(command.line, command.server)).copied()).collect()
+}
+
 /// The mistakes, by the position of the report that shows each.
 pub(super) fn other_commands(trace: &Trace, servers: u8) -> BTreeMap<usize, Mistake> {
     let mut mistakes = BTreeMap::new();
@@ -30,15 +42,15 @@ pub(super) fn other_commands(trace: &Trace, servers: u8) -> BTreeMap<usize, Mist
     if trace.commands().is_empty() || servers == 1 {
         return mistakes;
     }
-    let mut lines: BTreeMap<(u32, ServerId), Vec<&SeenCommand>> = BTreeMap::new();
-    for command in trace.commands() {
-        lines.entry((command.line, command.server)).or_default().push(command);
+    let mut shown = vec![Vec::new(); trace.reports().len()];
+    for (command, position) in trace.commands().iter().zip(trace.command_positions.iter()) {
+        if let Some(position) = position {
+            shown[*position].push(command);
+        }
     }
     let mut firsts: BTreeMap<(LogIndex, Term), &SeenCommand> = BTreeMap::new();
-    for (position, report) in
-        trace.reports().iter().enumerate().filter(|(_, report)| report.after.log.is_some())
-    {
-        for command in lines.remove(&(report.line, report.server)).unwrap_or_default() {
+    for (position, commands) in shown.into_iter().enumerate() {
+        for command in commands {
             let SeenCommand { index, term, digest, .. } = *command;
             let first = firsts.entry((index, term)).or_insert(command);
             if first.digest != digest {

@@ -16,6 +16,7 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
     let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
     let mut servers = vec![ServerLines::default(); usize::from(ServerId::MAX)];
     let mut known = ServerSet::first(ServerId::MAX);
+    let names_only_members = all_named_report(reports);
     let mut complete = Vec::with_capacity(reports.len());
     for report in reports {
         let Report { server, number: Some(_), .. } = report else {
@@ -23,11 +24,39 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
             continue;
         };
         let lines = &mut servers[slot(*server)];
-        let was_waiting = lines.awaited.is_some();
-        lines.add(report, handled(report, &messages), &numbers, |_| known = known.without(*server));
-        complete.push(known.contains(*server) && !was_waiting && lines.awaited.is_none());
+        let was_waiting = lines.is_waiting() || lines.last.is_none() && report.after.has_past();
+        lines.add(report, handled(report, &messages), &numbers, names_only_members, |_| {
+            known = known.without(*server);
+        });
+        complete.push(known.contains(*server) && !was_waiting && !lines.is_waiting());
     }
     complete
+}
+
+/// Whether each server that sends or gets a message also reports its state. Otherwise, a log that begins in the middle may name a
+/// server that had left before, or an address that a server no longer has.
+pub(super) fn all_named_report(reports: &[Report]) -> bool {
+    let ends = |report: &Report| report.sent().map(|letter| [report.server, letter.to]);
+    let named: ServerSet = reports.iter().filter_map(ends).flatten().collect();
+    let reporting = first_states(reports).map(|first| first.server).collect();
+    named.difference(reporting).is_empty()
+}
+
+/// The first report of each server that shows its state.
+pub(super) fn first_states(reports: &[Report]) -> impl Iterator<Item = &Report> {
+    let mut seen = ServerSet::EMPTY;
+    reports.iter().filter(move |report| {
+        let is_first = report.sent().is_none() && !seen.contains(report.server);
+        if is_first {
+            seen.insert(report.server);
+        }
+        is_first
+    })
+}
+
+/// Whether a server has been running before its first report.
+pub(super) fn begins_midway(reports: &[Report]) -> bool {
+    first_states(reports).any(|first| first.told != Told::Start && first.after.has_past())
 }
 
 /// Why the log doesn't have everything that the server of this report has seen until then. This reads the whole log.
@@ -38,7 +67,8 @@ pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
     }
     missing_kinds(reports).iter().for_each(|(gap, line)| gaps.add(gap, line));
     let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
-    let (mut lines, mut waited) = (ServerLines::default(), None);
+    let names_only_members = all_named_report(reports);
+    let (mut lines, mut waited, mut inherited) = (ServerLines::default(), None, None);
     let is_own_event = |report: &&Report| {
         report.server == reports[position].server && (report.number.is_some() || report.sent().is_none())
     };
@@ -47,7 +77,13 @@ pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
             gaps.add(Gap::Unnumbered, report.line);
         }
         waited = lines.awaited;
-        lines.add(report, handled(report, &messages), &numbers, |gap| gaps.add(gap, report.line));
+        inherited = lines.inherited;
+        lines.add(report, handled(report, &messages), &numbers, names_only_members, |gap| {
+            gaps.add(gap, report.line);
+        });
+    }
+    if let Some(first) = inherited.or(lines.inherited) {
+        gaps.add(Gap::Beginning, first.line);
     }
     if let Some(AwaitedSnapshot { line, .. }) = waited.or(lines.awaited) {
         gaps.add(Gap::Snapshot, line);
@@ -60,6 +96,9 @@ pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
 struct ServerLines<'a> {
     last: Option<&'a Report>,
     awaited: Option<AwaitedSnapshot>,
+    /// Its first report, as long as it keeps the role of candidate or leader that it had there. It may have counted replies
+    /// before the log begins.
+    inherited: Option<&'a Report>,
 }
 
 /// A snapshot that a server has got, but that its state doesn't show yet. It may come in chunks, or another thread may
@@ -72,12 +111,18 @@ struct AwaitedSnapshot {
 }
 
 impl<'a> ServerLines<'a> {
-    /// Adds the server's next event, and passes its gaps to `found`.
+    /// Whether its lines don't show all that the server knows now, although later ones may.
+    fn is_waiting(&self) -> bool {
+        self.awaited.is_some() || self.inherited.is_some()
+    }
+
+    /// Adds the server's next event, and passes its gaps to `found`. `names_only_members` is [`all_named_report`].
     fn add(
         &mut self,
         report: &'a Report,
         message: Option<&Letter>,
         numbers: &Numbers,
+        names_only_members: bool,
         mut found: impl FnMut(Gap),
     ) {
         let Report { told, after, line, .. } = report;
@@ -100,9 +145,13 @@ impl<'a> ServerLines<'a> {
                     found(Gap::Unexplained);
                 }
             }
-            None if after.has_past() => found(Gap::Beginning),
-            None => {}
+            None if !after.has_past() => {}
+            None if names_only_members => self.inherited = Some(report),
+            None => found(Gap::Beginning),
         }
+        // A follower decides only by its state, and a new term begins with no replies (Figure 2).
+        self.inherited
+            .take_if(|first| after.role == Some(SeenRole::Follower) || first.after.term < after.term);
         if let Some(letter) = message.filter(|letter| after.term == Some(letter.term))
             && let Says::InstallSnapshot { last_included_index: index, last_included_term: term } =
                 letter.says
@@ -220,7 +269,7 @@ impl Letter {
 }
 
 impl Seen {
-    fn missing_fields(&self) -> impl Iterator<Item = Gap> {
+    pub(super) fn missing_fields(&self) -> impl Iterator<Item = Gap> {
         let fields = [
             (self.role.is_some(), Gap::Role),
             (self.term.is_some(), Gap::Term),
@@ -232,7 +281,7 @@ impl Seen {
     }
 
     /// Whether something has happened to this server before.
-    fn has_past(&self) -> bool {
+    pub(super) fn has_past(&self) -> bool {
         self.term > Some(Term::ZERO) || self.log.as_ref().is_some_and(|log| LogIndex::ZERO < log.last_index())
     }
 

@@ -14,6 +14,8 @@ pub(super) struct TraceElections {
     pub(super) asking: BTreeSet<(Term, ServerId)>,
     /// The servers that report being a candidate or leader, by term.
     pub(super) standing: BTreeSet<(Term, ServerId)>,
+    /// The first server that reports being the leader of each term.
+    pub(super) first_leaders: BTreeMap<Term, ServerId>,
     /// The candidates that any server has recorded as its vote, by term.
     pub(super) recorded: BTreeSet<(Term, ServerId)>,
     /// The position of a server's first report as a follower in a term that it has not begun itself.
@@ -56,6 +58,9 @@ impl TraceElections {
                 Some(role) => {
                     elections.logs_timeouts |= *role == SeenRole::Candidate && *told == Told::Change;
                     elections.standing.insert((term, *server));
+                    if *role == SeenRole::Leader {
+                        elections.first_leaders.entry(term).or_insert(*server);
+                    }
                 }
                 None => {}
             }

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft::{Membership, ServerId, ServerSet, Term, Time};
 
 use super::commands::other_commands;
-use super::complete::{complete, missing_kinds};
+use super::complete::{begins_midway, complete, missing_kinds};
 use super::elections::TraceElections;
 use super::interrupted::interrupted;
 use super::slots::slot;
 use super::snapshots::TraceSnapshots;
-use super::{Letter, Report, Says, Seen, SeenRole, Told, Trace};
+use super::{Letter, Ordinals, Report, Says, Seen, SeenRole, Told, Trace};
 use crate::Mistake;
 
 /// The position of a report that describes a server's state, and what was durable before it.
@@ -29,12 +29,14 @@ pub(crate) struct TraceEvidence {
     pub(super) trace: Trace,
     /// The reports of messages that were sent, by id.
     sendings: Vec<u32>,
-    /// For each line, the latest time up to there.
+    /// For each event, by its ordinal, the latest time up to there.
     clocks: Vec<(u32, Time)>,
     /// For each server, its reports that describe its state, and what was durable before each.
     pub(super) states: Vec<Vec<ReportedState>>,
     /// For each report, whether the log has everything that its server has seen until then.
     pub(super) is_complete: Vec<bool>,
+    /// Whether the log lacks what a server did before its first report.
+    pub(super) begins_midway: bool,
     /// The reports after which a server may have crashed before it saved or replied.
     pub(super) interrupted: BTreeSet<usize>,
     /// The number of servers that the trace names.
@@ -58,10 +60,11 @@ impl TraceEvidence {
         let has_all_kinds = missing_kinds(trace.reports()).is_empty();
         let mut evidence = TraceEvidence {
             sendings: Vec::new(),
-            clocks: clocks(trace.reports()),
+            clocks: clocks(&trace),
             states: vec![Vec::new(); usize::from(ServerId::MAX)],
             is_complete: complete(trace.reports(), has_all_kinds),
-            interrupted: interrupted(trace.reports()),
+            begins_midway: begins_midway(trace.reports()),
+            interrupted: interrupted(&trace),
             servers,
             votes: BTreeMap::new(),
             leaders: BTreeMap::new(),
@@ -74,7 +77,7 @@ impl TraceEvidence {
         };
         let mut now = vec![Durable::default(); usize::from(ServerId::MAX)];
         let mut durable = now.clone();
-        let guessed = guessed_sendings(trace.reports());
+        let guessed = guessed_sendings(&trace);
         for (position, report) in trace.reports().iter().enumerate() {
             let (id, server) = (report.server, slot(report.server));
             let position = position as u32;
@@ -142,11 +145,17 @@ impl TraceEvidence {
         if reports.len() < ENOUGH {
             return false;
         }
-        let election = reports.iter().find(|report| report.after.term.is_some_and(|term| Term::ZERO < term));
+        // The cluster may start from its disks, so the term before the first election isn't always 0.
+        let lowest = reports.iter().filter_map(|report| report.after.term).min();
+        let leaderless = lowest.filter(|term| !self.leaders.contains_key(term));
+        let is_waiting = |Report { told, after, .. }: &Report| {
+            *told == Told::Start || after.term.is_some() && after.term == leaderless
+        };
+        let election = reports.iter().find(|report| report.after.term.is_some() && !is_waiting(report));
         let Some(election) = election else { return true };
         self.states.iter().filter_map(|states| states.first()).all(|(first, _)| {
-            let Report { clock, after, server, .. } = &reports[*first as usize];
-            *clock <= election.clock && (after.term == Some(Term::ZERO) || *server == election.server)
+            let first = &reports[*first as usize];
+            first.clock <= election.clock && (is_waiting(first) || first.server == election.server)
         })
     }
 
@@ -180,12 +189,13 @@ impl TraceEvidence {
 
     /// When the server certainly had the state that a report describes.
     pub(super) fn settled(&self, position: usize) -> Time {
-        let Report { line, settled, clock, .. } = self.trace.reports()[position];
-        if line == settled {
+        let clock = self.trace.reports()[position].clock;
+        let Ordinals { event, settled } = self.trace.ordinals(position);
+        if event == settled {
             return clock;
         }
-        let lines = self.clocks.partition_point(|(line, _)| *line <= settled);
-        self.clocks[..lines].last().map_or(clock, |(_, latest)| clock.max(*latest))
+        let events = self.clocks.partition_point(|(event, _)| *event <= settled);
+        self.clocks[..events].last().map_or(clock, |(_, latest)| clock.max(*latest))
     }
 
     fn clock(&self, position: u32) -> Time {
@@ -219,13 +229,15 @@ impl TraceEvidence {
     }
 }
 
-/// For each line, the latest time up to there.
-fn clocks(reports: &[Report]) -> Vec<(u32, Time)> {
-    if reports.iter().all(|report| report.settled == report.line) {
+/// For each event, by its ordinal, the latest time up to there.
+fn clocks(trace: &Trace) -> Vec<(u32, Time)> {
+    let all = trace.reports().iter().enumerate().map(|(position, report)| (trace.ordinals(position), report));
+    if all.clone().all(|(ordinals, _)| ordinals.settled == ordinals.event) {
         return Vec::new();
     }
-    let states = reports.iter().filter(|report| !matches!(report.told, Told::Send(_)));
-    let mut clocks: Vec<(u32, Time)> = states.map(|report| (report.line, report.clock)).collect();
+    let states = all.filter(|(_, report)| report.sent().is_none());
+    let mut clocks: Vec<(u32, Time)> =
+        states.map(|(ordinals, report)| (ordinals.event, report.clock)).collect();
     clocks.sort_unstable();
     let mut latest = Time::ZERO;
     for (_, clock) in &mut clocks {
@@ -236,16 +248,16 @@ fn clocks(reports: &[Report]) -> Vec<(u32, Time)> {
 }
 
 /// For each message, whether the log has only its handling. Then it was sent at any time before.
-fn guessed_sendings(reports: &[Report]) -> Vec<bool> {
-    let sendings = reports.iter().filter(|report| matches!(report.told, Told::Send(_)));
-    let lines: Vec<u32> = sendings.map(|report| report.line).collect();
-    let mut guessed = vec![false; lines.len()];
-    for report in reports {
+pub(super) fn guessed_sendings(trace: &Trace) -> Vec<bool> {
+    let reports = trace.reports();
+    let sendings: Vec<usize> =
+        (0..reports.len()).filter(|position| reports[*position].sent().is_some()).collect();
+    let mut guessed = vec![false; sendings.len()];
+    for (position, report) in reports.iter().enumerate() {
         if let Told::Handle { message, .. } = report.told
-            && let Some(position) =
-                (message.0 as usize).checked_sub(1).filter(|position| *position < lines.len())
+            && let Some(index) = (message.0 as usize).checked_sub(1).filter(|index| *index < sendings.len())
         {
-            guessed[position] = lines[position] == report.line;
+            guessed[index] = trace.is_same_event(sendings[index], position);
         }
     }
     guessed

@@ -10,7 +10,7 @@ use crate::Mistake;
 impl TraceEvidence {
     /// The term of the entry with which a snapshot ends, if any line shows it.
     pub(crate) fn snapshot_term(&self, index: LogIndex) -> Option<Term> {
-        *self.snapshots.terms.get(&index)?
+        self.snapshots.terms.get(&index)?.filter(|_| !self.snapshots.contested.contains(&index))
     }
 
     /// "Discard the entire log", unless it has the snapshot's last entry (Figure 13, rules 6 and 7).

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use raft::ServerId;
 
 use super::slots::slot;
-use super::{Letter, Report, Told};
+use super::{Letter, Report, Told, Trace};
 
 /// The positions of the events that a crash may have interrupted after they were logged, and of their replies. Such an
 /// event is the last one before a start, and no server has got its reply.
-pub(super) fn interrupted(reports: &[Report]) -> BTreeSet<usize> {
+pub(super) fn interrupted(trace: &Trace) -> BTreeSet<usize> {
+    let reports = trace.reports();
     let mut positions = BTreeSet::new();
     // For each server, the positions of its last event. That can take several lines.
     let mut last: Vec<Vec<usize>> = vec![Vec::new(); usize::from(ServerId::MAX)];
@@ -24,7 +25,9 @@ pub(super) fn interrupted(reports: &[Report]) -> BTreeSet<usize> {
                 event.clear();
             }
             // A reply is logged together with its request, before it is sent.
-            Told::Send(_) if first.is_some_and(|first| first.line == report.line) => event.push(position),
+            Told::Send(_) if event.first().is_some_and(|first| trace.is_same_event(*first, position)) => {
+                event.push(position)
+            }
             Told::Send(_) => {}
             Told::Change if first.is_some_and(|first| first.clock == report.clock) => event.push(position),
             Told::Change | Told::Handle { .. } => *event = vec![position],

@@ -196,15 +196,46 @@ impl TraceEvidence {
         self.states[slot(server)].partition_point(|(state, _)| *state as usize <= position)
     }
 
+    /// A vote for a candidate whose log is behind (§5.4.1), where our own server doesn't compare the logs. It has no log yet
+    /// in a server's first report, and it ignores a pre-vote while it hears from a leader.
+    pub(crate) fn uncompared_vote(&self, position: usize) -> Option<Mistake> {
+        let report = &self.trace.reports()[position];
+        let grants = matches!(report.told, Told::Handle { grants: Some(true), .. });
+        let request = self.message(report).filter(|_| grants)?;
+        let [(their_term, their_index), (own_term, own_index)] = self.last_entries(report, Some(request))?;
+        let is_uncompared = request.is_pre_vote() || self.state_before(report.server, position).is_none();
+        let is_behind = (their_term, their_index) < (own_term, own_index);
+        let term = if request.is_pre_vote() { request.term.next() } else { request.term };
+        let because = Refusal::LogBehind { own_index, own_term, their_index, their_term };
+        (is_uncompared && is_behind).then_some(Mistake::GrantedVote {
+            candidate: self.sender(report)?,
+            term,
+            because,
+        })
+    }
+
     /// How a candidate's log compares with the voter's, if both are known.
     fn log_order(&self, report: &Report, message: Option<&Letter>) -> Option<Ordering> {
+        self.last_entries(report, message).map(|[candidate, voter]| candidate.cmp(&voter))
+    }
+
+    /// The last entries of a candidate and of the voter.
+    fn last_entries(&self, report: &Report, message: Option<&Letter>) -> Option<[(Term, LogIndex); 2]> {
         let letter = message.filter(|letter| !letter.partial)?;
-        let Says::RequestVote { last_log_index, last_log_term, pre_vote: false } = letter.says else {
+        let Says::RequestVote { last_log_index, last_log_term, pre_vote } = letter.says else {
             return None;
         };
+        // A pre-vote shows only in the reply, and a server may refuse it for other reasons (thesis 9.6).
+        if pre_vote && !matches!(report.told, Told::Handle { grants: Some(true), .. }) {
+            return None;
+        }
         let last = report.after.log.as_ref()?.last_index();
-        let Slot::Entry(term) = report.after.slot(last) else { return None };
-        Some((last_log_term, last_log_index).cmp(&(term, last)))
+        let term = match report.after.slot(last) {
+            Slot::Entry(term) => term,
+            _ if last <= report.after.committed() => self.snapshot_term(last)?,
+            _ => return None,
+        };
+        Some([(last_log_term, last_log_index), (term, last)])
     }
 
     /// The votes that a candidate has counted, if the log has them all. Some programs log a reply after what it led to.
@@ -403,7 +434,8 @@ impl TraceEvidence {
             .next(*leader, position)
             .filter(|_| is_from_this_leader && !is_allowed)
             .map(|next| &next.after);
-        conflicts
+        // In its first report, it may have committed the entry long ago.
+        conflicts && before.is_some()
             || later.is_some_and(|after| {
                 after.term == Some(term)
                     && after.role == Some(SeenRole::Leader)

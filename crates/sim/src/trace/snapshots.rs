@@ -1,17 +1,20 @@
 //! What a trace shows about snapshots.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raft::{LogIndex, ServerId, Term};
 
-use super::slots::Slot;
-use super::{Letter, Report, Says};
+use super::complete::first_states;
+use super::slots::{Slot, slot};
+use super::{Letter, Report, Says, Seen, SeenLog, SeenRole};
 
 /// An index of a trace's snapshots.
 #[derive(Debug, Default)]
 pub(super) struct TraceSnapshots {
     /// The term of the last entry in a snapshot, by its index. The entry is committed, so it is the same everywhere.
     pub(super) terms: BTreeMap<LogIndex, Option<Term>>,
+    /// The indexes at which a mistake has let servers commit different entries.
+    pub(super) contested: BTreeSet<LogIndex>,
     /// The snapshots that a server has got from its leader: the term of the last entry, and the first report.
     pub(super) received: BTreeMap<(ServerId, LogIndex), (Term, usize)>,
 }
@@ -24,11 +27,23 @@ impl TraceSnapshots {
     ) -> TraceSnapshots {
         let mut snapshots = TraceSnapshots::default();
         let starts = reports.iter().map(|report| report.after.log_start());
+        // A server that logs only its last index may begin with a snapshot, too.
+        let first_ends = first_states(reports).filter_map(|first| match first.after.log {
+            Some(SeenLog::Last(last)) if last <= first.after.committed() => Some(last),
+            _ => None,
+        });
+        let starts = starts.chain(first_ends);
         snapshots.terms.extend(starts.filter(|start| LogIndex::ZERO < *start).map(|start| (start, None)));
         if snapshots.terms.is_empty() {
             return snapshots;
         }
+        let mut states: Vec<Option<&Seen>> = vec![None; usize::from(ServerId::MAX)];
         for (position, report @ Report { server, after, .. }) in reports.iter().enumerate() {
+            match (report.sent(), states[slot(*server)]) {
+                (Some(letter), Some(sender)) => snapshots.note_sent(letter, sender),
+                (Some(_), None) => {}
+                (None, _) => states[slot(*server)] = Some(after),
+            }
             let letter = handled(report).filter(|letter| !letter.partial && after.term == Some(letter.term));
             match letter.map(|letter| &letter.says) {
                 Some(&Says::InstallSnapshot { last_included_index: index, last_included_term: term }) => {
@@ -49,9 +64,26 @@ impl TraceSnapshots {
         snapshots
     }
 
+    /// Notes the entry that a request names, if its sender knows that this entry is committed.
+    fn note_sent(&mut self, letter: &Letter, sender: &Seen) {
+        let (Says::RequestVote { last_log_index: index, last_log_term: term, pre_vote: false }
+        | Says::AppendEntries { prev_log_index: index, prev_log_term: term, .. }) = letter.says
+        else {
+            return;
+        };
+        // Within its term, a candidate or leader replaces no entry.
+        let keeps_entries = matches!(sender.role, Some(SeenRole::Candidate | SeenRole::Leader))
+            && sender.term == Some(letter.term);
+        if keeps_entries && !letter.partial && index <= sender.committed() {
+            self.note_committed(index, term);
+        }
+    }
+
     fn note_committed(&mut self, index: LogIndex, term: Term) {
-        if let Some(known) = self.terms.get_mut(&index) {
-            known.get_or_insert(term);
+        if let Some(known) = self.terms.get_mut(&index)
+            && *known.get_or_insert(term) != term
+        {
+            self.contested.insert(index);
         }
     }
 }

@@ -16,6 +16,12 @@ impl TraceEvidence {
     /// before the event follows from the lines.
     pub(crate) fn suspects(&self, position: usize, mistake: &Mistake, knows_log: bool) -> Option<Excuse> {
         let report = &self.trace.reports()[position];
+        if let Mistake::LedWithoutMajority { term, .. } = *mistake
+            && self.elections.first_leaders.get(&term).is_some_and(|first| *first != report.server)
+        {
+            // "At most one leader can be elected in a given term" (Figure 3), but the lines may not show who is to blame.
+            return Some(Excuse::MissingSupport);
+        }
         let previous = self.states_around(report.server, position).0.last()?.0 as usize;
         let (before, after) = (&self.trace.reports()[previous].after, &report.after);
         // The numbers show that lines are missing.
@@ -134,7 +140,7 @@ impl TraceEvidence {
         } else {
             Excuse::UnsavedState { line: *line }
         };
-        (!ServerSet::first(self.servers).iter().all(is_complete)).then_some(excuse)
+        (self.begins_midway || !ServerSet::first(self.servers).iter().all(is_complete)).then_some(excuse)
     }
 
     /// The excuse for a decision that needs a majority, if the `known` servers and those that `may_help` are none.
@@ -184,12 +190,19 @@ impl TraceEvidence {
             .map(|(state, _)| &self.trace.reports()[*state as usize])
     }
 
+    /// Whether the log has been following a server by this position. Otherwise, a request that the server handles later may
+    /// repeat one from before the log begins.
+    fn is_followed(&self, server: ServerId, position: usize) -> bool {
+        !self.begins_midway || self.state_before(server, position).is_some()
+    }
+
     /// Whether a server's own lines leave open that it had this entry by then.
     fn may_store_unseen(&self, server: ServerId, index: LogIndex, position: usize) -> bool {
         let (term, settled) = (self.trace.reports()[position].after.term, self.settled(position));
+        let is_followed = self.is_followed(server, position);
         let is_got_later = |report: &Report| {
             let brings = |letter: &Letter| matches!(letter.says, Says::AppendEntries { prev_log_index, .. } if prev_log_index < index);
-            settled < report.clock && self.message(report).is_some_and(brings)
+            is_followed && settled < report.clock && self.message(report).is_some_and(brings)
         };
         let may_hold = |report: &Report| match report.after.slot(index) {
             Slot::Entry(own) => Some(own) == term && !is_got_later(report),
@@ -208,7 +221,8 @@ impl TraceEvidence {
             return self.around(voter, position).all(|report| report.after.voted_for.is_none());
         };
         let cast = &self.trace.reports()[*shown as usize];
-        let is_cast = self.granted(cast).is_some() || cast.sent().is_some();
+        let is_cast =
+            self.is_followed(voter, position) && (self.granted(cast).is_some() || cast.sent().is_some());
         *vote == candidate && !(is_cast && self.settled(position) < cast.clock)
     }
 }

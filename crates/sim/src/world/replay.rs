@@ -12,34 +12,35 @@ mod suspicions;
 
 use std::any::Any;
 use std::mem::discriminant;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use raft::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Body, Dice, Duration, Entries, Input, InstallOutcome,
-    InstallSnapshot, InstallSnapshotReply, LogIndex, Message, ObservedRole, Reason, RequestVote,
-    RequestVoteReply, Role, Round, Server, ServerId, ServerSet, SnapshotMeta, Term, Time, VotePurpose,
+    InstallSnapshot, InstallSnapshotReply, LogIndex, Message, ObservedRole, Reason, Recovered, RequestVote,
+    RequestVoteReply, Role, Round, Server, ServerId, ServerSet, Snapshot, SnapshotMeta, Term, Time,
+    VotePurpose,
 };
 
 use super::{Scheduled, World};
 use crate::trace::{TraceCode, TraceEvidence, slot};
 use crate::{
-    Action, ClusterAction, Event, EventKind, Flight, HarmlessMistake, Host, Letter, MessageId, Mistake,
-    Packet, Report, Says, Seen, SeenLog, SeenRole, Sent, ServerAction, Setup, Suspicion, Told, Trace,
-    purpose,
+    Action, ClusterAction, Event, EventKind, Flight, HarmlessMistake, Host, KeyValue, Letter, MessageId,
+    Mistake, Packet, Report, Says, Seen, SeenLog, SeenRole, Sent, ServerAction, Setup, Suspicion, Told,
+    Trace, purpose,
 };
 use seen::{BeforeEvent, entries, observed};
 
 /// How long a message that no server handles stays in flight.
 const LOST_AFTER: Duration = Duration::from_millis(20);
 
-/// The longest log that a server adopts. A trace is untrusted input and can claim any length.
-const MAX_LOG: u64 = 200_000;
-
 /// The trace that a world replays.
 #[derive(Clone, Debug)]
 pub(super) struct TraceReplay {
     trace: Trace,
     evidence: Arc<TraceEvidence>,
+    /// See [`Trace::extent()`].
+    extent: RangeInclusive<LogIndex>,
     next: usize,
     /// The index of the next event in [`Trace::surroundings()`].
     next_surrounding: usize,
@@ -138,7 +139,12 @@ impl World {
     }
 
     fn begin_replay(&mut self, trace: Trace) {
+        let extent = Trace::extent(trace.reports());
+        if LogIndex::ZERO < *extent.start() {
+            self.place_snapshots(*extent.start());
+        }
         self.replay = Some(TraceReplay {
+            extent,
             evidence: Arc::new(TraceEvidence::new(trace.clone(), self.setup.servers)),
             trace,
             next: 0,
@@ -154,6 +160,21 @@ impl World {
             logged_flights: Vec::new(),
         });
         self.schedule_report();
+    }
+
+    /// Gives each server a snapshot of the entries that no report shows. Their term is unknown.
+    fn place_snapshots(&mut self, last_included_index: LogIndex) {
+        for host in &mut self.hosts {
+            let held = host.disk().held().clone();
+            let meta = Arc::new(SnapshotMeta {
+                last_included_index,
+                last_included_term: Term::ZERO,
+                membership: held.membership,
+                sessions: Default::default(),
+            });
+            let snapshot = Some(Snapshot { meta, data: KeyValue::default().to_bytes() });
+            host.disk_mut().replace(Recovered { snapshot, ..held }, self.now);
+        }
     }
 
     /// The setup that applies to a server now. Its options are for our Raft: a trace has only the paper's rules.
@@ -358,7 +379,7 @@ impl World {
         }
         let now = self.now;
         let host = self.host_mut(report.server);
-        if host.is_blank() && host.term() == Term::ZERO {
+        if host.log().last_index() == host.log().base_index() && host.term() == Term::ZERO {
             return;
         }
         host.crash(now);
@@ -369,10 +390,12 @@ impl World {
     /// `out[begun]`.
     fn adopt_state(&mut self, before: &BeforeEvent, report: &Report, begun: usize, out: &mut Vec<Event>) {
         let server = report.server;
-        let Some(raft) = self.server(server) else {
+        let (Some(raft), Some(replay)) = (self.server(server), &self.replay) else {
             return;
         };
-        let mut observed = observed(before, raft, self.decided(server), &report.after);
+        let is_first = !matches!(report.told, Told::Send(_))
+            && replay.evidence.state_before(server, replay.next - 1).is_none();
+        let mut observed = observed(replay, before, raft, self.decided(server), &report.after);
         if report.after.voted_for.is_none() && matches!(report.told, Told::Handle { grants: Some(false), .. })
         {
             // A refusal is no vote, whatever our own server has decided.
@@ -431,8 +454,10 @@ impl World {
             if knows_log {
                 replay.known_logs.insert(server);
             }
-            if report.told == Told::Start && Term::ZERO < observed.term {
-                // It may have replied to a leader just before it crashed (thesis 6.4.1).
+            if (report.told == Told::Start || is_first && observed.role == ObservedRole::Follower)
+                && Term::ZERO < observed.term
+            {
+                // It may have replied to a leader just before it crashed (thesis 6.4.1), or before the log begins.
                 replay.may_hear_leader.insert(server);
             } else if observed.role != ObservedRole::Follower {
                 replay.may_hear_leader = replay.may_hear_leader.without(server);
@@ -539,7 +564,9 @@ impl World {
             }
             // A snapshot brings the receiver's log up to date, like the entries that it stands for.
             Says::InstallSnapshot { last_included_index: last, .. } => {
-                append(LogIndex::ZERO, Term::ZERO, &Sent::Count(last.0 as u32), last)
+                let base = self.host(from).map_or(LogIndex::ZERO, |host| host.log().base_index());
+                let count = u32::try_from(last.0.saturating_sub(base.0)).unwrap_or(u32::MAX);
+                append(base, Term::ZERO, &Sent::Count(count), last)
             }
             Says::Appended { success: true, last_new: match_index }
             | Says::Installed { last_included_index: match_index } => {
@@ -559,6 +586,7 @@ impl World {
             Sent::Terms(terms) => entries(after, terms),
             Sent::Count(count) => {
                 let log = self.server(from).map(|server| server.state().log());
+                let log = log.filter(|log| log.base_index() <= after);
                 log.map_or_else(|| entries(after, &[]), |log| log.slice(after.next(), *count))
             }
         }

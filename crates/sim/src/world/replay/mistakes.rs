@@ -34,11 +34,12 @@ impl World {
         let decided = self.decided(report.server).filter(|_| matches!(report.told, Told::Handle { .. }));
         let decided = decided.map(|decision| decision.reason);
         let case = Case { before, raft, decided, report, observed };
-        let [election, snapshot, command] =
-            self.replay.as_ref().map_or([None; 3], |TraceReplay { evidence, next, .. }| {
+        let [election, vote, snapshot, command] =
+            self.replay.as_ref().map_or([None; 4], |TraceReplay { evidence, next, .. }| {
                 let position = next - 1;
                 [
                     evidence.election_mistake(position),
+                    evidence.uncompared_vote(position),
                     evidence.kept_after_snapshot(position),
                     evidence.other_command(position),
                 ]
@@ -52,7 +53,7 @@ impl World {
         // Causes come before what follows from them.
         let mistakes = [
             election,
-            case.reply(),
+            case.reply().or(vote),
             case.term(),
             case.vote(),
             case.role(),

@@ -5,7 +5,7 @@ use raft::{
     ServerSet, Term,
 };
 
-use super::{MAX_LOG, OwnDecision};
+use super::{OwnDecision, TraceReplay};
 use crate::{Packet, Seen, SeenLog, SeenRole};
 
 /// What the comparison needs to know about a server before an event. Copying a long log each time would take too long.
@@ -27,7 +27,7 @@ impl BeforeEvent {
         let (state, log) = (server.state(), server.state().log());
         let from = match message {
             Some(Packet::Raft(raft::Message { body: Body::AppendEntries(request), .. })) => {
-                request.prev_log_index
+                request.prev_log_index.max(log.base_index())
             }
             _ => log.last_index(),
         };
@@ -54,6 +54,7 @@ impl BeforeEvent {
 
 /// The state that a report describes. Missing fields come from our own server.
 pub(super) fn observed(
+    replay: &TraceReplay,
     before: &BeforeEvent,
     raft: &Server,
     decided: Option<&OwnDecision>,
@@ -62,7 +63,7 @@ pub(super) fn observed(
     let state = raft.state();
     let term = seen.term.unwrap_or(state.current_term());
     let known_vote = state.voted_for().filter(|_| term == state.current_term());
-    let (keeps, entries) = seen_log(before, state.log(), decided, seen, term);
+    let (keeps, entries) = seen_log(replay, before, state.log(), decided, seen, term);
     let role = match (seen.role, raft.role()) {
         // The log may show a bit later that an election is won.
         (Some(SeenRole::Candidate), Role::Leader(_)) if term == state.current_term() => voters(raft),
@@ -84,6 +85,7 @@ fn voters(server: &Server) -> ObservedRole {
 
 /// The last entry that the reported log shares with `raft`, and the entries after it.
 fn seen_log(
+    replay: &TraceReplay,
     before: &BeforeEvent,
     raft: &Log,
     decided: Option<&OwnDecision>,
@@ -107,8 +109,9 @@ fn seen_log(
         None => (last, entries(last, &[])),
         Some(SeenLog::Last(index)) if *index <= last => (*index, entries(*index, &[])),
         Some(SeenLog::Last(index)) => {
-            let term_at = |index| before.term_at(LogIndex(index), raft).unwrap_or(term);
-            let terms: Vec<Term> = (last.0 + 1..=index.0.min(MAX_LOG)).map(term_at).collect();
+            let guess = replay.evidence.snapshot_term(*index).unwrap_or(term);
+            let term_at = |index| before.term_at(LogIndex(index), raft).unwrap_or(guess);
+            let terms: Vec<Term> = (last.0 + 1..=index.0.min(replay.extent.end().0)).map(term_at).collect();
             (last, entries(last, &terms))
         }
         Some(SeenLog::Terms(terms)) => {
@@ -117,7 +120,7 @@ fn seen_log(
             (keeps, entries(keeps, &terms[same..]))
         }
         Some(SeenLog::Rest { after, terms }) => {
-            let after = LogIndex(after.0.min(MAX_LOG));
+            let after = *after.min(replay.extent.end());
             let same = (after.0 + 1..)
                 .zip(terms.iter())
                 .take_while(|(index, term)| raft.term_at(LogIndex(*index)) == Some(**term))
@@ -127,7 +130,7 @@ fn seen_log(
                 return (keeps, entries(keeps, &terms[same..]));
             }
             // The log doesn't show the terms of the entries in the snapshot.
-            let guess = terms.first().copied().unwrap_or(term);
+            let guess = replay.evidence.snapshot_term(after).or(terms.first().copied()).unwrap_or(term);
             let missing = vec![guess; (after.0 - last.0) as usize];
             (last, entries(last, &[&missing, &terms[..]].concat()))
         }

@@ -32,14 +32,13 @@ impl World {
     /// Notes the restart of [`Trace::with_short_restart()`](crate::Trace::with_short_restart), if this is it.
     pub(super) fn suspect_short_restart(&mut self, before: &BeforeEvent, report: &Report) {
         if let Some(replay) = &mut self.replay
-            && let Some((line, kept)) = replay.trace.short_restart
-            && report.line == line
-            && report.told == Told::Start
+            && let Some((position, kept)) = replay.trace.short_restart
+            && position == replay.next - 1
             && kept < before.last_index
         {
             let mistake = Mistake::ForgotEntries { from: kept.next(), last: before.last_index };
             let (at, events, server, excuse) = (self.now, self.events, report.server, Excuse::HiddenSnapshot);
-            replay.suspicions.push(Suspicion { at, events, server, line, mistake, excuse });
+            replay.suspicions.push(Suspicion { at, events, server, line: report.line, mistake, excuse });
         }
     }
 
@@ -52,8 +51,15 @@ impl World {
         let leads = matches!(observed.role, ObservedRole::Leader(_));
         let is_shown = match &report.after.log {
             Some(SeenLog::Terms(_)) => true,
-            Some(SeenLog::Rest { terms, .. }) => !terms.is_empty(),
-            Some(SeenLog::Last(last)) => *last == LogIndex::ZERO,
+            Some(SeenLog::Rest { terms, .. }) if !terms.is_empty() => true,
+            Some(SeenLog::Last(last) | SeenLog::Rest { after: last, .. }) => {
+                let last_term = observed.entries.last().map(|entry| entry.term);
+                let is_committed = Some(*last) <= report.after.commit;
+                *last == LogIndex::ZERO
+                    || is_committed
+                        && last_term.is_some()
+                        && last_term == replay.evidence.snapshot_term(*last)
+            }
             // A leader appends without a message.
             None if leads => return false,
             None => report.after.term == Some(Term::ZERO),
