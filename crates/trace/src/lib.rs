@@ -64,6 +64,7 @@ mod events {
 mod runs {
     pub(crate) mod collect;
     pub(crate) mod draft;
+    pub(crate) mod event_lines;
     pub(crate) mod groups;
     pub(crate) mod kept_lines;
     pub(crate) mod servers;
@@ -72,9 +73,11 @@ mod runs {
 /// What a log doesn't say, once all events of a run are known.
 mod infer {
     pub(crate) mod changed_addresses;
+    pub(crate) mod dummy_entry;
     pub(crate) mod first_index;
     pub(crate) mod hidden_snapshots;
     pub(crate) mod log_offsets;
+    pub(crate) mod long_logs;
     pub(crate) mod relative_commits;
     pub(crate) mod run_starts;
     pub(crate) mod second_names;

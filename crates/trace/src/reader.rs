@@ -12,6 +12,12 @@ use crate::runs::kept_lines::{self, LineProblem};
 use crate::{File, Names, Problem, Run, Source};
 
 impl Run {
+    /// Tells the trace how much of the run is checked, because a replay knows only the trace.
+    pub(crate) fn note_coverage(&mut self, event_count: usize) {
+        let is_partly_checked = !self.is_understood() || !self.unlogged().is_empty();
+        self.trace = std::mem::take(&mut self.trace).with_coverage(event_count, is_partly_checked);
+    }
+
     /// The setup of a world that replays it. A run called `seed 4`, as `raft-lab try` saves it, has that seed.
     #[must_use]
     pub fn setup(&self) -> Setup {
@@ -72,7 +78,7 @@ impl Reader {
     /// Begins a file, which continues the run of the one before. Its lines are counted on, and [`File::place`] tells
     /// where they are.
     pub fn begin_file(&mut self, name: &str) {
-        std::mem::take(&mut self.lines).finish(&mut |line| self.runs.take(line));
+        std::mem::take(&mut self.lines).finish(&mut |line, is_cut| self.runs.take(line, is_cut));
         self.runs.end_file();
         self.runs.sources.push(Source { name: name.to_owned(), lines_before: self.runs.lines });
     }
@@ -80,7 +86,7 @@ impl Reader {
     /// Reads the next part of the file. It can end anywhere, even inside a character.
     pub fn push(&mut self, bytes: &[u8]) {
         if self.runs.problem.is_none() {
-            self.lines.push(bytes, &mut |line| self.runs.take(line));
+            self.lines.push(bytes, &mut |line, is_cut| self.runs.take(line, is_cut));
         }
     }
 
@@ -97,14 +103,16 @@ impl Reader {
     ///
     /// If it has no event.
     pub fn push_line(&mut self, number: u32, text: &str) -> Result<(), LineProblem> {
-        let Some(Recognized { what: LineContent::Event(_) | LineContent::External(_), .. }) =
-            recognize::read(text)
-        else {
+        let mut found = recognize::read(text);
+        while let Some(Recognized { what: LineContent::NoServer, after, .. }) = found {
+            found = recognize::read(after);
+        }
+        let Some(Recognized { what: LineContent::Event(_) | LineContent::External(_), .. }) = found else {
             return Err(kept_lines::no_event(text));
         };
         self.runs.current.is_one_run = true;
         self.runs.lines = number.saturating_sub(1);
-        self.runs.take(text);
+        self.runs.take(text, false);
         Ok(())
     }
 
@@ -124,11 +132,12 @@ impl Reader {
 
     pub(crate) fn finish_with_outline(self) -> (Result<File, Problem>, FileOutline) {
         let Reader { lines, mut runs } = self;
-        lines.finish(&mut |line| runs.take(line));
+        lines.finish(&mut |line, is_cut| runs.take(line, is_cut));
         runs.end_file();
         let remarks = runs.end_runs(None);
         if let Some(last) = runs.finished.last_mut() {
-            last.remarks.extend(remarks.finish());
+            last.remarks.extend(remarks.finish(&runs.event_lines));
+            last.note_coverage(last.trace.event_count());
         }
         let Runs {
             finished, lines, skipped, first, damaged, problem, taken, fields, sources, outline, ..

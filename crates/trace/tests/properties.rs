@@ -1,11 +1,14 @@
 //! The property test of the trace reader: a mistake is reported only if no correct Raft could have written these lines, and a wrong
 //! decision is at least suspicious if the lines show it.
 //!
-//! The tests here damage the logs of correct runs, and no mistake may be reported. `flawed` has the other half.
+//! The tests here damage the logs of correct runs, and no mistake may be reported. `flawed` has the other half, and
+//! `notation` checks that the verdict doesn't depend on how a run is written down.
 
 mod damage;
 mod flawed;
 mod names;
+mod notation;
+mod rewriting;
 mod scribe;
 
 use std::fs;

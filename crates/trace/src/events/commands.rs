@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
-use raft::{LogIndex, ServerId, Term, Time};
+use raft::{LogIndex, ServerId, Term};
 use sim::{Report, Says, SeenCommand, SeenLog, Told};
 
 use crate::Unclear;
@@ -12,6 +12,7 @@ use crate::events::fields::Fields;
 use crate::events::rpc::last_new;
 use crate::objects::json::{self, FoldedWord};
 use crate::order::merge::{Handled, index};
+use crate::output::remark::Remarks;
 
 /// For each item of `log` the digest of its command, if that is known.
 type Digests = Arc<[Option<u64>]>;
@@ -19,14 +20,11 @@ type Digests = Arc<[Option<u64>]>;
 /// The term and the command of an entry.
 type TermAndCommand = (Term, Option<u64>);
 
-/// The line, the time and the number of an event.
-type EventKey = (u32, Time, Option<u64>);
-
 /// The commands in the events of a run.
 #[derive(Clone, Default)]
 pub(crate) struct Commands {
-    /// None if several events have the same key.
-    events: Arc<BTreeMap<EventKey, Option<Digests>>>,
+    /// By the ordinal of the event.
+    events: Arc<BTreeMap<u32, Digests>>,
     /// An LRU cache of lists. Most events repeat one of them, and a long log takes much memory.
     recent: Vec<Digests>,
 }
@@ -35,7 +33,7 @@ pub(crate) struct Commands {
 ///
 /// # Errors
 ///
-/// If they don't fit its log.
+/// If they don't fit its log, or are only compared in part.
 pub(crate) fn take(
     commands: &mut Commands,
     report: &Report,
@@ -49,55 +47,45 @@ pub(crate) fn take(
         return if is_unclear { Err(Unclear::Commands) } else { Ok(()) };
     };
     let mut digests = Vec::new();
+    let mut is_too_deep = false;
+    let mut digest = |command| digest(command, 0, &mut is_too_deep);
     if let Some(list) = listed {
-        if !json::items(list, |command| digests.push(digest(command, 0))) || digests.len() != terms.len() {
+        if !json::items(list, |command| digests.push(digest(command))) || digests.len() != terms.len() {
             return Err(Unclear::Commands);
         }
     } else if let Some(log) = fields.log.filter(|log| log.contains('{')) {
-        json::items(log, |entry| {
-            digests.push(field(entry, "command").and_then(|command| digest(command, 0)))
-        });
+        json::items(log, |entry| digests.push(json::field(entry, "command").and_then(&mut digest)));
     }
     if digests.iter().any(Option::is_some) {
         let digests = commands.intern(digests);
-        let events = Arc::make_mut(&mut commands.events);
-        events.entry(key(report)).and_modify(|known| *known = None).or_insert(Some(digests));
+        Arc::make_mut(&mut commands.events).insert(report.line, digests);
     }
-    Ok(())
+    if is_too_deep { Err(Unclear::DeepCommand) } else { Ok(()) }
 }
 
 /// The field `commands`. Go writes an empty list as null.
 fn listed<'a>(object: &'a str, fields: &Fields) -> Option<&'a str> {
     let has_it = fields.unknown.iter().any(|name| &*FoldedWord::new(name) == "commands");
-    has_it.then(|| field(object, "commands")).flatten().filter(|list| *list != "null")
-}
-
-fn field<'a>(object: &'a str, wanted: &str) -> Option<&'a str> {
-    let mut found = None;
-    json::fields(object, |name, value| found = found.or((name == wanted).then_some(value)));
-    found
-}
-
-fn key(report: &Report) -> EventKey {
-    (report.line, report.at, report.number)
+    has_it.then(|| json::field(object, "commands")).flatten().filter(|list| *list != "null")
 }
 
 /// The digest of a command, unless it is empty. A command that was sent or saved may be written in another way: with its
 /// fields in another order, with 1.0 for 1, or with null for an empty list.
-fn digest(value: &str, depth: u8) -> Option<u64> {
+fn digest(value: &str, depth: u8, is_too_deep: &mut bool) -> Option<u64> {
     /// What is nested deeper isn't compared, so that no input overflows the stack.
     const MAX_DEPTH: u8 = 16;
     let mut hasher = DefaultHasher::new();
     let mut parts = Vec::new();
+    *is_too_deep |= MAX_DEPTH < depth;
     if value == "null" || value == "\"\"" || MAX_DEPTH < depth {
         return None;
     } else if value.starts_with('{') {
         json::fields(value, |name, value| {
-            parts.extend(digest(value, depth + 1).map(|digest| (name.to_owned(), Some(digest))));
+            parts.extend(digest(value, depth + 1, is_too_deep).map(|digest| (name.to_owned(), Some(digest))));
         });
         parts.sort_unstable();
     } else if value.starts_with('[') {
-        json::items(value, |item| parts.push((String::new(), digest(item, depth + 1))));
+        json::items(value, |item| parts.push((String::new(), digest(item, depth + 1, is_too_deep))));
     } else {
         json::text(value).as_deref().unwrap_or(value).hash(&mut hasher);
         return Some(hasher.finish());
@@ -120,7 +108,12 @@ impl Commands {
 
     /// Each command, where a server first has it. The lists in the reports have only entries by now, and the reports of
     /// each server are in order.
-    pub(crate) fn finish(&self, reports: &[Report], handled: &[Handled]) -> Vec<SeenCommand> {
+    pub(crate) fn finish(
+        &self,
+        reports: &[Report],
+        handled: &[Handled],
+        remarks: &mut Remarks,
+    ) -> Vec<SeenCommand> {
         let mut seen = Vec::new();
         if self.events.is_empty() {
             return seen;
@@ -129,21 +122,25 @@ impl Commands {
             reports.iter().any(|report| matches!(report.after.log, Some(SeenLog::Rest { .. })));
         let mut lasts: Vec<(u64, Vec<TermAndCommand>)> = vec![(0, Vec::new()); usize::from(ServerId::MAX)];
         let mut first_entries = FirstEntries::default();
+        // For each server, the first list that was left out since the last one that counted.
+        let mut left_out: Vec<Option<u32>> = vec![None; usize::from(ServerId::MAX)];
         for report in reports {
             let (start, terms) = match &report.after.log {
                 Some(SeenLog::Terms(terms)) => (0, terms),
                 Some(SeenLog::Rest { after, terms }) => (after.0, terms),
                 _ => continue,
             };
-            let Some(Some(digests)) = self.events.get(&key(report)) else { continue };
+            let Some(digests) = self.events.get(&report.line) else { continue };
             // Only a placeholder is left out, so the lists end together.
             let Some(placeholders) = digests.len().checked_sub(terms.len()) else { continue };
             let entries: Vec<TermAndCommand> =
                 terms.iter().copied().zip(digests[placeholders..].iter().copied()).collect();
             let (last_start, last) = &lasts[index(report.server)];
             if !has_log_starts && !first_entries.is_whole(report, handled, last, &entries) {
+                left_out[index(report.server)].get_or_insert(report.line);
                 continue;
             }
+            left_out[index(report.server)] = None;
             for (index, entry @ (term, digest)) in (start.saturating_add(1)..u64::MAX).zip(&entries) {
                 let before =
                     (index - 1).checked_sub(*last_start).and_then(|position| last.get(position as usize));
@@ -153,6 +150,9 @@ impl Commands {
                 }
             }
             lasts[index(report.server)] = (start, entries);
+        }
+        if let Some(line) = left_out.into_iter().flatten().min() {
+            remarks.add(line, Unclear::CommandIndexes);
         }
         seen
     }
@@ -211,7 +211,7 @@ mod tests {
 
     #[test]
     fn a_command_has_the_same_digest_however_it_is_written() {
-        let of = |value| digest(value, 0);
+        let of = |value| digest(value, 0, &mut false);
         assert_eq!(
             of(r#"{"op":"put","key":1,"more":[]}"#),
             of(r#"{ "Key": 1.0, "op": "p\u0075t", "more": null }"#)
@@ -246,8 +246,7 @@ mod tests {
     fn events_in_one_line_keep_their_own_commands() {
         let line = r#"{"server":1,"time":1,"log":[1],"commands":["a"],"commitIndex":0}{"server":2,"time":2,"log":[2],"commands":["b"],"commitIndex":0}"#;
         check(line, &[(1, 1, 1), (1, 1, 2)]);
-        // Nothing tells these apart.
-        check(&line.replace("\"time\":2", "\"time\":1"), &[]);
+        check(&line.replace("\"time\":2", "\"time\":1"), &[(1, 1, 1), (1, 1, 2)]);
     }
 
     #[test]

@@ -9,6 +9,7 @@ use std::borrow::Cow;
 
 use sim::{Report, Seen, Told};
 
+use crate::Unclear;
 use crate::objects::json;
 use crate::order::merge::index;
 use crate::runs::draft::Draft;
@@ -77,6 +78,8 @@ pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
         draft.etcd_servers[index(server)] = known;
         return;
     }
+    let message = event.message.and_then(EtcdMessage::read);
+    note_unread(draft, event, message.is_some());
     let state = known.seen(&event.state, &mut draft.servers);
     let add = |draft: &mut Draft, told, after| {
         draft.reports.push(Report::new(at, line, server, told, after));
@@ -89,7 +92,6 @@ pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
         draft.etcd_servers[index(server)] = known;
         return;
     }
-    let message = event.message.and_then(EtcdMessage::read);
     let message = message.and_then(|message| Some((message.endpoints(&mut draft.servers)?, message)));
     if let Some(((from, to), message)) = &message {
         if event.name.starts_with("Receive") {
@@ -126,10 +128,26 @@ pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
                 known.wait(add(draft, told, Seen::default()), Some(request));
             }
             Some(letter) => drop(add(draft, Told::Send(letter), Seen::default())),
-            None => {}
+            None => draft.remark(Unclear::Message(message.kind.chars().take(40).collect())),
         }
     }
     draft.etcd_servers[index(server)] = known;
+}
+
+/// Notes the parts of an event that can't be read.
+fn note_unread(draft: &mut Draft, event: &EtcdEvent, has_message: bool) {
+    let EtcdState { role, term, vote, commit, last, .. } = &event.state;
+    let parts = [
+        ("role", role.as_deref().is_some_and(|role| known::role(role).is_some())),
+        ("state", term.is_some() && vote.is_some() && commit.is_some()),
+        ("log", last.is_some()),
+        ("msg", has_message || event.message.is_none_or(|message| message == "null")),
+    ];
+    for (field, _) in parts.into_iter().filter(|(_, is_read)| !is_read) {
+        if !draft.note_too_large(field, json::field(event.text, field).unwrap_or_default()) {
+            draft.remark(Unclear::Missing { event: "this event", field });
+        }
+    }
 }
 
 #[cfg(test)]

@@ -38,7 +38,7 @@ pub(crate) struct Fields<'a> {
 impl<'a> Fields<'a> {
     pub(crate) fn read(object: &'a str) -> Option<Fields<'a>> {
         let mut fields = Fields::default();
-        let mut last = object;
+        let mut last = &object[..0];
         let is_complete = json::written_fields(object, |name, written, value| {
             last = value;
             let field = match name {

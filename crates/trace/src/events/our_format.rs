@@ -31,6 +31,8 @@ pub(crate) fn take(draft: &mut Draft, line: u32, fields: &Fields) {
         None => {
             if !["", "null"].contains(&&*name) {
                 draft.remark(Unclear::Event(name.chars().take(40).collect()));
+            } else if [fields.args, fields.reply].iter().flatten().any(|value| value.starts_with('{')) {
+                draft.remark(Unclear::NoRpc);
             }
             (Told::Change, None)
         }
@@ -54,9 +56,21 @@ fn read_rpc(
     let mut missing = Vec::new();
     let told = read_message(draft, rpc, server, fields, &mut missing);
     for field in missing {
-        draft.remark(Unclear::Missing { event: rpc.name(), field });
+        let value = rpc_value(fields, field).unwrap_or_default();
+        if field == "args.entries" && json::number(value).is_some() {
+            draft.remark(Unclear::TooLarge { field, found: value.to_owned() });
+        } else if !draft.note_too_large(field, value) {
+            draft.remark(Unclear::Missing { event: rpc.name(), field });
+        }
     }
     told
+}
+
+/// The value of a field such as `args.term`.
+fn rpc_value<'a>(fields: &Fields<'a>, field: &str) -> Option<&'a str> {
+    let (object, name) = field.split_once('.')?;
+    let object = if object == "args" { fields.args } else { fields.reply };
+    json::field(object?, &FoldedWord::new(name))
 }
 
 /// Reads the message of an RPC event, and its reply. `missing` gets the fields that are missing or not understood.
@@ -94,7 +108,10 @@ fn read_message(
         let partial = !args.missing.is_empty();
         Letter { to, term, says: args.says, arrives: None, partial }
     };
-    if reply.is_none() && (caller.is_some() && to.is_some() || caller.is_none() && from.is_some()) {
+    let has_reply = fields.reply.is_some_and(|reply| reply != "null");
+    if reply.is_none()
+        && (has_reply || caller.is_some() && to.is_some() || caller.is_none() && from.is_some())
+    {
         missing.push("reply");
     }
     match (caller, from, to) {
@@ -153,9 +170,7 @@ fn seen(draft: &mut Draft, fields: &Fields) -> Seen {
         term: draft.value("currentTerm", fields.current_term, |_, value| json::number(value).map(Term)),
         voted_for: draft.value("votedFor", vote, |draft, value| {
             let name = json::text(value)?;
-            let is_none = name.is_empty()
-                || name.starts_with('-')
-                || ["none", "nil", "null"].contains(&&*FoldedWord::new(&name));
+            let is_none = ["", "-1"].contains(&&*name);
             Some((!is_none).then(|| draft.servers.voted_for(&name)))
         }),
         log: draft.value("log", log, |draft, value| match (json::index(value), log_start) {
@@ -310,8 +325,8 @@ mod tests {
         check(
             r#"{"server":1,"currentTerm":1}{"server":2,"currentTerm":2} [s1] {"server":1,"currentTerm":3}"#,
             "0 S1 changes (t1)
-            0 S1 changes (t3)
-            0 S2 changes (t2)",
+            1 S2 changes (t2)
+            2 S1 changes (t3)",
         );
     }
 }

@@ -45,6 +45,10 @@ pub(crate) fn read(line: &str) -> Option<Recognized<'_>> {
     // A log prefix may have braces of its own. More than a few are no prefix.
     for (start, _) in line.match_indices('{').take(4) {
         let (before, object) = line.split_at(start);
+        // An event inside an object without a server counts, but one after it is a part of its own.
+        if without_server.as_ref().is_some_and(|found: &Recognized<'_>| object.len() <= found.after.len()) {
+            break;
+        }
         let mut fields = Fields::read(object).unwrap_or_default();
         let after = fields.rest;
         match fields.time {
@@ -74,11 +78,10 @@ pub(crate) fn read(line: &str) -> Option<Recognized<'_>> {
             return Some(Recognized { what: LineContent::External(fields), before, after });
         }
         if fields.looks_like_event() {
-            without_server = Some(LineContent::NoServer);
+            without_server.get_or_insert(Recognized { what: LineContent::NoServer, before, after });
         }
     }
-    let what = without_server.or_else(|| announced(line.trim_start()))?;
-    Some(Recognized { what, before: "", after: "" })
+    without_server.or_else(|| Some(Recognized { what: announced(line.trim_start())?, before: "", after: "" }))
 }
 
 /// The line with this time in its event, if it has an event without one.
@@ -92,15 +95,23 @@ pub(crate) fn with_time(line: &str, time: &str) -> Option<String> {
     Some(format!("{before}{{\"time\":{time},{}", &line[before.len() + 1..]))
 }
 
-/// What is wrong with the JSON in this text, if it looks like an event.
-pub(crate) fn syntax_error(line: &str) -> Option<JsonError> {
-    let (_, object) = line.split_at(line.find('{')?);
-    let looks_like_one = object[1..].trim_start().starts_with(['"', '\''])
-        && (object.contains("server") || object.contains("Server"));
-    if !looks_like_one {
+/// What is wrong with the first object in this text that looks like an event, but isn't valid JSON. `server_field` is what
+/// the log calls the field `server`.
+pub(crate) fn syntax_error(line: &str, server_field: &str) -> Option<JsonError> {
+    let mut rest = line;
+    let (object, error) = loop {
+        let object = &rest[rest.find('{')?..];
+        let has_name = object[1..].trim_start().starts_with(['"', '\'']);
+        if has_name && let Some(error) = json::syntax_error(object) {
+            break (object, error);
+        }
+        rest = json::after_object(object)?;
+    };
+    // An event that is cut off may lack its server, and etcd/raft calls it `nid`.
+    let words = [server_field, "Server", "\"nid\"", "\"args\"", "\"currentTerm\""];
+    if !words.iter().any(|word| object.contains(word)) {
         return None;
     }
-    let error = json::syntax_error(object)?;
     let before = line.chars().count() - object.chars().count();
     Some(JsonError { column: before + error.column, ..error })
 }
@@ -109,6 +120,7 @@ impl LoggedEvent<'_> {
     /// Adds the event to a run.
     pub(crate) fn add_to(&self, draft: &mut Draft, line: u32) {
         draft.line = line;
+        draft.event_count += 1;
         match self {
             LoggedEvent::Own(fields, object) => {
                 let position = draft.reports.len();

@@ -32,6 +32,8 @@ pub(crate) struct RpcResults {
     pub(crate) term: Option<Term>,
     /// `voteGranted` or `success`.
     pub(crate) grants: Option<bool>,
+    /// Whether it has a term that isn't understood.
+    has_invalid_term: bool,
 }
 
 impl Rpc {
@@ -130,7 +132,10 @@ impl RpcResults {
     pub(crate) fn read(object: &str) -> Option<RpcResults> {
         let mut reply = RpcResults::default();
         let is_complete = json::fields(object, |name, value| match name {
-            "term" => reply.term = json::number(value).map(Term),
+            "term" => {
+                reply.term = json::number(value).map(Term);
+                reply.has_invalid_term = reply.term.is_none() && value != "null";
+            }
             "votegranted" | "success" => reply.grants = json::boolean(value),
             _ => {}
         });
@@ -164,7 +169,7 @@ impl RpcResults {
         let known = missing.len();
         missing.extend(result.filter(|_| self.grants.is_none()));
         // Only a server in the same term grants a request.
-        missing.extend(Some("reply.term").filter(|_| term.is_none() && !granted));
+        missing.extend(Some("reply.term").filter(|_| term.is_none() && (!granted || self.has_invalid_term)));
         let partial = known < missing.len() || args.is_last_new_unknown();
         Some(Letter { to, term: term.unwrap_or(asked), says, arrives: None, partial })
     }
@@ -207,7 +212,7 @@ pub(crate) fn last_new(previous: LogIndex, entries: &Sent) -> LogIndex {
 
 fn read_entries(value: &str, lists: &mut TermListCache) -> Option<Sent> {
     match json::number(value) {
-        Some(count) => Some(Sent::Count(u32::try_from(count).unwrap_or(u32::MAX))),
+        Some(count) => u32::try_from(count).ok().map(Sent::Count),
         None => lists.terms(value).map(Sent::Terms),
     }
 }

@@ -41,10 +41,18 @@ fn client(fields: &Fields<'_>, done: &str) -> Option<EventKind> {
     Some(EventKind::Returned { client, serial, operation, answer })
 }
 
+/// An event outside the servers, after its ordinal and its time.
+pub(crate) type LoggedExternal = (u32, Time, External);
+
+/// The ordinal of the first event of a client.
+pub(crate) fn first_client(external: &[LoggedExternal]) -> Option<u32> {
+    external.iter().find(|(.., what)| matches!(what, External::Client(_))).map(|(ordinal, ..)| *ordinal)
+}
+
 /// What happened around the servers of a run that began at this time: the faults, and then what clients saw.
-pub(crate) fn since(begin: Time, external: Vec<(Time, External)>) -> (Timed<String>, Timed<EventKind>) {
+pub(crate) fn since(begin: Time, external: Vec<LoggedExternal>) -> (Timed<String>, Timed<EventKind>) {
     let (mut faults, mut clients) = (Vec::new(), Vec::new());
-    for (at, what) in external {
+    for (_, at, what) in external {
         let at = Time::ZERO + at.since(begin);
         match what {
             External::Fault(fault) => faults.push((at, fault)),

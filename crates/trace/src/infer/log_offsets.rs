@@ -7,6 +7,7 @@ use sim::{Report, SeenLog, Told};
 
 use crate::Unclear;
 use crate::events::term_lists::TermListCache;
+use crate::infer::dummy_entry::has_dummy_entry;
 use crate::infer::hidden_snapshots::{
     commits_missing_entry, cuts_after_request, handles_beyond_list, list, restarts_whole, shows_snapshot,
 };
@@ -62,6 +63,7 @@ pub(crate) fn name_entries(
     // The others probably run the same program.
     let usual = servers.iter().find_map(|known| known.has_placeholder);
     let has_plain_rest = has_plain_rest(reports);
+    let has_dummy = has_log_starts.then(|| has_dummy_entry(reports, handled)).flatten();
     let (mut is_cut, mut short_restart, mut has_snapshots) = (false, None, None);
     // With a real snapshot, some server would sooner or later accept entries that its list is too short for.
     let are_starts_true = !reports.iter().any(|report| handles_beyond_list(report, handled));
@@ -111,12 +113,20 @@ pub(crate) fn name_entries(
                 is_cut |= entries.is_none();
                 entries.filter(|_| !is_cut).map(SeenLog::Terms)
             }
-            Some(SeenLog::Rest { after, terms }) => match known.has_placeholder.or(usual) {
-                Some(true) => Some(lists.without_first(terms)),
-                Some(false) if has_plain_rest => Some(terms.clone()),
-                _ => None,
+            Some(SeenLog::Rest { after: start, terms }) => {
+                let has_placeholder = match known.has_placeholder.or(usual) {
+                    Some(true) => Some(true),
+                    Some(false) if has_plain_rest => Some(false),
+                    _ => has_dummy,
+                };
+                let Some(has_placeholder) = has_placeholder else {
+                    remarks.add(*line, Unclear::DummyEntry);
+                    after.log = None;
+                    continue;
+                };
+                let terms = if has_placeholder { lists.without_first(terms) } else { terms.clone() };
+                Some(SeenLog::Rest { after: *start, terms })
             }
-            .map(|terms| SeenLog::Rest { after: *after, terms }),
             None | Some(SeenLog::Last(_)) => continue,
         };
         if log.is_none() {

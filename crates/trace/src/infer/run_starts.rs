@@ -1,7 +1,7 @@
 //! Finds out where a run begins if no line says so: all servers start in term 0 again.
 
-use raft::{ServerId, ServerSet, Term, Time};
-use sim::{Report, Told};
+use raft::{LogIndex, ServerId, ServerSet, Term, Time};
+use sim::{Report, SeenLog, Told};
 
 use crate::order::joined_files::{NO_TIME, by_time};
 use crate::order::merge::index;
@@ -31,16 +31,22 @@ fn runs_in(reports: &[Report], order: Vec<u32>) -> Option<Vec<u32>> {
     let mut others = others.into_iter().rev().peekable();
     let mut runs = vec![0; reports.len()];
     let (mut run, mut seen, mut has_moved_on) = (0, ServerSet::EMPTY, ServerSet::EMPTY);
+    let mut started = ServerSet::EMPTY;
     for position in order {
-        let Report { server, after, .. } = &reports[position as usize];
+        let report @ Report { server, after, .. } = &reports[position as usize];
+        // If the log lacks the beginning of the run, it may not have shown the other servers yet.
+        let members = if started.is_empty() { ServerSet::first(ServerId::MAX) } else { seen };
         if let Some((_, others)) = others.next_if(|(start, _)| *start == position)
             && has_moved_on.contains(*server)
-            && others.intersection(seen).is_empty()
+            && others.intersection(members).is_empty()
         {
             run += 1;
             (seen, has_moved_on) = (ServerSet::EMPTY, ServerSet::EMPTY);
         }
         seen.insert(*server);
+        if is_fresh(report) {
+            started.insert(*server);
+        }
         if after.term > Some(Term::ZERO) {
             has_moved_on.insert(*server);
         }
@@ -105,6 +111,20 @@ pub(crate) fn last_starts(reports: &[Report]) -> Option<Vec<u32>> {
         }
     }
     runs.contains(&1).then_some(runs)
+}
+
+/// Whether a server has entries when it first shows its log, and isn't starting then. The reports of each server are in order.
+pub(crate) fn lacks_earlier_entries(reports: &[Report]) -> bool {
+    let mut seen = ServerSet::EMPTY;
+    reports.iter().any(|Report { server, told, after, .. }| {
+        let Some(log) = after.log.as_ref().filter(|_| !seen.contains(*server)) else { return false };
+        seen.insert(*server);
+        let has_entries = match log {
+            SeenLog::Terms(terms) => !terms.is_empty(),
+            _ => LogIndex::ZERO < log.unlisted(),
+        };
+        has_entries && *told != Told::Start
+    })
 }
 
 /// Whether a server starts without anything.

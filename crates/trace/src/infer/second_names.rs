@@ -22,17 +22,19 @@ pub(crate) fn replace(
     let logs: ServerSet = reports.iter().map(|report| report.server).collect();
     let shapes: Vec<String> = names.iter().map(|name| shape(name)).collect();
     let all = || (1..=names.len() as u8).map(ServerId::new);
+    let mut claims = claims.to_vec();
+    claims.extend(own_votes(reports, handled));
+    let has_pattern = are_alike(&shapes, mentioned(reports, handled).intersection(logs));
     let is_second = |server: ServerId| {
         ids[index(server)].is_some()
             && !logs.contains(server)
             && logs.iter().all(|log| shapes[index(log)] != shapes[index(server)])
+            && (has_pattern || claims.iter().any(|(_, name)| *name == server))
     };
     let seconds: Vec<ServerId> = all().filter(|server| is_second(*server)).collect();
     if seconds.is_empty() {
         return false;
     }
-    let mut claims = claims.to_vec();
-    claims.extend(own_votes(reports, handled));
     let find = |second: ServerId| {
         let claimed = only(claims.iter().filter(|(_, name)| *name == second).map(|(server, _)| *server));
         let number = only_number(&names[index(second)]);
@@ -132,6 +134,12 @@ pub(crate) fn shape(name: &str) -> String {
     shape
 }
 
+/// Whether the names of these servers have one shape. If even those that are certainly servers don't, another shape is no
+/// sign of a second name.
+pub(crate) fn are_alike(shapes: &[String], servers: ServerSet) -> bool {
+    servers.is_empty() || only(servers.iter().map(|server| &shapes[index(server)])).is_some()
+}
+
 /// The number in a name that has only one.
 pub(crate) fn only_number(name: &str) -> Option<u64> {
     only(name.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse().ok()))
@@ -143,14 +151,26 @@ pub(crate) fn only<T: PartialEq>(mut items: impl Iterator<Item = T>) -> Option<T
     items.all(|item| item == first).then_some(first)
 }
 
+/// The servers that any report names, also as a member.
+pub(crate) fn mentioned(reports: &[Report], handled: &[Handled]) -> ServerSet {
+    let members = reports.iter().filter_map(|report| report.after.members);
+    let named = reports.iter().flat_map(|report| named_in(report, handled)).flatten().collect();
+    members.fold(named, |all, members| all.union(members.all()))
+}
+
 /// Whether a report names this server.
 pub(crate) fn mentions(report: &Report, handled: &[Handled], server: ServerId) -> bool {
+    named_in(report, handled).contains(&Some(server))
+}
+
+/// The other end of a report's message, and its server's vote.
+fn named_in(report: &Report, handled: &[Handled]) -> [Option<ServerId>; 2] {
     let peer = match &report.told {
         Told::Send(letter) => Some(letter.to),
         Told::Handle { message, .. } => Some(handled[message.0 as usize].from),
         Told::Change | Told::Start => None,
     };
-    [peer, report.after.voted_for.flatten()].contains(&Some(server))
+    [peer, report.after.voted_for.flatten()]
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use raft::{ServerId, ServerSet};
 use sim::Report;
 
 use crate::Unclear;
-use crate::infer::second_names::{mentions, only, only_number, own_votes, shape};
+use crate::infer::second_names::{are_alike, mentioned, only, only_number, own_votes, shape};
 use crate::order::merge::{Handled, index};
 use crate::output::remark::Remarks;
 
@@ -20,12 +20,15 @@ pub(crate) fn replace(
 ) -> bool {
     let logs: ServerSet = reports.iter().map(|report| report.server).collect();
     let shapes: Vec<String> = names.iter().map(|name| shape(name)).collect();
-    if logs.iter().all(|server| Some(server) == logs.iter().next() || is_alike(&shapes, server, logs)) {
+    if are_alike(&shapes, logs) {
         return false;
     }
-    let is_mentioned = |server: &ServerId| reports.iter().any(|report| mentions(report, handled, *server));
-    let all: ServerSet = (1..=names.len() as u8).map(ServerId::new).filter(is_mentioned).collect();
+    let all: ServerSet =
+        mentioned(reports, handled).iter().filter(|name| ids[index(*name)].is_some()).collect();
     let mentioned = all.intersection(logs);
+    if !are_alike(&shapes, mentioned) {
+        return false;
+    }
     // If the others use no name that logs events, all servers have two.
     let known = if all.is_empty() { logs } else { mentioned };
     let Some(usual) = known.iter().next() else { return false };
@@ -60,11 +63,6 @@ pub(crate) fn replace(
     }
     reports.retain(|report| !dropped.contains(report.server));
     !labels.is_empty()
-}
-
-/// Whether a name looks like the first one.
-fn is_alike(shapes: &[String], server: ServerId, logs: ServerSet) -> bool {
-    logs.iter().next().is_some_and(|first| shapes[index(first)] == shapes[index(server)])
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Notes which servers a file has, and how it begins and ends, so that files of one run can be found.
 
+use std::collections::BTreeMap;
+
 use raft::Time;
 
 use crate::events::recognize::LoggedEvent;
@@ -9,16 +11,15 @@ use crate::order::joined_files::NO_TIME;
 /// What decides whether a file belongs to another one.
 #[derive(Clone, Default)]
 pub(crate) struct FileOutline {
-    /// The servers that log events.
-    pub(crate) writers: Vec<Writer>,
+    /// The servers that log events, by name.
+    writers: BTreeMap<String, Writer>,
     /// The first and last time.
     pub(crate) span: Option<(Time, Time)>,
 }
 
 /// A server that logs events, and its first and last state.
 #[derive(Clone)]
-pub(crate) struct Writer {
-    pub(crate) name: String,
+struct Writer {
     first: DurableOutline,
     last: DurableOutline,
 }
@@ -52,15 +53,17 @@ impl FileOutline {
                 (fields.server.and_then(json::text).unwrap_or_default(), state)
             }
         };
-        match self.writers.iter_mut().find(|writer| writer.name == name) {
+        match self.writers.get_mut(&*name) {
             Some(writer) if writer.last.term.is_none() || state.term.is_some() => writer.last = state,
             Some(_) => {}
-            None => self.writers.push(Writer { name: name.into_owned(), first: state.clone(), last: state }),
+            None => {
+                drop(self.writers.insert(name.into_owned(), Writer { first: state.clone(), last: state }))
+            }
         }
     }
 
     pub(crate) fn shares_writers(&self, other: &FileOutline) -> bool {
-        self.writers.iter().any(|writer| other.writers.iter().any(|other| writer.name == other.name))
+        self.writers.keys().any(|name| other.writers.contains_key(name))
     }
 
     /// Whether a file can go on where another one ends: in time, and with the state of each server.
@@ -70,18 +73,17 @@ impl FileOutline {
             _ => true,
         };
         is_later
-            && self.writers.iter().all(|writer| {
-                let before = earlier.writers.iter().find(|other| writer.name == other.name);
-                before.is_none_or(|before| writer.first.follows(&before.last))
+            && self.writers.iter().all(|(name, writer)| {
+                earlier.writers.get(name).is_none_or(|before| writer.first.follows(&before.last))
             })
     }
 
     /// Extends the outline by that of a later file.
     pub(crate) fn add(&mut self, later: &FileOutline) {
-        for writer in &later.writers {
-            match self.writers.iter_mut().find(|known| known.name == writer.name) {
+        for (name, writer) in &later.writers {
+            match self.writers.get_mut(name) {
                 Some(known) => known.last = writer.last.clone(),
-                None => self.writers.push(writer.clone()),
+                None => drop(self.writers.insert(name.clone(), writer.clone())),
             }
         }
         self.span = match (self.span, later.span) {

@@ -11,38 +11,40 @@ pub(crate) struct Lines {
     transcoder: Transcoder,
     /// The beginning of the current line.
     line: Vec<u8>,
+    /// Whether a part of the current line was dropped.
+    is_cut: bool,
 }
 
 impl Default for Lines {
     fn default() -> Lines {
         // A program may write all its events as one list.
-        Lines { max_bytes: 1 << 28, transcoder: Transcoder::default(), line: Vec::new() }
+        Lines { max_bytes: 1 << 28, transcoder: Transcoder::default(), line: Vec::new(), is_cut: false }
     }
 }
 
 impl Lines {
-    /// Calls `take` with each line that is complete now, without its line ending.
-    pub(crate) fn push(&mut self, bytes: &[u8], take: &mut impl FnMut(&str)) {
+    /// Calls `take` with each line that is complete now, without its line ending, and with whether its end was dropped.
+    pub(crate) fn push(&mut self, bytes: &[u8], take: &mut impl FnMut(&str, bool)) {
         let bytes = self.transcoder.push(bytes);
         self.cut(&bytes, take);
     }
 
     /// Calls `take` with the last line at EOF, which may have no line ending.
-    pub(crate) fn finish(mut self, take: &mut impl FnMut(&str)) {
+    pub(crate) fn finish(mut self, take: &mut impl FnMut(&str, bool)) {
         let rest = self.transcoder.finish();
         self.cut(&rest, take);
         if !self.line.is_empty() {
-            pass(&self.line, take);
+            pass(&self.line, self.is_cut, take);
         }
     }
 
-    fn cut(&mut self, mut bytes: &[u8], take: &mut impl FnMut(&str)) {
+    fn cut(&mut self, mut bytes: &[u8], take: &mut impl FnMut(&str, bool)) {
         while let Some(end) = memchr::memchr(b'\n', bytes) {
             if self.line.is_empty() {
-                pass(&bytes[..end], take);
+                pass(&bytes[..end], false, take);
             } else {
                 self.keep(&bytes[..end]);
-                pass(&self.line, take);
+                pass(&self.line, std::mem::take(&mut self.is_cut), take);
                 self.line.clear();
             }
             bytes = &bytes[end + 1..];
@@ -52,21 +54,26 @@ impl Lines {
 
     fn keep(&mut self, bytes: &[u8]) {
         let bytes_left = self.max_bytes - self.line.len();
+        self.is_cut |= bytes_left < bytes.len();
         self.line.extend_from_slice(&bytes[..bytes.len().min(bytes_left)]);
     }
 }
 
-fn pass(line: &[u8], take: &mut impl FnMut(&str)) {
+fn pass(line: &[u8], is_cut: bool, take: &mut impl FnMut(&str, bool)) {
     let line = line.strip_suffix(b"\r").unwrap_or(line);
     let is_plain = memchr::memchr2(b'\r', b'\x1b', line).is_none();
     // Checking first is faster.
     let line = str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Cow::Borrowed);
     let line = line.trim_start_matches('\u{FEFF}');
     if is_plain {
-        take(line.trim_end());
+        take(line.trim_end(), is_cut);
     } else {
         // Old programs end lines like this, and new ones show their progress with it.
-        without_colors(line).trim_end().split('\r').for_each(|line| take(line.trim_end()));
+        let plain = without_colors(line);
+        let mut lines = plain.trim_end().split('\r').peekable();
+        while let Some(line) = lines.next() {
+            take(line.trim_end(), is_cut && lines.peek().is_none());
+        }
     }
 }
 
@@ -91,9 +98,9 @@ mod tests {
         for cut in 0..=file.len() {
             let (mut lines, mut found) = (Lines::default(), Vec::new());
             let (start, end) = file.split_at(cut);
-            lines.push(start, &mut |line| found.push(line.to_owned()));
-            lines.push(end, &mut |line| found.push(line.to_owned()));
-            lines.finish(&mut |line| found.push(line.to_owned()));
+            lines.push(start, &mut |line, _| found.push(line.to_owned()));
+            lines.push(end, &mut |line, _| found.push(line.to_owned()));
+            lines.finish(&mut |line, _| found.push(line.to_owned()));
             assert_eq!(found, expected, "cut at {cut}");
         }
     }
@@ -137,9 +144,9 @@ mod tests {
     fn the_end_of_a_very_long_line_is_dropped() {
         let (mut lines, mut found) = (Lines { max_bytes: 5, ..Lines::default() }, Vec::new());
         for chunk in ["abc", "def", "ghi\nj"] {
-            lines.push(chunk.as_bytes(), &mut |line| found.push(line.to_owned()));
+            lines.push(chunk.as_bytes(), &mut |line, is_cut| found.push((line.to_owned(), is_cut)));
         }
-        lines.finish(&mut |line| found.push(line.to_owned()));
-        assert_eq!(found, ["abcde", "j"]);
+        lines.finish(&mut |line, is_cut| found.push((line.to_owned(), is_cut)));
+        assert_eq!(found, [("abcde".to_owned(), true), ("j".to_owned(), false)]);
     }
 }

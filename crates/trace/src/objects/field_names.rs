@@ -126,24 +126,38 @@ impl Names {
         format!("{{\"fields\":{{{}}}}}", pairs.join(","))
     }
 
-    /// Adds the names in a header line (see [`Names::line`]). Returns false if it isn't one.
-    pub(crate) fn add_line(&mut self, line: &str) -> bool {
-        let Some(Ok(names)) = fields_line(line).map(|_| Names::parse(line)) else { return false };
+    /// Adds the names in a header line (see [`Names::line`]). Returns what follows them, if it is one.
+    pub(crate) fn add_line<'a>(&mut self, line: &'a str) -> Option<&'a str> {
+        let names = fields_line(line).and_then(|_| Names::parse(line).ok())?;
         for (field, name) in names.pairs {
             // It was checked when the line was parsed.
             let _ = self.set(field, &name);
         }
-        true
+        json::after_object(line)
+    }
+
+    /// What the log calls the field `server`, without the objects around it.
+    pub(crate) fn server_field(&self) -> &str {
+        let name = self.pairs().find(|(field, _)| *field == "server").map_or("server", |(_, name)| name);
+        name.rsplit('.').next().unwrap_or(name)
     }
 
     /// A line whose events have the known names. `None` if it has no event.
     pub(crate) fn translate(&self, line: &str) -> Option<String> {
         let (mut rest, mut text) = (line, String::new());
-        while let Some((before, event, after)) = self.event(rest) {
-            text = text + before + &event;
-            rest = after;
+        let mut has_event = false;
+        loop {
+            if let Some((before, event, after)) = self.event(rest) {
+                text = text + before + &event;
+                rest = after;
+                has_event = true;
+            } else if let Some(after) = json::after_object(rest) {
+                text += &rest[..rest.len() - after.len()];
+                rest = after;
+            } else {
+                return has_event.then(|| text + rest);
+            }
         }
-        (!text.is_empty()).then(|| text + rest)
     }
 
     /// The first event, and what is around it.

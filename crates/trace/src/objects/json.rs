@@ -61,6 +61,21 @@ pub(crate) fn rest<'a>(object: &'a str, last: &str) -> &'a str {
     object[end..].split_once('}').map_or("", |(_, rest)| rest)
 }
 
+/// What follows the first object in a text. If that object is damaged, the next one may begin inside it.
+pub(crate) fn after_object(text: &str) -> Option<&str> {
+    /// Searching a deep nest again from each of its braces would take quadratic time.
+    const MAX_BRACES: usize = 16;
+    let object = &text[text.find('{')?..];
+    let mut last = &object[..0];
+    if fields(object, |_, value| last = value) {
+        return Some(rest(object, last));
+    }
+    let error = syntax_error(object).map_or(1, |error| error.column);
+    let read = &object[1..object.floor_char_boundary(error).max(1)];
+    let inner = read.rmatch_indices('{').take(MAX_BRACES).last();
+    Some(&object[1 + inner.map_or(read.len(), |(start, _)| start)..])
+}
+
 /// A syntax error in a text that should be an object.
 pub(crate) struct JsonError {
     pub(crate) what: String,
@@ -101,7 +116,28 @@ pub(crate) fn number(value: &str) -> Option<u64> {
         let digits = value.trim_matches('"');
         digits.strip_suffix(".0").unwrap_or(digits).parse()
     };
-    value.parse().or_else(dressed).ok().filter(|number| *number < 1 << 60)
+    value.parse().or_else(dressed).ok().filter(|number| *number <= MAX_NUMBER)
+}
+
+const MAX_NUMBER: u64 = (1 << 60) - 1;
+
+/// The first number in a value that is too large for [`number`].
+pub(crate) fn too_large(value: &str) -> Option<&str> {
+    let is_too_large = |word: &&str| {
+        // JavaScript prints a number from 10^21 on as 1e+21.
+        let (digits, exponent) = word.split_once("e+").unwrap_or((word, "0"));
+        let whole = digits.split_once('.').map_or(digits, |(whole, _)| whole);
+        let is_number = !whole.is_empty() && whole.bytes().all(|byte| byte.is_ascii_digit());
+        is_number && (number(whole).is_none() || number(exponent) > Some(18))
+    };
+    value.split(['[', ']', '{', '}', ',', ':', '"', ' ']).find(is_too_large)
+}
+
+/// The value of the first field with this folded name.
+pub(crate) fn field<'a>(object: &'a str, wanted: &str) -> Option<&'a str> {
+    let mut found = None;
+    fields(object, |name, value| found = found.or((name == wanted).then_some(value)));
+    found
 }
 
 /// An index. Where the first entry has index 0, the one before it is -1, which is [`BEFORE_0`].

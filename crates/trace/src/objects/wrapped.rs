@@ -24,7 +24,7 @@ pub(crate) fn read(line: &str) -> Option<Wrapped<'_>> {
     let object = &line[line.find('{')?..];
     let (mut package, mut stream, mut text, mut is_output) = (None, None, None, false);
     let mut time = None;
-    json::fields(object, |name, value| match name {
+    let is_complete = json::fields(object, |name, value| match name {
         _ if is_time(name, value) => time = Some(value),
         "action" => is_output = value == "\"output\"",
         "package" => package = json::text(value),
@@ -33,6 +33,9 @@ pub(crate) fn read(line: &str) -> Option<Wrapped<'_>> {
         _ if value.starts_with('"') && value.contains("{\\") => text = text.or(Some(value)),
         _ => {}
     });
+    if !is_complete {
+        return None;
+    }
     let is_part = is_output || stream.is_some();
     let text = text.filter(|text| is_part || text.contains("{\\")).and_then(json::text)?;
     let package = package.filter(|_| is_output).unwrap_or_default();

@@ -1,7 +1,9 @@
 //! A parsed log file, and its runs.
 
-use raft::Time;
+use raft::{LogIndex, Time};
+use sim::{Report, SeenLog, Told};
 
+use crate::events::rpc::is_request;
 use crate::{Damage, FoundField, Remark, Unclear};
 
 /// A parsed log file.
@@ -52,7 +54,7 @@ pub struct Run {
     pub trace: sim::Trace,
     /// The faults around the servers, in the scenario language.
     pub faults: Vec<(Time, String)>,
-    /// What isn't understood in its events. At most 20.
+    /// What isn't understood in its events. After 20 kinds, one last remark counts the rest.
     pub remarks: Vec<Remark>,
     /// How its values were read where the log can mean several things: *indexes count from 0*.
     pub taken: Vec<&'static str>,
@@ -84,6 +86,41 @@ impl Run {
         fields.into_iter().filter(|(has, _)| !has).map(|(_, field)| field).collect()
     }
 
+    /// The fields that no event has, although it has decisions. The rules that need them aren't checked.
+    #[must_use]
+    pub fn unlogged(&self) -> Vec<&'static str> {
+        // A server that is alone in its run exchanges no votes or entries.
+        if self.servers.len() == 1 || !self.trace.has_decisions() {
+            return Vec::new();
+        }
+        let has = |is_shown: fn(&Report) -> bool| self.trace.reports().iter().any(is_shown);
+        // A remark says why the field was left out.
+        let is_left_out =
+            |kinds: &[Unclear]| self.remarks.iter().any(|remark| kinds.contains(&remark.unclear));
+        let has_log = has(|report| report.after.log.is_some())
+            || is_left_out(&[Unclear::LogStart, Unclear::DummyEntry, Unclear::FirstIndex]);
+        // The messages show the terms of all entries only if the logs are empty at first.
+        let first_log = self.trace.reports().iter().find_map(|report| report.after.log.as_ref());
+        let has_entry_terms = first_log.is_none_or(|log| log.unlisted() == LogIndex::ZERO)
+            || has(|report| matches!(report.after.log, Some(SeenLog::Terms(_) | SeenLog::Rest { .. })));
+        let has_commit = has(|report| report.after.commit.is_some())
+            || is_left_out(&[Unclear::CommitIndex, Unclear::FirstIndex]);
+        let fields = [
+            (has(|report| report.after.role.is_some()), "state"),
+            (has(|report| report.after.term.is_some()), "currentTerm"),
+            (has(|report| report.after.voted_for.is_some()), "votedFor"),
+            (has_log, "log"),
+            (has_entry_terms, "the terms in log"),
+            (has_commit, "commitIndex"),
+            (has(|report| matches!(report.told, Told::Handle { .. })), "args"),
+            (has(shows_reply), "reply"),
+        ];
+        fields.into_iter().filter(|(has, _)| !has).map(|(_, field)| field).collect()
+    }
+
+    /// The result if no mistake was found, although something besides the remarks wasn't checked.
+    pub const PARTLY_CHECKED: &str = "no mistake found, but not everything was checked";
+
     /// The result if no mistake was found: *every decision follows Raft*.
     #[must_use]
     pub fn verdict(&self) -> String {
@@ -94,10 +131,12 @@ impl Run {
                 lacks.join(", ")
             );
         }
-        let verdict = if self.is_understood() {
-            "every decision follows Raft"
-        } else {
+        let verdict = if !self.is_understood() {
             "no mistake found, but not everything is understood"
+        } else if self.trace.is_partly_checked() {
+            Run::PARTLY_CHECKED
+        } else {
+            "every decision follows Raft"
         };
         verdict.to_owned()
     }
@@ -133,6 +172,10 @@ impl Run {
         }
         named + rest
     }
+}
+
+fn shows_reply(report: &Report) -> bool {
+    matches!(&report.told, Told::Send(letter) if !is_request(&letter.says))
 }
 
 #[cfg(test)]

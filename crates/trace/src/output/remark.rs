@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::runs::event_lines::EventLines;
+
 /// A warning about something in a log that isn't understood, or that is missing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Remark {
@@ -80,6 +82,33 @@ pub enum Unclear {
     Commands,
     /// `commitIndex` seems to count from the snapshot.
     CommitIndex,
+    /// It isn't clear whether the list in `log` begins with a dummy entry.
+    DummyEntry,
+    /// A number is above the limit.
+    TooLarge {
+        /// The field.
+        field: &'static str,
+        /// The number.
+        found: String,
+    },
+    /// A log has more entries than a replay can hold.
+    LongLog,
+    /// A line is so long that its end is dropped.
+    LongLine,
+    /// An event has `args` or `reply`, but doesn't name its RPC.
+    NoRpc,
+    /// A message of etcd/raft has this type, for which no rule is checked.
+    Message(String),
+    /// Nothing shows to which entries the commands belong.
+    CommandIndexes,
+    /// A command is nested so deeply that it isn't compared completely.
+    DeepCommand,
+    /// The clients' answers can depend on writes that the run doesn't have.
+    Answers,
+    /// The run continues another one, which had no room for more servers.
+    Continued,
+    /// There are more kinds of remarks than are listed.
+    More,
 }
 
 impl Unclear {
@@ -170,6 +199,56 @@ impl fmt::Display for Unclear {
                 f,
                 "it isn't clear whether indexes count from 0 or 1, so they aren't checked. Give the first entry index 1"
             ),
+            Unclear::DummyEntry => write!(
+                f,
+                "it isn't clear whether “log” begins with a dummy entry, so it isn't checked. Include more events, such \
+                 as an election or new entries"
+            ),
+            Unclear::TooLarge { field, found } => write!(
+                f,
+                "{found} in “{field}” is too large, so it isn't checked. The limit is 2^60 − 1, and 2^32 − 1 for a count \
+                 of entries. Look for an unsigned number that went below 0"
+            ),
+            Unclear::LongLog => write!(
+                f,
+                "“log” is more than {},000 entries ahead of the shortest log in this run, so it isn't checked. Open \
+                 this part of the trace on its own",
+                sim::Trace::MAX_ENTRIES / 1_000
+            ),
+            Unclear::LongLine => {
+                write!(
+                    f,
+                    "this line is longer than 256 MiB, so its end isn't read. Write each event as one line"
+                )
+            }
+            Unclear::NoRpc => {
+                write!(
+                    f,
+                    "this event has “args” or “reply”, but no “event”, so its RPC isn't checked. Add the field"
+                )
+            }
+            Unclear::Message(kind) => write!(f, "messages of the type “{kind}” aren't checked"),
+            Unclear::CommandIndexes => write!(
+                f,
+                "the commands aren't checked from here on, because “log” may lack its first entries. Include the \
+                 beginning of the run"
+            ),
+            Unclear::DeepCommand => {
+                write!(
+                    f,
+                    "a command has more than 16 levels, and the deeper ones aren't checked. Log a hash instead"
+                )
+            }
+            Unclear::Answers => write!(
+                f,
+                "the clients' answers aren't checked, because they may depend on writes outside this run. Include each \
+                 run from its start, after a line with “run”"
+            ),
+            Unclear::Continued => write!(
+                f,
+                "the trace is cut here to make room for new servers, so no decision is checked against earlier lines"
+            ),
+            Unclear::More => write!(f, "more isn't understood from here on. Fix the other remarks to see it"),
         }
     }
 }
@@ -191,7 +270,7 @@ fn example(field: &str) -> &'static str {
 pub(crate) struct Remarks {
     all: Vec<Remark>,
     /// The last line with an ignored field.
-    ignored: u32,
+    ignored: Option<u32>,
 }
 
 impl Remarks {
@@ -208,7 +287,16 @@ impl Remarks {
         match known {
             Some(position) => self.all[position].count += count,
             None if self.all.len() < Remarks::MAX => self.all.push(Remark { unclear, count, line }),
-            None => {}
+            // Only what may hide a decision has to be mentioned.
+            None if !unclear.hides_decisions() => {}
+            None if unclear == Unclear::More => self.all.push(Remark { unclear, count, line }),
+            None => self.add_all(line, count, Unclear::More),
+        }
+    }
+
+    pub(crate) fn extend(&mut self, other: &Remarks) {
+        for Remark { unclear, count, line } in &other.all {
+            self.add_all(*line, *count, unclear.clone());
         }
     }
 
@@ -220,19 +308,22 @@ impl Remarks {
         });
         match known {
             Some((names, count)) => {
-                *count += u32::from(self.ignored != line);
-                if names.len() < Remarks::MAX && !names.iter().any(|known| known == name) {
-                    names.push(name.to_owned());
+                *count += u32::from(self.ignored != Some(line));
+                if names.len() <= Remarks::MAX && !names.iter().any(|known| known == name) {
+                    names.push(if names.len() < Remarks::MAX { name } else { "and more" }.to_owned());
                 }
             }
             None => self.add(line, Unclear::Ignored(vec![name.to_owned()])),
         }
-        self.ignored = line;
+        self.ignored = Some(line);
     }
 
     /// The remarks in the order of their lines.
-    pub(crate) fn finish(mut self) -> Vec<Remark> {
+    pub(crate) fn finish(mut self, lines: &EventLines) -> Vec<Remark> {
         self.all.sort_by_key(|remark| remark.line);
+        for remark in &mut self.all {
+            remark.line = lines.line(remark.line);
+        }
         self.all
     }
 }
@@ -324,9 +415,9 @@ mod tests {
     }
 
     #[test]
-    fn an_event_without_an_end_is_reported_unless_it_is_the_last_one() {
+    fn an_event_without_an_end_is_reported() {
         let cut = "this event isn't valid JSON: its end is missing. Write each event as one line";
-        check_remarks("{\"server\":1}\n{\"server\":1,\"ti", "");
+        check_remarks("{\"server\":1}\n{\"server\":1,\"ti", &format!("2: {cut}"));
         check_remarks("{\"server\":1,\"ti\n{\"server\":1}", &format!("1: {cut}"));
         check_remarks("{\"server\":1,\"ti{\"server\":2}me\":1}", &format!("1: {cut}"));
         check_remarks("{\"server\":1}{\"server\":2,\n\"time\":1}\n{\"server\":1}", &format!("1: {cut}"));

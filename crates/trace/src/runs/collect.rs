@@ -11,6 +11,7 @@ use crate::objects::wrapped::{self, Wrapped};
 use crate::output::problem;
 use crate::output::remark::Remarks;
 use crate::runs::draft::Draft;
+use crate::runs::event_lines::EventLines;
 use crate::runs::groups::GroupDrafts;
 use crate::{Damage, Names, Problem, Run, Source, Unclear};
 
@@ -25,8 +26,7 @@ pub(crate) struct Runs {
     /// The first line that isn't empty, and its beginning.
     pub(crate) first: Option<(u32, String)>,
     pub(crate) damaged: Option<Damage>,
-    /// A line with an event that has no end.
-    cut: Option<u32>,
+    pub(crate) event_lines: EventLines,
     pub(crate) problem: Option<Problem>,
     /// What the log calls its fields.
     pub(crate) names: Names,
@@ -50,14 +50,16 @@ struct UnfinishedText {
 }
 
 impl Runs {
-    /// Takes a line, which may be a list of events. Then each event counts as a line.
-    pub(crate) fn take(&mut self, line: &str) {
-        let before = self.lines;
-        if line.starts_with("[{") {
+    /// Takes a line, which may be a list of events. Then each event counts as a line. `is_cut` is whether its end was
+    /// dropped.
+    pub(crate) fn take(&mut self, line: &str, is_cut: bool) {
+        if is_list(line) {
             json::items(line, |event| self.take_line(event));
-        }
-        if self.lines == before {
+        } else {
             self.take_line(line);
+        }
+        if is_cut {
+            self.note_unread(Unclear::LongLine);
         }
     }
 
@@ -111,51 +113,74 @@ impl Runs {
         self.lines = now;
     }
 
-    fn take_whole(&mut self, line: &str) {
-        if self.names.add_line(line) {
-            return self.note("the line “fields” says what the fields mean");
+    /// Takes everything in a line. Some programs write the end of a line separately, so that another thread's event can
+    /// come first, and others write no line ends at all.
+    fn take_whole(&mut self, mut line: &str) {
+        let mut is_used = false;
+        while let Some(rest) = self.names.add_line(line) {
+            self.note("the line “fields” says what the fields mean");
+            (line, is_used) = (rest, true);
         }
         let translated = if self.names.is_empty() { None } else { self.names.translate(line) };
         let line = translated.as_deref().unwrap_or(line);
-        let Some(Recognized { what, before, after }) = recognize::read(line) else {
-            return self.take_other(line);
-        };
+        // The text after the last thing that was taken, and the part of it that wasn't searched yet.
+        let (mut unused, mut rest) = (line, line);
+        while self.problem.is_none() {
+            // An object before the one that is found may have an event inside a string.
+            let is_first = |found: &Recognized<'_>| wrapped::read(found.before).is_none();
+            if let Some(Recognized { what, before, after }) = recognize::read(rest).filter(is_first) {
+                self.note_syntax_error(&unused[..unused.len() - rest.len() + before.len()]);
+                let next = &after[after.find('{').unwrap_or(after.len())..];
+                if !is_used && next.is_empty() && matches!(what, LineContent::NoServer) {
+                    self.skipped += 1;
+                }
+                self.take_content(what, &rest[..rest.len() - next.len()]);
+                (unused, rest, is_used) = (next, next, true);
+                continue;
+            }
+            let Some(after) = json::after_object(rest) else { break };
+            if let Some(wrapped) = wrapped::read(rest) {
+                self.note_syntax_error(&unused[..unused.len() - rest.len()]);
+                self.take_wrapped(wrapped);
+                (unused, is_used) = (after, true);
+            }
+            rest = after;
+        }
+        if is_used {
+            self.note_syntax_error(unused);
+        } else {
+            self.take_other(line);
+        }
+    }
+
+    /// Takes one thing in a line, which was read from this text.
+    fn take_content(&mut self, what: LineContent<'_>, text: &str) {
         match what {
             LineContent::Run { name, size } => self.start_run(Draft::new(name, size)),
             LineContent::Title(name) => self.start_titled(name),
             LineContent::Event(event) => {
-                self.fields.note(line);
-                self.note_syntax_error(before);
-                self.take_event(&event);
-                let has_one_group = self.take_rest(after, event.group());
-                if has_one_group {
-                    self.current.kept.add(self.lines, line);
-                } else {
-                    self.current.kept.drop_line(self.lines);
-                }
+                self.fields.note(text);
+                self.take_event(&event, text);
             }
             LineContent::External(fields) => {
-                self.current.line = self.lines;
+                let ordinal = self.event_lines.add(self.lines);
+                self.current.line = ordinal;
                 let at = self.current.time(fields.time);
                 self.current.value("done", fields.done, |draft, _| {
-                    draft.external.push((at, surroundings::read(&fields)?));
+                    draft.external.push((ordinal, at, surroundings::read(&fields)?));
                     Some(())
                 });
-                self.current.kept.add(self.lines, line);
+                self.current.kept.add(ordinal, text);
             }
             LineContent::NoServer => {
-                self.fields.note(line);
-                self.skipped += 1;
-                self.current.remarks.add(self.lines, Unclear::NoServer);
+                self.fields.note(text);
+                self.note_unread(Unclear::NoServer);
             }
         }
     }
 
-    /// Takes a line without an event. It may have one inside a text, or its beginning.
+    /// Takes a line without an event. It may have the beginning of one.
     fn take_other(&mut self, line: &str) {
-        if let Some(wrapped) = wrapped::read(line) {
-            return self.take_wrapped(wrapped);
-        }
         self.multiline = MultilineObject::begin(self.lines, line);
         if self.multiline.is_none() {
             self.fields.note(line);
@@ -191,7 +216,6 @@ impl Runs {
             self.take_whole(text.trim_end());
         }
         self.source.clear();
-        self.cut = None;
     }
 
     /// Notes how the log is read, if that isn't what `docs/trace.md` describes.
@@ -201,50 +225,38 @@ impl Runs {
         }
     }
 
-    /// Takes what follows an event in its line. Some programs write the end of a line separately, so that another
-    /// thread's event can come first. Returns whether all are of this group.
-    fn take_rest(&mut self, mut rest: &str, group: Option<String>) -> bool {
-        let mut has_one_group = true;
-        while let Some(Recognized { what: LineContent::Event(event), before, after }) = recognize::read(rest)
-        {
-            self.note_syntax_error(before);
-            self.take_event(&event);
-            has_one_group &= event.group() == group;
-            rest = after;
-        }
-        self.note_syntax_error(rest);
-        has_one_group
+    /// Notes something in the current line that may be an event of any group.
+    fn note_unread(&mut self, unclear: Unclear) {
+        let ordinal = self.event_lines.add(self.lines);
+        self.current.unread.add(ordinal, unclear);
     }
 
     fn skip(&mut self, line: &str) {
         self.skipped += 1;
-        if let Some(error) = self.note_syntax_error(line).filter(|_| self.damaged.is_none()) {
+        if let Some(error) = self.note_syntax_error(line)
+            && !error.is_cut
+            && self.damaged.is_none()
+        {
             let why = format!("{} at character {}", error.what, error.column);
             self.damaged = Some(Damage { line: self.lines, why });
         }
     }
 
-    /// Notes an event in this text that isn't valid JSON. One without an end is only a problem if others follow in the
-    /// same run.
+    /// Notes an event in this text that isn't valid JSON.
     fn note_syntax_error(&mut self, text: &str) -> Option<JsonError> {
-        let error = recognize::syntax_error(text)?;
-        if error.is_cut {
-            self.cut = Some(self.lines);
-            return None;
-        }
-        self.current.remarks.add(self.lines, Unclear::Damaged(error.what.clone()));
+        let error = recognize::syntax_error(text, self.names.server_field())?;
+        let why = if error.is_cut { "its end is missing" } else { &error.what };
+        self.note_unread(Unclear::Damaged(why.to_owned()));
         Some(error)
     }
 
-    fn take_event(&mut self, event: &LoggedEvent) {
+    fn take_event(&mut self, event: &LoggedEvent, text: &str) {
         if self.events == problem::MAX_EVENTS {
             self.problem = Some(Problem::TooManyEvents { line: self.lines });
             return;
         }
         self.events += 1;
-        if let Some(line) = self.cut.take() {
-            self.current.remarks.add(line, Unclear::Damaged("its end is missing".to_owned()));
-        }
+        let ordinal = self.event_lines.add(self.lines);
         let group = event.group();
         if let Some((field, _)) = group.as_ref().and_then(|group| group.split_once(' ')) {
             self.note(&format!("“{field}” is the Raft group"));
@@ -255,8 +267,10 @@ impl Runs {
         }
         if event.overfills(&self.current) {
             self.start_part();
+            self.current.remarks.add(ordinal, Unclear::Continued);
         }
-        event.add_to(&mut self.current, self.lines);
+        event.add_to(&mut self.current, ordinal);
+        self.current.kept.add(ordinal, text);
         if let Some(report) = self.current.reports.last() {
             self.outline.note(event, report.at);
         }
@@ -305,16 +319,20 @@ impl Runs {
     }
 
     fn end_run(&mut self, draft: Draft) -> Remarks {
-        self.cut = None;
         if draft.is_empty() {
             return draft.remarks;
         }
         if self.problem.is_none() {
-            match draft.finish() {
+            match draft.finish(&self.event_lines) {
                 Ok(runs) => self.finished.extend(runs),
                 Err(problem) => self.problem = Some(problem),
             }
         }
         Remarks::default()
     }
+}
+
+/// Whether a line is a list of objects, and has nothing else.
+fn is_list(line: &str) -> bool {
+    line.starts_with("[{") && serde_json::from_str::<&serde_json::value::RawValue>(line).is_ok()
 }

@@ -5,11 +5,12 @@ use sim::{Letter, MessageId, Report, Told, Trace};
 
 use crate::events::commands::Commands;
 use crate::events::etcd::known::EtcdServer;
-use crate::events::surroundings::{self, External};
+use crate::events::surroundings::{self, External, LoggedExternal};
 use crate::events::term_lists::TermListCache;
 use crate::events::time::TimeReader;
 use crate::infer::first_index::count_from_1;
 use crate::infer::log_offsets::name_entries;
+use crate::infer::long_logs::leave_out_long_logs;
 use crate::infer::relative_commits::{first_relative_commit, leave_out_commits};
 use crate::infer::{changed_addresses, run_starts, second_names, server_labels};
 use crate::objects::json;
@@ -17,6 +18,7 @@ use crate::order::arrange::in_order;
 use crate::order::joined_files::{NO_TIME, by_time};
 use crate::order::merge::{Handled, index};
 use crate::output::remark::Remarks;
+use crate::runs::event_lines::EventLines;
 use crate::runs::kept_lines::KeptLines;
 use crate::runs::servers::NamedServers;
 use crate::{Problem, Run, Unclear};
@@ -38,17 +40,20 @@ pub(crate) struct Draft {
     pub(crate) reports: Vec<Report>,
     handled: Vec<Handled>,
     /// What happened around the servers. If the file has several runs without names, nobody knows to which it belongs.
-    pub(crate) external: Vec<(Time, External)>,
+    pub(crate) external: Vec<LoggedExternal>,
     clock: TimeReader,
     /// The first event without a time, and their number.
     untimed: Option<(u32, u32)>,
     pub(crate) lists: TermListCache,
     pub(crate) commands: Commands,
-    /// The line that is being read.
+    /// The ordinal of the event that is being read (see [`EventLines`]).
     pub(crate) line: u32,
+    pub(crate) event_count: usize,
     /// The lines with events.
     pub(crate) kept: KeptLines,
     pub(crate) remarks: Remarks,
+    /// The remarks about events that can't be read, which may belong to any group.
+    pub(crate) unread: Remarks,
     /// Servers, and by which other names they call themselves.
     pub(crate) claims: Vec<(ServerId, ServerId)>,
     /// For traces of etcd/raft.
@@ -114,11 +119,18 @@ impl Draft {
     ) -> Option<T> {
         let value = value.filter(|value| *value != "null")?;
         let read = read(self, value);
-        if read.is_none() {
+        if read.is_none() && (["time", "done"].contains(&field) || !self.note_too_large(field, value)) {
             let found = value.trim_matches('"').chars().take(40).collect();
             self.remark(Unclear::Value { field, found });
         }
         read
+    }
+
+    /// Notes the first number in a value that is above the limit. Returns whether there is one.
+    pub(crate) fn note_too_large(&mut self, field: &'static str, value: &str) -> bool {
+        let Some(number) = json::too_large(value) else { return false };
+        self.remark(Unclear::TooLarge { field, found: number.chars().take(40).collect() });
+        true
     }
 
     pub(crate) fn time(&mut self, value: Option<&str>) -> Time {
@@ -131,7 +143,8 @@ impl Draft {
     }
 
     /// Ends the draft. Unless a line says so, a run begins where all servers start in term 0 again.
-    pub(crate) fn finish(mut self) -> Result<Vec<Run>, Problem> {
+    pub(crate) fn finish(mut self, lines: &EventLines) -> Result<Vec<Run>, Problem> {
+        self.remarks.extend(&self.unread);
         self.note_untimed();
         // The names in etcd's traces are all of the same kind.
         if self.etcd_servers.is_empty() {
@@ -140,12 +153,12 @@ impl Draft {
         let runs = if self.may_have_runs { run_starts::runs(&self.reports) } else { None };
         let (name, size) = (self.name.clone(), self.servers.size);
         let (servers, ids) = std::mem::take(&mut self.servers).finish(&name)?;
-        let Some(runs) = runs else { return Ok(vec![self.finish_run(servers, &ids)]) };
+        let Some(runs) = runs else { return Ok(vec![self.finish_run(servers, &ids, lines)]) };
         let finish = |part: Draft| {
             let mut part = Draft { name: name.clone(), ..part };
             part.servers.size = size;
             let (servers, ids) = std::mem::take(&mut part.servers).finish(&name)?;
-            Ok(part.finish_run(servers, &ids))
+            Ok(part.finish_run(servers, &ids, lines))
         };
         self.split(&runs, &names_by_id(&servers, &ids)).into_iter().map(finish).collect()
     }
@@ -186,27 +199,39 @@ impl Draft {
         let (name, is_one_run, may_have_runs) = (self.name.clone(), self.is_one_run, self.may_have_runs);
         let (source, group) = (self.source.clone(), self.group.clone());
         let (servers, ids) = std::mem::take(&mut self.servers).finish(&name)?;
+        let external = std::mem::take(&mut self.external);
         let mut parts = std::mem::take(self).split(&runs, &names_by_id(&servers, &ids));
         let starts = parts.pop().unwrap_or_default();
-        *self = Draft { name, is_one_run, may_have_runs, ..parts.pop().unwrap_or_default() };
+        *self = Draft { name, is_one_run, may_have_runs, external, ..parts.pop().unwrap_or_default() };
         (self.servers.size, self.source, self.group) = (size, source.clone(), group.clone());
         Ok(Draft { remarks: Remarks::default(), source, group, ..starts })
     }
 
     /// Divides the draft into runs. `runs` has the number of each report's run, and `names` the name of each server.
     fn split(self, runs: &[u32], names: &[String]) -> Vec<Draft> {
-        let Draft { reports, handled, clock, kept, remarks, commands, .. } = self;
+        let Draft { reports, handled, external, clock, kept, mut remarks, commands, event_count, .. } = self;
+        if let Some(line) = surroundings::first_client(&external) {
+            remarks.add(line, Unclear::Answers);
+        }
         let mut parts: Vec<Draft> = Vec::new();
         parts.resize_with(runs.iter().max().map_or(0, |last| *last as usize + 1), Draft::default);
         for (report, run) in reports.into_iter().zip(runs) {
             parts[*run as usize].adopt(report, &handled, names);
         }
-        for part in &mut parts {
-            let lines: Vec<u32> = part.reports.iter().map(|report| report.line).collect();
+        // The events without a report count for the first part.
+        let mut uncounted = event_count;
+        for part in parts.iter_mut().rev() {
+            let mut lines: Vec<u32> = part.reports.iter().map(|report| report.line).collect();
+            lines.dedup();
+            part.event_count = lines.len();
+            uncounted -= lines.len();
             part.kept = kept.part(&lines);
             part.remarks = remarks.clone();
             part.clock = clock;
             part.commands = commands.clone();
+        }
+        if let Some(first) = parts.first_mut() {
+            first.event_count += uncounted;
         }
         parts
     }
@@ -234,13 +259,14 @@ impl Draft {
     }
 
     /// Puts the reports of one run in order.
-    fn finish_run(self, servers: Vec<String>, ids: &[Option<ServerId>]) -> Run {
+    fn finish_run(self, servers: Vec<String>, ids: &[Option<ServerId>], lines: &EventLines) -> Run {
         let commands = self.commands;
         let Draft {
             name,
             mut reports,
             mut handled,
-            external,
+            mut external,
+            event_count,
             clock,
             mut lists,
             kept,
@@ -264,6 +290,13 @@ impl Draft {
             }
             short_restart = name_entries(&mut reports, &handled, &mut lists, &mut remarks);
         }
+        leave_out_long_logs(&mut reports, &mut remarks);
+        if let Some(line) = surroundings::first_client(&external)
+            && run_starts::lacks_earlier_entries(&reports)
+        {
+            remarks.add(line, Unclear::Answers);
+            external.retain(|(.., what)| !matches!(what, External::Client(_)));
+        }
         let id = |server: ServerId| ids[index(server)];
         for report in &mut reports {
             rename(report, |server| id(server).unwrap_or(server));
@@ -277,11 +310,14 @@ impl Draft {
         let is_timed = reports.iter().all(|report| report.at != NO_TIME);
         let begin = reports.iter().map(|report| report.at).min().unwrap_or_default();
         let (faults, clients) = surroundings::since(begin, external);
-        let commands = commands.finish(&reports, &handled);
+        let commands = commands.finish(&reports, &handled, &mut remarks);
         let trace = Trace::new(in_order(reports, handled, is_timed));
         let trace =
             trace.with_surroundings(clients).with_commands(commands).with_short_restart(short_restart);
-        Run { name, servers, trace: kept.add_to(trace), faults, remarks: remarks.finish(), taken }
+        let trace = kept.add_to(trace.with_line_numbers(&|ordinal| lines.line(ordinal)), lines);
+        let mut run = Run { name, servers, trace, faults, remarks: remarks.finish(lines), taken };
+        run.note_coverage(event_count);
+        run
     }
 }
 

@@ -3,8 +3,9 @@
 use sim::{LogLine, Trace};
 
 use crate::objects::json::{self, JsonError};
+use crate::runs::event_lines::EventLines;
 
-/// The lines that have an event, as long as a run may fit into a scenario.
+/// The text of each event, by its ordinal, as long as a run may fit into a scenario.
 pub(crate) struct KeptLines {
     lines: Vec<LogLine>,
     /// How many bytes still fit.
@@ -36,7 +37,8 @@ impl KeptLines {
         let text = &line[line.find('{').unwrap_or_default()..];
         let fits = text.len() <= KeptLines::MAX_LINE && text.len() + KeptLines::VERB <= self.bytes_left;
         if !fits {
-            return self.drop_line(number);
+            *self = KeptLines { lines: Vec::new(), bytes_left: 0, dropped: Some(number) };
+            return;
         }
         self.bytes_left -= text.len() + KeptLines::VERB;
         // Between the values of an object, a line end is only a space.
@@ -45,26 +47,29 @@ impl KeptLines {
         self.lines.push(LogLine { number, text: text.trim_end().into() });
     }
 
-    /// Notes that this line can't be kept.
-    pub(crate) fn drop_line(&mut self, number: u32) {
-        *self = KeptLines { lines: Vec::new(), bytes_left: 0, dropped: Some(number) };
-    }
-
     /// Only these lines, which are in order.
     pub(crate) fn part(&self, numbers: &[u32]) -> KeptLines {
-        let is_part = |line: &&LogLine| numbers.binary_search(&line.number).is_ok();
+        let find = |number: &u32| self.lines.binary_search_by_key(number, |line| line.number).ok();
         let dropped = self.dropped.filter(|dropped| numbers.first() <= Some(dropped));
         KeptLines {
-            lines: self.lines.iter().filter(is_part).cloned().collect(),
+            lines: numbers.iter().filter_map(find).map(|position| self.lines[position].clone()).collect(),
             bytes_left: KeptLines::MAX,
             dropped,
         }
     }
 
     /// The trace with its lines, unless they are too long for a scenario.
-    pub(crate) fn add_to(self, trace: Trace) -> Trace {
-        let bytes: usize = self.lines.iter().map(|line| line.text.len() + KeptLines::VERB).sum();
-        if self.dropped.is_none() && bytes <= KeptLines::MAX { trace.with_lines(self.lines) } else { trace }
+    pub(crate) fn add_to(self, trace: Trace, event_lines: &EventLines) -> Trace {
+        let line_of = |event: &LogLine| event_lines.line(event.number);
+        let join = |events: &[LogLine]| LogLine {
+            number: line_of(&events[0]),
+            text: events.iter().map(|event| &*event.text).collect::<String>().into(),
+        };
+        let lines: Vec<LogLine> =
+            self.lines.chunk_by(|one, next| line_of(one) == line_of(next)).map(join).collect();
+        let bytes: usize = lines.iter().map(|line| line.text.len() + KeptLines::VERB).sum();
+        let fits = bytes <= KeptLines::MAX && lines.iter().all(|line| line.text.len() <= KeptLines::MAX_LINE);
+        if self.dropped.is_none() && fits { trace.with_lines(lines) } else { trace }
     }
 }
 

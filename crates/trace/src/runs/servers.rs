@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use raft::{ServerId, ServerSet, Term};
 
 use crate::Problem;
+use crate::objects::json::FoldedWord;
 
 /// The most servers that a run can have.
 const MAX: usize = 9;
@@ -18,6 +19,8 @@ pub(crate) struct NamedServers {
     /// All that were members at some time, and whether a configuration was without one of them later.
     members: ServerSet,
     some_have_left: bool,
+    /// Whether there were more names than numbers, so that some share one.
+    has_overflowed: bool,
 }
 
 struct NamedServer {
@@ -47,6 +50,8 @@ impl NamedServers {
             // `finish` rejects so many servers anyway.
             if self.known.len() < usize::from(ServerId::MAX) {
                 self.known.push(NamedServer { name: name.to_owned(), is_certain: false, term: Term::ZERO });
+            } else {
+                self.has_overflowed = true;
             }
             self.known.len() - 1
         });
@@ -95,7 +100,7 @@ impl NamedServers {
     ) -> Result<(Vec<String>, Vec<Option<ServerId>>), Problem> {
         let servers = self.known.iter().filter(|server| self.is_server(server)).count();
         let silent = self.size.unwrap_or(0).saturating_sub(servers as u64).min(64) as usize;
-        let is_too_many = MAX < servers + silent;
+        let is_too_many = MAX < servers + silent || self.has_overflowed;
         let (names, ids) = self.numbered(if is_too_many { 0 } else { silent });
         if is_too_many { Err(Problem::TooManyServers { run: run.clone(), names }) } else { Ok((names, ids)) }
     }
@@ -117,7 +122,8 @@ impl NamedServers {
         (names, ids)
     }
 
-    /// Before they have voted, programs log a number that no server has: 0 where servers count from 1, or a very high one.
+    /// Before they have voted, programs log a name that no server has: 0 where servers count from 1, a negative or very
+    /// high number, or a word such as `None`.
     fn is_server(&self, server: &NamedServer) -> bool {
         const FAR: u64 = 100;
         let number = |server: &NamedServer| server.name.parse::<u64>().ok();
@@ -128,7 +134,10 @@ impl NamedServers {
             let is_highest = 127 <= number && number & number.wrapping_add(1) == 0;
             is_highest || certain.all(|other| other.is_some_and(|other| other.saturating_add(FAR) <= number))
         };
-        server.is_certain || !["", "0"].contains(&&*server.name) && !is_far()
+        let is_none = ["", "0"].contains(&&*server.name)
+            || server.name.starts_with('-')
+            || ["none", "nil", "null"].contains(&&*FoldedWord::new(&server.name));
+        server.is_certain || !is_none && !is_far()
     }
 }
 

@@ -10,7 +10,7 @@ use super::damage::{self, without_field};
 use super::scribe::{self, Kind, Numbers};
 
 /// The flaws that short random runs show. The others concern clients, timers, members or a slow disk, are rare, or need snapshots.
-const FLAWS: [Flaw; 11] = [
+pub(super) const FLAWS: [Flaw; 11] = [
     Flaw::VoteTwice,
     Flaw::ForgetTerm,
     Flaw::SkipElectionRestriction,

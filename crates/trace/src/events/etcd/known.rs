@@ -64,11 +64,7 @@ impl EtcdServer {
             self.members = members(state.conf, servers);
         }
         Seen {
-            role: state.role.as_deref().and_then(|role| match role {
-                // It asks whether it could win, but hasn't entered the next term.
-                "StatePreCandidate" => Some(SeenRole::Follower),
-                _ => role_named(role),
-            }),
+            role: state.role.as_deref().and_then(role),
             term: state.term.map(Term),
             voted_for: state.vote.as_deref().map(|vote| (vote != "0").then(|| servers.voted_for(vote))),
             log: state.last.map(|last| SeenLog::Last(LogIndex(last))),
@@ -203,6 +199,14 @@ impl EtcdServer {
                 request.log = None;
             }
         }
+    }
+}
+
+pub(super) fn role(name: &str) -> Option<SeenRole> {
+    match name {
+        // It asks whether it could win, but hasn't entered the next term.
+        "StatePreCandidate" => Some(SeenRole::Follower),
+        _ => role_named(name),
     }
 }
 

@@ -12,7 +12,7 @@ use crate::runs::servers::NamedServers;
 /// A message. The fields have the names in the trace.
 #[derive(Default)]
 pub(super) struct EtcdMessage<'a> {
-    kind: Cow<'a, str>,
+    pub(super) kind: Cow<'a, str>,
     pub(super) term: Term,
     from: Option<Cow<'a, str>>,
     to: Option<Cow<'a, str>>,
@@ -24,13 +24,17 @@ pub(super) struct EtcdMessage<'a> {
 }
 
 impl<'a> EtcdMessage<'a> {
-    /// Reads a message, or returns `None` if a field is missing, because anything could stand there.
+    /// Reads a message, or returns `None` if a field is missing or invalid, because anything could stand there.
     pub(super) fn read(object: &'a str) -> Option<EtcdMessage<'a>> {
         const FIELDS: usize = 9;
         let (mut message, mut found) = (EtcdMessage::default(), 0);
         json::fields(object, |field, value| {
             found += 1;
-            let number = || json::number(value).unwrap_or_default();
+            let mut number = || {
+                let number = json::number(value);
+                found -= usize::from(number.is_none());
+                number.unwrap_or_default()
+            };
             match field {
                 "type" => message.kind = json::text(value).unwrap_or_default(),
                 "term" => message.term = Term(number()),
@@ -44,7 +48,7 @@ impl<'a> EtcdMessage<'a> {
                 _ => found -= 1,
             }
         });
-        (found == FIELDS).then_some(message)
+        (found == FIELDS && message.from.is_some() && message.to.is_some()).then_some(message)
     }
 
     /// The sender and the receiver. Servers send messages to themselves, too.
