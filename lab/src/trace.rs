@@ -1,13 +1,13 @@
 //! The `trace` command: replays the logs of another implementation, and names its first wrong decision.
 
 use clap::Args;
-use experiment::{Experiment, MarkKind, TimelineMark};
+use experiment::{Experiment, MarkKind, Timeline, TimelineMark};
 use raft::{ServerId, Time};
-use scenario::{Scenario, Sentence};
+use scenario::{Scenario, Sentence, TraceCoverage};
 use serde::Serialize;
 use trace::{File, Names, Opened, Problem, Run};
 
-use crate::files::read_log;
+use crate::files::{Content, read_content};
 use crate::platform::Platform;
 use crate::terminal::{Style, Terminal, sanitize};
 
@@ -17,13 +17,15 @@ It replays the log of another implementation of Raft (docs/trace.md), and names 
 Raft doesn't allow. Files of one run are read together: one for each server, or raft.log and raft.log.1.
 
 With --json, each object has:
-  file, run?, servers (their names, S1 first), events, skipped (other lines in the file),
+  file, run?, servers (their names, S1 first), events (those of the servers),
+  skipped (other lines in the file), all_checked (whether the result covers every decision),
   mistakes    [{line, file?, server, at_us, headline, detail, section, rule}]: the first 20, in order
   suspicious? the same, with unless and settle: the first of each kind that is wrong, unless something
               happened that the log doesn't show
   harmless?   like mistakes: the first of each kind that has the effect of a lost message
   violations  [{property, detail, at_us}]
   remarks     [{line, file?, count, text}]: what isn't understood, and what to write instead
+  unchecked?  [text]: what else wasn't checked
   taken       [text]: what the log was taken for
   lacks       [field]: what the events lack, if no decision was read
 A file that can't be read has only file, problem and fields [{name, example, likely?}].
@@ -60,6 +62,7 @@ struct TraceJson<'a> {
     servers: &'a [String],
     events: usize,
     skipped: u32,
+    all_checked: bool,
     mistakes: Vec<MistakeJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     suspicious: Vec<SuspicionJson>,
@@ -67,6 +70,8 @@ struct TraceJson<'a> {
     harmless: Vec<MistakeJson>,
     violations: Vec<TraceViolationJson>,
     remarks: Vec<RemarkJson>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unchecked: &'a [String],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     taken: Vec<&'a str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -129,30 +134,36 @@ struct FieldJson<'a> {
 /// Replays the files, and returns whether all runs follow Raft.
 pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> bool {
     let mut is_success = true;
-    let mut files: Vec<(&str, Vec<u8>)> = Vec::new();
+    let mut files: Vec<(&str, Content)> = Vec::new();
     for name in &options.files {
-        match read_log(name, platform) {
-            Ok(bytes) => files.push((name, bytes)),
+        match read_content(name, platform) {
+            Ok(content) => files.push((name, content)),
             Err(problem) => {
                 is_success = false;
                 print_unreadable(name, &problem, &[], options.json, terminal);
             }
         }
     }
-    let files: Vec<(&str, &[u8])> = files.iter().map(|(name, bytes)| (*name, &**bytes)).collect();
+    let truncated: Vec<&str> =
+        files.iter().filter(|(_, file)| file.is_cut_off).map(|(name, _)| *name).collect();
+    let files: Vec<(&str, &[u8])> = files.iter().map(|(name, file)| (*name, &*file.bytes)).collect();
     for Opened { names, file } in trace::read_files(&files, &options.names.clone().unwrap_or_default()) {
         let name = names.join(", ");
         match file {
             Ok(file) => {
                 for run in &file.runs {
-                    let report = replay(&name, run, &file);
+                    let mut coverage = TraceCoverage::of(run);
+                    for name in names.iter().filter(|name| truncated.contains(&name.as_str())) {
+                        coverage.add(format!("the end of {name}, because this gzip file is cut off"));
+                    }
+                    let report = replay(&name, run, &file, &coverage);
                     let is_right = report.mistakes.is_empty() && report.violations.is_empty();
                     is_success &= is_right && report.lacks.is_empty();
                     is_success &= !options.strict || report.suspicious.is_empty();
                     if options.json {
                         print_json(&report, terminal)
                     } else {
-                        print_text(&report, run, terminal)
+                        print_text(&report, run, &coverage.verdict, terminal)
                     }
                 }
             }
@@ -198,7 +209,7 @@ fn print_unreadable<'a>(
     }
 }
 
-fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
+fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File, coverage: &'a TraceCoverage) -> TraceJson<'a> {
     let scenario = Scenario { title: None, setup: scenario::replayed(run), lines: Vec::new() };
     let mut experiment = Experiment::new(scenario).expect("the reader checks the number of servers");
     while experiment.step() {}
@@ -229,6 +240,10 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
         detail: scenario::narrate_verdict(verdict).detail,
         at_us: verdict.at.as_micros(),
     };
+    let violations = experiment.judges().violations();
+    // Except for the clients' answers, guarantees are checked on the servers of the replay, whose states may be guessed.
+    let is_exact = !violations.is_empty() && run.trace.is_exact();
+    let violations = violations.iter().filter(|verdict| is_exact || verdict.misplaced.is_some());
     let remark = |remark: &trace::Remark| {
         let (file, line) = location(remark.line);
         RemarkJson { line, file, count: remark.count, text: remark.unclear.to_string() }
@@ -237,14 +252,16 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
         file: name,
         run: run.name.as_deref(),
         servers: &run.servers,
-        events: run.trace.reports().len(),
+        events: run.trace.event_count(),
         skipped: file.skipped,
+        all_checked: coverage.is_complete,
+        unchecked: &coverage.unchecked,
         mistakes: experiment.timeline().marks().filter_map(mistake).collect(),
         suspicious: experiment.world().suspicions().iter().map(suspicion).collect(),
         harmless: harmless
             .map(|first| mistake_json(first.at, first.server, first.line, first.mistake))
             .collect(),
-        violations: experiment.judges().violations().iter().map(violation).collect(),
+        violations: violations.map(violation).collect(),
         remarks: run.remarks.iter().map(remark).collect(),
         taken: file.taken.iter().map(String::as_str).chain(run.taken.iter().copied()).collect(),
         lacks: run.lacks(),
@@ -255,7 +272,7 @@ fn print_json(report: &impl Serialize, terminal: &mut Terminal<'_>) {
     terminal.print(&serde_json::to_string(report).expect("it has only text and numbers"));
 }
 
-fn print_text(report: &TraceJson<'_>, run: &Run, terminal: &mut Terminal<'_>) {
+fn print_text(report: &TraceJson<'_>, run: &Run, verdict: &str, terminal: &mut Terminal<'_>) {
     let with_names = |text: &str| sanitize(&run.with_own_names(text));
     let name =
         [Some(report.file), report.run].into_iter().flatten().map(sanitize).collect::<Vec<_>>().join(": ");
@@ -278,20 +295,24 @@ fn print_text(report: &TraceJson<'_>, run: &Run, terminal: &mut Terminal<'_>) {
     if let Some(first) = report.mistakes.first() {
         print_mistake(first, Style::Failure, terminal);
         if let Some(more) = report.mistakes.len().checked_sub(1).filter(|more| 0 < *more) {
-            terminal.print(&format!("    {more} more, which may follow from it"));
+            let at_least = if report.mistakes.len() == Timeline::MOST_MISTAKES { "at least " } else { "" };
+            terminal.print(&format!("    {at_least}{more} more, which may follow from it"));
         }
     }
     for TraceViolationJson { detail, at_us, .. } in &report.violations {
         terminal.print(&format!("  {} at {} s", with_names(detail.trim_end_matches('.')), seconds(*at_us)));
     }
     if report.mistakes.is_empty() && report.violations.is_empty() {
-        let verdict = run.verdict();
-        let verdict = match (report.lacks.is_empty(), run.is_understood()) {
-            (false, _) => terminal.paint(Style::Failure, verdict),
-            _ if !report.suspicious.is_empty() => "no mistake is proven, but this is suspicious:".to_owned(),
-            (true, true) if !report.harmless.is_empty() => "no mistake that does harm:".to_owned(),
-            (true, true) => terminal.paint(Style::Success, verdict),
-            (true, false) => verdict + ":",
+        let verdict = if !report.lacks.is_empty() {
+            terminal.paint(Style::Failure, verdict)
+        } else if !report.suspicious.is_empty() {
+            "no mistake is proven, but this is suspicious:".to_owned()
+        } else if !report.all_checked {
+            format!("{verdict}:")
+        } else if !report.harmless.is_empty() {
+            "no mistake that does harm:".to_owned()
+        } else {
+            terminal.paint(Style::Success, verdict)
         };
         terminal.print(&format!("  {verdict}"));
     }
@@ -308,6 +329,14 @@ fn print_text(report: &TraceJson<'_>, run: &Run, terminal: &mut Terminal<'_>) {
     }
     for (remark, RemarkJson { file, line, .. }) in run.remarks.iter().zip(&report.remarks) {
         terminal.print(&format!("  {}: {}", location(file.as_ref(), *line), sanitize(&remark.to_string())));
+    }
+    for unchecked in report.unchecked {
+        terminal.print(&format!("  not checked: {}", sanitize(unchecked)));
+    }
+    if 0 < report.skipped {
+        let lines = if report.skipped == 1 { "line" } else { "lines" };
+        let skipped = format!("{} other {lines} skipped", report.skipped);
+        terminal.print(&format!("  {}", terminal.paint(Style::Dim, skipped)));
     }
     if !report.taken.is_empty() {
         let taken = sanitize(&report.taken.join("; "));

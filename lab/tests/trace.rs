@@ -94,6 +94,44 @@ fn the_remarks_are_in_the_json_too() {
     assert_eq!(run["remarks"], json!([{"line": 1, "count": 1, "text": text}]));
 }
 
+#[test]
+fn each_line_is_counted_as_an_event_or_as_skipped() {
+    let log = format!("starting\n{}PASS\n", include_str!("../../tests/trace/correct-1.jsonl"));
+    let (_, told) = trace(&[], &log);
+    assert!(told.contains("\n  140 events of S1"), "{told}");
+    assert!(told.ends_with("  every decision follows Raft\n  2 other lines skipped\n"), "{told}");
+    let run: Value = serde_json::from_str(&trace(&["--json"], &log).1).expect("it is JSON");
+    assert_eq!(
+        [&run["events"], &run["skipped"], &run["all_checked"]],
+        [&json!(140), &json!(2), &json!(true)]
+    );
+}
+
+#[test]
+fn answers_that_are_too_many_to_check_are_named() {
+    let call =
+        |client| format!("{{\"time\":1,\"client\":{client},\"number\":1,\"done\":\"add x {client}\"}}\n");
+    let log = format!("{{\"server\":1,\"time\":0,\"log\":0}}\n{}", (1..20).map(call).collect::<String>());
+    let run: Value = serde_json::from_str(&trace(&["--json"], &log).1).expect("it is JSON");
+    let unchecked = "the clients' answers about x, once too many requests were open at a time";
+    assert_eq!([&run["all_checked"], &run["unchecked"]], [&json!(false), &json!([unchecked])]);
+}
+
+#[test]
+fn a_guarantee_is_said_to_be_broken_only_if_the_log_shows_every_state() {
+    let violations = |log: &str| {
+        let run: Value = serde_json::from_str(&trace(&["--json"], log).1).expect("it is JSON");
+        assert_ne!(run["mistakes"], json!([]));
+        run["violations"].as_array().expect("it is a list").len()
+    };
+    assert_ne!(violations(include_str!("../../tests/trace/half-is-enough.jsonl")), 0);
+    // The server that confirms an entry has it, although no line shows its log.
+    let log = r#"{"server":2,"event":"RequestVote","args":{"term":3,"candidateId":1,"lastLogIndex":40,"lastLogTerm":2},"reply":{"term":3,"voteGranted":true},"currentTerm":3,"votedFor":1}
+{"server":2,"currentTerm":3,"votedFor":null}
+{"server":3,"event":"AppendEntries","args":{"term":3,"leaderId":1,"prevLogIndex":40,"prevLogTerm":2,"entries":[3],"leaderCommit":40},"reply":{"term":3,"success":true},"currentTerm":3}"#;
+    assert_eq!(violations(log), 0);
+}
+
 /// Runs the command on files with these names and contents, in a folder of their own.
 fn trace_files(folder: &str, options: &[&str], files: &[(&str, &[u8])]) -> (Option<i32>, String, String) {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join(folder);
@@ -162,9 +200,20 @@ fn a_compressed_log_that_is_still_being_written_is_read_as_far_as_it_goes() {
     let mut encoder = GzBuilder::new().write(Vec::new(), Compression::default());
     encoder.write_all(&b"{\"server\":1,\"log\":0}\n".repeat(5_000)).expect("it writes to memory");
     encoder.flush().expect("it writes to memory");
-    check_gzip("unfinished", &[encoder.get_ref()], "5000 events");
     let member = gzip_member();
-    check_gzip("unfinished", &[&member, &member[..member.len() - 3]], "2 events");
+    let cut_member = [&member, &member[..member.len() - 3]].concat();
+    for (file, events) in [(encoder.get_ref(), 5_000), (&cut_member, 2)] {
+        let (status, told, _) = trace_files("unfinished", &[], &[("raft.log.gz", file)]);
+        let expected = format!(
+            "\
+raft.log.gz
+  {events} events of S1 = 1
+  no mistake found, but not everything was checked:
+  not checked: the end of raft.log.gz, because this gzip file is cut off
+"
+        );
+        assert_eq!((status, told), (Some(0), expected));
+    }
 }
 
 #[test]
@@ -194,7 +243,7 @@ fn a_log_with_other_names_lists_them_and_opens_with_an_option() {
 
 #[test]
 fn a_harmless_mistake_is_listed_last_and_hides_no_other() {
-    let late = r#"{"server":1,"state":"leader","currentTerm":1,"log":[1],"commitIndex":0}
+    let late = r#"{"server":1,"state":"leader","currentTerm":1,"votedFor":1,"log":[1],"commitIndex":0}
 {"server":1,"event":"RequestVote","from":2,"args":{"term":1,"candidateId":1,"lastLogIndex":0,"lastLogTerm":0},"reply":{"term":2,"voteGranted":false},"state":"leader","currentTerm":1,"log":[1],"commitIndex":0}
 "#;
     let (status, told) = trace(&[], late);

@@ -126,6 +126,12 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
             translated("A decision is wrong, unless something happened that the log doesn't show."),
         ));
     }
+    if trace.has_decisions() && trace.is_partly_checked() && player.shows_trace() {
+        return Some((
+            "? partly checked",
+            "Not everything in this log was checked. The notes above the cluster say what.",
+        ));
+    }
     (!trace.has_decisions()).then_some((
         translated("? nothing checked"),
         translated("This log contains no decisions, so there is nothing to check."),

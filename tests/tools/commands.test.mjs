@@ -28,7 +28,7 @@ const COMMANDS = [
   ["explore --crashes 1 --timeouts 1", /^No property can be broken/m],
   ["try --seeds 1 --seconds 1 -- python3 lab/adapters/raft_lab.py lab/examples/raft.py", /^nothing went wrong in 1 run/m],
   ["adapter python", /^import json$/m],
-  ["trace tests/trace/correct-1.jsonl", /268 events of S1/],
+  ["trace tests/trace/correct-1.jsonl", /140 events of S1/],
   ["incident crates/incident/tests/logs/etcd-3.3-link-cut/*.log", /^The logs show no leader for 1\.9 s/m],
   ["logs 1,2 1,2 1", /^Yes, these logs can occur/m],
   // lab's own tests build the project.

@@ -41,6 +41,7 @@ mod quiz;
 mod reasons;
 mod replayed;
 mod servers;
+mod trace_coverage;
 
 mod complete;
 
@@ -84,4 +85,5 @@ pub use syntax::{
     Party, Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, ServerRole, Servers,
     Statement, Subject, Symbol, Text, Traits, Who,
 };
+pub use trace_coverage::TraceCoverage;
 pub use why_not::{Prediction, Question, why_not, why_not_after};

@@ -1,8 +1,9 @@
 //! What the open log of another implementation shows: the first decision that Raft doesn't allow, and the other runs.
 
 use ::trace::{Remark, Run};
+use experiment::Timeline;
 use player::{OpenLog, WrongDecision};
-use scenario::{Sentence, narrate_mistake, narrate_suspicion};
+use scenario::{Sentence, TraceCoverage, narrate_mistake, narrate_suspicion};
 use sim::{HarmlessMistake, Suspicion};
 
 use crate::features::prelude::*;
@@ -25,7 +26,10 @@ pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if let Some((log, shown)) = cx.player.log() {
                 { file(log, shown, on) }
                 { assumptions(log, shown) }
-                { remarks(log.runs.get(shown).map(|(run, _)| run), |line| line_of(cx.player, line), verdict.as_ref().err().map(|until| &**until)) }
+                if let Some((run, _)) = log.runs.get(shown) {
+                    { remarks(run, |line| line_of(cx.player, line)) }
+                    { memo(coverage, Checked { run: run.clone(), until: verdict.as_ref().err().cloned() }) }
+                }
             } else if let Some(trace) = &cx.player.world().setup().trace {
                 { memo(reopened, Reopened { trace: trace.clone(), until: verdict.as_ref().err().cloned() }) }
             }
@@ -44,7 +48,7 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
         let symbol = match is_wrong {
             true => '✗',
             false if log.suspicions[index].is_some() => '!',
-            false if run.trace.has_decisions() => '✓',
+            false if is_all_checked(run) => '✓',
             false => '?',
         };
         let name = run.name.clone().unwrap_or_else(|| format!("run {}", index + 1));
@@ -68,6 +72,14 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
             }
         </p>
     }
+}
+
+/// Whether a verdict covers the whole run. Only the clients' answers take a closer look.
+fn is_all_checked(run: &Run) -> bool {
+    let trace = &run.trace;
+    trace.has_decisions()
+        && !trace.is_partly_checked()
+        && (trace.surroundings().is_empty() || TraceCoverage::of(run).is_complete)
 }
 
 /// How the log was read, where that isn't obvious.
@@ -98,13 +110,27 @@ fn own_names(run: &Run) -> String {
     if run.has_own_names() { names } else { String::new() }
 }
 
-/// What isn't understood, and the verdict if there is no mistake. It starts with how far the log reaches.
-fn remarks(run: Option<&Run>, name_line: impl Fn(u32) -> String, until: Option<&str>) -> Html {
+/// What isn't understood.
+fn remarks(run: &Run, name_line: impl Fn(u32) -> String) -> Html {
     let line = |remark: &Remark| html! { <p class="file">{ format!("{}: {remark}.", text::capitalize(&name_line(remark.line))) }</p> };
-    let verdict = run.map_or_else(|| "no mistake found".to_owned(), Run::verdict);
+    run.remarks.iter().map(line).collect()
+}
+
+/// A run, and how far its log reaches if there is no mistake.
+#[derive(PartialEq)]
+struct Checked {
+    run: Run,
+    until: Option<String>,
+}
+
+/// What else wasn't checked, and the verdict if there is no mistake.
+fn coverage(Checked { run, until }: &Checked) -> Html {
+    let TraceCoverage { verdict, unchecked, .. } = TraceCoverage::of(run);
     html! {
         <>
-            { for run.iter().flat_map(|run| &run.remarks).map(line) }
+            for unchecked in unchecked {
+                <p class="file">{ format!("Not checked: {unchecked}.") }</p>
+            }
             if let Some(until) = until {
                 <p class="follows">{ text::capitalize(&format!("{until}{verdict}.")) }</p>
             }
@@ -134,12 +160,18 @@ fn reopened(Reopened { trace, until }: &Reopened) -> Html {
         let suspicion = world.suspicions().first().map(|first| suspicious(first, line, None));
         suspicion.or_else(|| Some(harmless(world.harmless_mistakes().first()?, line)))
     });
+    let until = if finding.is_none() { until.clone() } else { None };
     html! {
         <>
             if let Some(names) = names {
                 <p class="file">{ names }</p>
             }
-            { remarks(run.as_ref(), line, until.as_deref().filter(|_| finding.is_none())) }
+            if let Some(run) = run {
+                { remarks(&run, line) }
+                { coverage(&Checked { run, until }) }
+            } else if let Some(until) = until {
+                <p class="follows">{ text::capitalize(&format!("{until}no mistake found.")) }</p>
+            }
             { finding }
         </>
     }
@@ -155,6 +187,9 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let more = match mistakes.count() {
         0 => String::new(),
         1 => " One more mistake may be a result of it.".to_owned(),
+        more if more + 1 == Timeline::MOST_MISTAKES => {
+            format!(" At least {more} more mistakes may be a result of it.")
+        }
         more => format!(" {more} more mistakes may be a result of it."),
     };
     let lesson = mistake.flaw().and_then(lessons::with_flaw);
@@ -261,6 +296,13 @@ mod tests {
         check(
             r#"{"server":1,"level":"info","state":"leader"}"#,
             &["ignored: level", "Up to 1 s, every decision follows Raft."],
+        );
+        check(
+            r#"{"server":1,"state":"leader"}{"server":2,"state":"follower"}"#,
+            &[
+                "Not checked: the rules that need",
+                "Up to 1 s, no mistake found, but not everything was checked.",
+            ],
         );
     }
 }

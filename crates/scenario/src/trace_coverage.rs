@@ -1,0 +1,60 @@
+//! What the replay of a log leaves unchecked, and the verdict that it allows.
+
+use check::{Judges, Unjudged};
+use sim::{Event, EventKind, Key, Setup, World};
+use trace::Run;
+
+/// What a verdict about a run from a log covers. The run's remarks name the rest of what it doesn't.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct TraceCoverage {
+    /// The verdict if no mistake was found.
+    pub verdict: String,
+    /// Whether everything was checked.
+    pub is_complete: bool,
+    /// What wasn't checked, and why: *the rules that need fields that no event has: log*.
+    pub unchecked: Vec<String>,
+}
+
+impl TraceCoverage {
+    /// The coverage of this run. It can take as long as reading all its reports.
+    #[must_use]
+    pub fn of(run: &Run) -> TraceCoverage {
+        let is_complete = run.trace.has_decisions() && !run.trace.is_partly_checked();
+        let mut coverage = TraceCoverage { verdict: run.verdict(), is_complete, unchecked: Vec::new() };
+        let fields = run.unlogged();
+        if !fields.is_empty() {
+            coverage.add(format!("the rules that need fields that no event has: {}", fields.join(", ")));
+        }
+        for key in unjudged_keys(run) {
+            coverage
+                .add(format!("the clients' answers about {key}, once too many requests were open at a time"));
+        }
+        coverage
+    }
+
+    /// Adds something that wasn't checked.
+    pub fn add(&mut self, unchecked: String) {
+        if std::mem::take(&mut self.is_complete) {
+            Run::PARTLY_CHECKED.clone_into(&mut self.verdict);
+        }
+        self.unchecked.push(unchecked);
+    }
+}
+
+/// The keys for which the check of the clients' answers reaches a limit. That doesn't depend on the servers.
+fn unjudged_keys(run: &Run) -> Vec<Key> {
+    let surroundings = run.trace.surroundings();
+    if surroundings.is_empty() {
+        return Vec::new();
+    }
+    let world = World::new(Setup::default()).expect("the default setup is valid");
+    let mut judges = Judges::new(&world);
+    for (step, (at, kind)) in (1..).zip(surroundings) {
+        if !matches!(kind, EventKind::Acted(_)) {
+            judges.observe(&world, &[Event { at: *at, step, kind: kind.clone() }]);
+        }
+    }
+    let is_limit = |why: &Option<Unjudged>| why.is_some_and(|why| why != Unjudged::Broken);
+    judges.keys().filter(|(_, why)| is_limit(why)).map(|(key, _)| key).collect()
+}
