@@ -12,6 +12,7 @@
 //!
 //! - Judges never report a false violation, because a false alarm would mislead learners. Memory is bounded, so they skip
 //!   data that they no longer remember.
+//! - No check is skipped silently. Whoever says that nothing is broken must also show [`Judges::gaps`].
 //! - Starting a new cluster doesn't make the judges forget the old one: what this recovery loses must be visible.
 //! - A key isn't checked after a command without a session was sent twice, because the paper guarantees nothing then (§8).
 //! - During the replay of a trace, only violations in client answers are reported until a [`sim::Mistake`] is found, because
@@ -19,6 +20,7 @@
 
 mod clash;
 mod from_index;
+mod gap;
 mod judges;
 mod linearizability;
 mod sorted;
@@ -26,6 +28,7 @@ mod unreachable;
 mod verdict;
 
 pub use clash::Clash;
+pub use gap::Gap;
 pub use judges::Judges;
 pub use linearizability::{Exchange, Linearizability, Misplaced, Unjudged, contradiction};
 pub use unreachable::Unreachable;

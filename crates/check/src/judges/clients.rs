@@ -6,7 +6,7 @@
 use raft::ClientId;
 use sim::{Answer, Key, Operation};
 
-use crate::{Linearizability, Misplaced, Unjudged};
+use crate::{Gap, Linearizability, Misplaced, Unjudged};
 
 /// The clients' calls.
 #[derive(Clone, Default, Debug)]
@@ -35,6 +35,27 @@ impl Clients {
 
     pub(super) fn unjudged(&self) -> impl Iterator<Item = Key> {
         self.history.unjudged()
+    }
+
+    /// The answers that were not checked, with one gap for each reason.
+    pub(super) fn gaps(&self) -> Vec<Gap> {
+        let mut gaps = Vec::new();
+        for (key, why) in self.history.keys() {
+            let Some(why) = why.filter(|why| *why != Unjudged::Broken) else { continue };
+            let same_reason = gaps.iter_mut().find_map(|gap| match gap {
+                Gap::Answers { keys, why: known } if *known == why => Some(keys),
+                _ => None,
+            });
+            match same_reason {
+                Some(keys) => keys.push(key),
+                None => gaps.push(Gap::Answers { keys: vec![key], why }),
+            }
+        }
+        let keys = self.history.skipped_reads();
+        if !keys.is_empty() {
+            gaps.push(Gap::SlowReads { keys });
+        }
+        gaps
     }
 
     pub(super) fn on_call(&mut self, client: ClientId, serial: u64, operation: Operation, event: u64) {

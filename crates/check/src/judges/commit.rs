@@ -4,8 +4,8 @@ use raft::{Entry, LogIndex, ServerId, Term};
 
 use super::known_servers::KnownServers;
 use super::witness::{Now, Sighting, Verdicts};
-use crate::Property;
 use crate::from_index::FromIndex;
+use crate::{Gap, Property};
 
 /// The committed and applied entries.
 #[derive(Clone, Debug)]
@@ -125,13 +125,14 @@ impl CommitJudge {
         let is_new = self.applied.next_index() <= entry.index;
         match self.applied.get(entry.index) {
             None if is_new => self.applied.push_at(entry.index, (entry.clone(), executed, now.witness)),
+            None => verdicts.skipped(Gap::UnknownEntries),
             Some((first, was_executed, witness)) if (first, *was_executed) != (entry, executed) => {
                 let property = Property::StateMachineSafety;
                 let indexes = [entry.index; 2];
                 let named = if first == entry { &indexes[..] } else { &indexes[..1] };
                 verdicts.broken(property, now, &[*witness], entry.term, named);
             }
-            _ => {}
+            Some(_) => {}
         }
         is_new
     }

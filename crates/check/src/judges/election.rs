@@ -6,7 +6,7 @@ use sim::World;
 use super::known_servers::KnownServers;
 use super::witness::{Now, Sighting, Verdicts};
 use crate::sorted::entry;
-use crate::{Judges, Property};
+use crate::{Gap, Judges, Property};
 
 /// The winners of the elections.
 #[derive(Clone, Debug)]
@@ -28,6 +28,11 @@ impl ElectionJudge {
         ElectionJudge { leaders, remembers_from: Term::ZERO }
     }
 
+    /// Whether any server has led.
+    pub(super) fn has_any(&self) -> bool {
+        !self.leaders.is_empty()
+    }
+
     pub(super) fn on_election(&mut self, term: Term, now: Now, verdicts: &mut Verdicts) {
         if term < self.remembers_from {
             return;
@@ -44,6 +49,7 @@ impl ElectionJudge {
         if Judges::MAX_TERMS < self.leaders.len() {
             let (forgotten, _) = self.leaders.remove(0);
             self.remembers_from = forgotten.next();
+            verdicts.skipped(Gap::OldTerms);
         }
     }
 }

@@ -5,7 +5,7 @@ use raft::{Chunked, ClientCommand, ClientId, Command, Entry, LogIndex};
 
 use super::witness::{Now, Sighting, Verdicts};
 use crate::from_index::partition_point;
-use crate::{Judges, Property, sorted};
+use crate::{Gap, Judges, Property, sorted};
 
 /// The executed commands, by client.
 #[derive(Clone, Default, Debug)]
@@ -29,7 +29,7 @@ impl ExactlyOnce {
                 let indexes = [index, entry.index];
                 verdicts.broken(Property::ExactlyOnce, now, &[witness], entry.term, &indexes);
             }
-            None if is_new => executed.add(serial, entry.index, now.witness),
+            None if is_new => executed.add(serial, entry.index, now.witness, verdicts),
             _ => {}
         }
     }
@@ -43,13 +43,14 @@ impl Executed {
     }
 
     /// A client's command numbers increase. A command that comes after a later one is dropped.
-    fn add(&mut self, serial: u64, index: LogIndex, witness: Sighting) {
+    fn add(&mut self, serial: u64, index: LogIndex, witness: Sighting, verdicts: &mut Verdicts) {
         if self.0.last().is_some_and(|(last, ..)| serial <= *last) {
-            return;
+            return verdicts.skipped(Gap::LateCommand);
         }
         self.0.push((serial, index, witness));
         if Judges::MAX_COMMANDS < self.0.len() {
             self.0.drop_front(1);
+            verdicts.skipped(Gap::OldCommands);
         }
     }
 }

@@ -3,8 +3,8 @@
 use raft::{Command, Entry, LogIndex, Term};
 
 use super::witness::{Now, Sighting, Verdicts};
-use crate::Property;
 use crate::from_index::FromIndex;
+use crate::{Gap, Property};
 
 /// Every entry that was ever written.
 #[derive(Clone, Debug)]
@@ -66,7 +66,7 @@ impl Logs {
     ) {
         let Entry { index, term, ref command } = *entry;
         if index < self.first.first_index() {
-            return;
+            return verdicts.skipped(Gap::UnknownEntries);
         }
         match self.known(index, term) {
             None if !has_command => {}

@@ -4,7 +4,7 @@ use raft::{LogIndex, Role, Server, ServerId, Term};
 use sim::World;
 
 use super::witness::{Now, Sighting, Verdicts};
-use crate::Property;
+use crate::{Gap, Property};
 
 /// The highest values of all servers.
 #[derive(Clone, Default, Debug)]
@@ -83,9 +83,12 @@ impl Monotonic {
         seen.follow_followers(running, is_same_term, now, verdicts);
     }
 
-    /// A server's disk was wiped, so its earlier messages no longer count.
-    pub(super) fn forgive(&mut self, server: ServerId) {
-        *self.seen(server) = HighestValues::default();
+    /// A server's disk was wiped, so its earlier messages no longer count. It is now in `term`.
+    pub(super) fn forgive(&mut self, server: ServerId, term: Term, verdicts: &mut Verdicts) {
+        let seen = std::mem::take(self.seen(server));
+        if term < seen.sent_term.value {
+            verdicts.skipped(Gap::LostData(server));
+        }
     }
 
     fn seen(&mut self, server: ServerId) -> &mut HighestValues {

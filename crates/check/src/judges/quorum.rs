@@ -7,7 +7,7 @@ use sim::World;
 use super::durability::{base, term_at};
 use super::known_servers::KnownServers;
 use super::witness::{Now, Verdicts};
-use crate::Property;
+use crate::{Gap, Property};
 
 /// The servers whose disk was wiped by hand, and the term up to which that may matter.
 #[derive(Clone, Default, Debug)]
@@ -33,9 +33,16 @@ impl Quorum {
         // As of now: in the same step the leader may have appended the next configuration.
         let last = known_servers.server(leader).log.next_index().previous();
         let membership = running.state().log().membership_at(last);
-        let holds = |server: &ServerId| self.is_forgiven(*server, term) || holds(world, *server, index, term);
-        let holders: ServerSet = membership.all().iter().filter(holds).collect();
-        if !membership.is_quorum(holders) {
+        let holders: ServerSet =
+            membership.all().iter().filter(|server| holds(world, *server, index, term)).collect();
+        if membership.is_quorum(holders) {
+            return;
+        }
+        let others = membership.all().difference(holders);
+        let excused: ServerSet = others.iter().filter(|server| self.is_forgiven(*server, term)).collect();
+        if membership.is_quorum(holders.union(excused)) {
+            excused.iter().for_each(|server| verdicts.skipped(Gap::LostData(server)));
+        } else {
             verdicts.broken(Property::CommitQuorum, now, &[], term, &[index]);
         }
     }

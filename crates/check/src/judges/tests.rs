@@ -382,7 +382,28 @@ fn a_wiped_disk_is_not_a_violation() {
     let wiped = Story::new()
         .in_world(&placed(&[S1], &[Term(1)]))
         .push(EventKind::Acted(Action::Server(S2, ServerAction::WipeDisk)));
-    wiped.writes(S1, &[(1, 1, 0)]).commits(S1, 1, 1).check(&[]);
+    assert_eq!(wiped.judges.gaps(), [], "no check has needed the excuse yet");
+    let story = wiped.writes(S1, &[(1, 1, 0)]).commits(S1, 1, 1);
+    story.check(&[]);
+    assert_eq!(story.judges.gaps(), [Gap::LostData(S2)]);
+}
+
+#[test]
+fn commands_that_are_dropped_leave_a_gap() {
+    let executes = |story: Story, index: u64, serial: u64| {
+        let Entry { command: Command::Client(command), term, .. } = entry((index, 1, 0)) else {
+            unreachable!()
+        };
+        let command = Command::Client(ClientCommand { serial, ..command });
+        let entry = Entry { index: LogIndex(index), term, command };
+        story.push(EventKind::Applied { server: S1, entry, executed: true })
+    };
+    let with_sessions = || Story::of(Config { sessions: true, ..Config::default() });
+    let limit = Judges::MAX_COMMANDS as u64;
+    let full = (1..=limit).fold(with_sessions(), |story, number| executes(story, number, number));
+    assert_eq!(full.judges.gaps(), []);
+    assert_eq!(executes(full, limit + 1, limit + 1).judges.gaps(), [Gap::OldCommands]);
+    assert_eq!(executes(executes(with_sessions(), 1, 2), 2, 1).judges.gaps(), [Gap::LateCommand]);
 }
 
 #[test]
@@ -458,6 +479,11 @@ impl Caller {
         let keys: Vec<_> = self.story.judges.keys().collect();
         let keys: Vec<_> = keys.iter().filter_map(|(key, why)| Some((key.name(), (*why)?))).collect();
         assert_eq!(keys, unjudged);
+        let is_given_up = unjudged.iter().any(|(_, why)| *why != Unjudged::Broken);
+        assert_eq!(
+            Gap::properties(&self.story.judges.gaps()).contains(&Property::Linearizability),
+            is_given_up
+        );
     }
 }
 
@@ -529,6 +555,7 @@ fn dropped_entries_are_not_checked_but_the_rest_are() {
         story = story.writes(S1, &[(index, 1, 0)]);
     }
     assert_eq!(story.judges.remembers_from(), LogIndex(6));
+    assert_eq!(story.judges.gaps(), [Gap::OldEntries]);
     let story = story.writes(S2, &[(5, 1, 1)]);
     story.check(&[]);
     let event = story.event + 1;
@@ -540,6 +567,7 @@ fn dropped_entries_are_not_checked_but_the_rest_are() {
     }
     let story = story.leads(S2, 1);
     story.check(&[]);
+    assert_eq!(story.judges.gaps(), [Gap::OldTerms]);
     let event = story.event + 1;
     story.leads(S2, 2).check(&[(Property::ElectionSafety, &[2, event], &[S1, S2], &[])]);
 }

@@ -2,7 +2,7 @@
 
 use raft::{LogIndex, ServerId, Term, Time};
 
-use crate::{Judges, Misplaced, Property, Verdict};
+use crate::{Gap, Judges, Misplaced, Property, Verdict};
 
 /// A server and the event in which it acted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,10 +18,11 @@ pub(super) struct Now {
     pub(super) witness: Sighting,
 }
 
-/// The violations so far.
+/// The violations so far, and the checks that were skipped.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Verdicts {
     list: Vec<Verdict>,
+    gaps: Vec<Gap>,
 }
 
 impl Verdicts {
@@ -29,9 +30,22 @@ impl Verdicts {
         &self.list
     }
 
-    /// Drops all verdicts except those about client answers, which don't depend on guessed state.
+    pub(super) fn gaps(&self) -> &[Gap] {
+        &self.gaps
+    }
+
+    /// A check is skipped, or data is dropped that a later check may need.
+    pub(super) fn skipped(&mut self, gap: Gap) {
+        if !self.gaps.contains(&gap) {
+            self.gaps.push(gap);
+        }
+    }
+
+    /// Drops all verdicts except those about client answers, which don't depend on guessed state. [`Gap::Replay`] stands for
+    /// all gaps in the other checks.
     pub(super) fn withdraw_guesses(&mut self) {
         self.list.retain(|verdict| verdict.misplaced.is_some());
+        self.gaps.clear();
     }
 
     /// A server breaks a property, as shown by earlier witnesses.

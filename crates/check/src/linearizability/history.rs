@@ -11,6 +11,8 @@ use super::{Linearizability, Misplaced, Unjudged};
 pub(super) struct KeyHistory {
     /// Why the key is no longer checked, if so.
     pub(super) unjudged: Option<Unjudged>,
+    /// Whether a read was answered after it had been dropped at [`Linearizability::MAX_SEEN`].
+    pub(super) has_skipped_read: bool,
     /// Operations that can still take effect. A free slot is reused.
     open: Vec<Option<OpenCall>>,
     pub(super) possibilities: Possibilities,
@@ -32,13 +34,19 @@ struct OpenCall {
 impl KeyHistory {
     pub(super) fn new() -> KeyHistory {
         let possibilities = Possibilities::initial();
-        KeyHistory { unjudged: None, open: Vec::new(), possibilities, last_answer: None }
+        KeyHistory {
+            unjudged: None,
+            has_skipped_read: false,
+            open: Vec::new(),
+            possibilities,
+            last_answer: None,
+        }
     }
 
     pub(super) fn give_up(&mut self, why: Unjudged) {
         let possibilities = Possibilities::default();
         let unjudged = self.unjudged.or(Some(why));
-        *self = KeyHistory { unjudged, open: Vec::new(), possibilities, last_answer: None };
+        *self = KeyHistory { unjudged, open: Vec::new(), possibilities, last_answer: None, ..*self };
     }
 
     pub(super) fn call(&mut self, client: ClientId, serial: u64, operation: Operation, event: u64) {
@@ -64,7 +72,10 @@ impl KeyHistory {
         answer: Option<Option<i64>>,
         event: u64,
     ) -> Option<Misplaced> {
-        let (slot, call) = self.find(client, serial)?;
+        let Some((slot, call)) = self.find(client, serial) else {
+            self.has_skipped_read |= self.unjudged.is_none();
+            return None;
+        };
         let open: Vec<OpenOperation> = self.slots().map(|(slot, call)| (slot, call.operation)).collect();
         let Some(left) = self.possibilities.after_answer(&open, (slot, call.operation), answer) else {
             self.give_up(Unjudged::TooMuchPossible);

@@ -147,6 +147,11 @@ impl Linearizability {
         self.keys().filter(|(_, why)| why.is_some()).map(|(key, _)| key)
     }
 
+    /// The keys of the reads whose answer was not checked, because of [`Linearizability::MAX_SEEN`].
+    pub(crate) fn skipped_reads(&self) -> Vec<Key> {
+        self.keys.iter().filter(|(_, history)| history.has_skipped_read).map(|(key, _)| *key).collect()
+    }
+
     fn history(&mut self, key: Key) -> &mut KeyHistory {
         entry(&mut self.keys, key, KeyHistory::new)
     }

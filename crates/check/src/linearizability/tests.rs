@@ -194,8 +194,10 @@ fn a_read_that_may_have_seen_too_many_values_is_given_up_alone() {
         clients.line("C2 add x 1");
         clients.line(&format!("C2 = {value}"));
     }
+    assert_eq!(clients.judge.skipped_reads(), [], "every answer so far was checked");
     clients.line("C1 = -1");
     assert_eq!(clients.broken, []);
+    assert!(matches!(clients.judge.skipped_reads()[..], [key] if key.name() == "x"));
     clients.line("C2 get x");
     clients.line("C2 = -1");
     assert_eq!(clients.broken.len(), 1);

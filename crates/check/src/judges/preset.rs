@@ -1,0 +1,24 @@
+//! The state that the judges start from after it was set by hand.
+
+use raft::{LogIndex, Term};
+use sim::{Host, HostLog, World};
+
+/// The entries that were set by hand. The judges didn't see how they were written and committed.
+#[derive(Clone, Copy, Default, Debug)]
+pub(super) struct Preset {
+    /// The highest term of these entries, if there are any.
+    pub(super) last_term: Option<Term>,
+    /// The highest commit index.
+    pub(super) commit_index: LogIndex,
+}
+
+impl Preset {
+    pub(super) fn of(world: &World) -> Preset {
+        let logs = world.hosts().iter().map(Host::log).filter(|log| LogIndex::ZERO < log.last_index());
+        let running = world.hosts().iter().filter_map(Host::server);
+        Preset {
+            last_term: logs.map(HostLog::last_term).max(),
+            commit_index: running.map(|server| server.state().commit_index()).max().unwrap_or_default(),
+        }
+    }
+}
