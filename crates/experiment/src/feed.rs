@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use check::Verdict;
 use raft::{Reason, Rule, ServerId};
-use scenario::{Failure, Line, Sentence, Staleness, Topic};
+use scenario::{Failure, Line, Remark, Sentence, Staleness, Topic};
 use sim::{Action, Endpoint, Event, EventKind, Moment};
 
 /// The event log: the latest items. The feed at a moment is the same no matter how the cursor got there.
@@ -16,6 +16,8 @@ pub struct Feed {
     routine: VecDeque<Item>,
     /// The number of each kept item about an ignored message, and why that is out of date.
     stale: Vec<(u64, Staleness)>,
+    /// The number of each kept item that has a remark, and that remark.
+    remarks: Vec<(u64, Remark)>,
     count: u64,
     /// Whether a log is being replayed.
     pub(crate) is_of_log: bool,
@@ -172,13 +174,20 @@ impl Feed {
         self.stale.iter().find(|(number, _)| *number == item.number).map(|(_, staleness)| *staleness)
     }
 
-    /// The sentence of an item, with its [`Feed::staleness`].
+    /// What an item's event has changed, if the event doesn't say so.
+    #[must_use]
+    pub fn remark(&self, item: &Item) -> Option<Remark> {
+        self.remarks.iter().find(|(number, _)| *number == item.number).map(|(_, remark)| *remark)
+    }
+
+    /// The sentence of an item, with its [`Feed::staleness`] and its [`Feed::remark`].
     #[must_use]
     pub fn sentence(&self, item: &Item) -> Option<Sentence> {
         let sentence = item.sentence()?;
-        Some(match self.staleness(item) {
-            Some(staleness) => staleness.explain(sentence),
-            None => sentence,
+        Some(match (self.staleness(item), self.remark(item)) {
+            (Some(staleness), _) => staleness.explain(sentence),
+            (None, Some(remark)) => remark.add_to(sentence),
+            (None, None) => sentence,
         })
     }
 
@@ -187,6 +196,13 @@ impl Feed {
         let oldest = self.routine.front().map_or(0, |item| item.number);
         self.stale.retain(|(number, _)| *number >= oldest);
         self.stale.push((self.count, staleness));
+    }
+
+    /// Adds a remark to the latest item. Items with remarks are never routine.
+    pub(crate) fn note_remark(&mut self, remark: Remark) {
+        let oldest = self.notable.front().map_or(0, |item| item.number);
+        self.remarks.retain(|(number, _)| *number >= oldest);
+        self.remarks.push((self.count, remark));
     }
 
     pub(crate) fn push(&mut self, news: News, routine: bool) {

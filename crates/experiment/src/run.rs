@@ -1,5 +1,6 @@
 //! Runs a scenario to its end.
 
+use check::Gap;
 use raft::Time;
 use scenario::Scenario;
 use sim::SetupError;
@@ -13,6 +14,18 @@ use crate::{Experiment, Item, Outcome};
 ///
 /// If the setup is invalid. A parsed scenario always has a valid one.
 pub fn run(scenario: &Scenario, watch: &mut dyn FnMut(&Experiment, &Item)) -> Result<Outcome, SetupError> {
+    run_with_gaps(scenario, watch).map(|(outcome, _)| outcome)
+}
+
+/// Like [`run`], and also returns what was not checked. A report that calls the run a success must name that.
+///
+/// # Errors
+///
+/// If the setup is invalid.
+pub fn run_with_gaps(
+    scenario: &Scenario,
+    watch: &mut dyn FnMut(&Experiment, &Item),
+) -> Result<(Outcome, Vec<Gap>), SetupError> {
     let mut experiment = Experiment::new(scenario.clone())?;
     let mut reported = 0;
     let mut has_ended = |now: &Experiment| {
@@ -25,5 +38,5 @@ pub fn run(scenario: &Scenario, watch: &mut dyn FnMut(&Experiment, &Item)) -> Re
     }
     let mut outcome = experiment.outcome();
     outcome.failures.extend(experiment.failures_of_asides());
-    Ok(outcome)
+    Ok((outcome, experiment.judges().gaps()))
 }

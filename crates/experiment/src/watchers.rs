@@ -34,6 +34,7 @@ pub struct Watchers {
     judges: Judges,
     driver: Driver,
     feed: Feed,
+    remarks: scenario::Remarks,
     firings: Firings,
     timeline: Timeline,
     landmarks: Landmarks,
@@ -58,6 +59,7 @@ impl Watchers {
             judges: Judges::new(world),
             driver: Driver::new(director),
             feed: Feed::default(),
+            remarks: scenario::Remarks::new(world),
             firings: Firings::default(),
             timeline: Timeline::default(),
             landmarks: Landmarks::default(),
@@ -119,6 +121,9 @@ impl Watchers {
             self.hearing.note(&event.kind, world);
             if let Some(weight) = scenario::weigh(event) {
                 self.feed.push(event.into(), weight == Weight::Routine);
+                if let Some(remark) = self.remarks.about(happened, place, world) {
+                    self.feed.note_remark(remark);
+                }
             }
             match &event.kind {
                 EventKind::Explained { server, .. }
@@ -148,6 +153,7 @@ impl Watchers {
                 other => leader_may_change |= other.server().is_some_and(|id| world.server(id).is_none()),
             }
         }
+        self.remarks.observe(happened, world);
         if is_change {
             self.landmarks.note(Landmark::Change, moment);
         }

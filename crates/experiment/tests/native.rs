@@ -4,11 +4,13 @@
 mod causes;
 mod evidence;
 mod experiment;
+mod gaps;
 mod operations;
 mod properties;
 mod questions;
 mod recovery;
 mod reference;
+mod remarks;
 mod running;
 mod space_time;
 mod statement_run;

@@ -4,7 +4,7 @@ use language::{gap, tr, translatable, translated};
 use raft::{DiskWrite, Duration, LogIndex, ServerId};
 use sim::{EventKind, ServerAction};
 
-use crate::narrate::words::list;
+use crate::narrate::words::{list, range};
 
 /// An action that needs nothing but servers, and at most one value.
 pub(crate) struct Verb {
@@ -183,11 +183,15 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
     }
 }
 
+/// What a write changes. A server writes a new term first, and its vote in that term afterwards.
 fn written(write: &DiskWrite) -> String {
     match write {
-        DiskWrite::Vote { term, .. } => tr!("term {term} and its vote"),
-        DiskWrite::Entries(entries) => match entries.first() {
-            Some(entry) => tr!("entry {}", entry.index),
+        DiskWrite::Vote { term, voted_for: None } => tr!("term {term}"),
+        DiskWrite::Vote { term, voted_for: Some(candidate) } => {
+            tr!("its vote for {candidate} in term {term}")
+        }
+        DiskWrite::Entries(entries) => match entries.first().zip(entries.last()) {
+            Some((first, last)) => range(first.index, last.index),
             None => tr!("entries"),
         },
         DiskWrite::Truncate(from) => tr!("the deletion of its log from entry {from} on"),

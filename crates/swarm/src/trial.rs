@@ -1,6 +1,6 @@
 //! A run, which injects faults, then repairs everything and expects progress.
 
-use check::Property;
+use check::{Gap, Property};
 use experiment::Experiment;
 use raft::{Config, Duration, Server, ServerId, ServerSet, Time};
 use sim::{
@@ -60,9 +60,16 @@ impl Plan {
     /// Runs the plan and checks every property throughout.
     #[must_use]
     pub fn run(&self) -> TrialOutcome {
+        self.run_with_gaps().0
+    }
+
+    /// Like [`Plan::run`], and also returns what was not checked.
+    #[must_use]
+    pub fn run_with_gaps(&self) -> (TrialOutcome, Vec<Gap>) {
         let mut trial = ClusterTrial::new(self.setup.clone(), self.until_harm);
         let faults = trial.inject_faults(&mut ActionGenerator::new(self), Time::ZERO + self.length);
-        trial.finish(faults.is_ok().then_some(Time::ZERO + self.length))
+        let outcome = trial.finish(faults.is_ok().then_some(Time::ZERO + self.length));
+        (outcome, trial.cluster.judges().gaps())
     }
 }
 
@@ -86,7 +93,7 @@ impl ClusterTrial {
         ClusterTrial { cluster: experiment, deeds: Vec::new() }
     }
 
-    fn finish(mut self, heal: Option<Time>) -> TrialOutcome {
+    fn finish(&mut self, heal: Option<Time>) -> TrialOutcome {
         let faults = self.deeds.len();
         let (mut stuck, mut behind) = (None, None);
         let mut recovered_in = None;
@@ -113,7 +120,7 @@ impl ClusterTrial {
         let late = late.map(|(candidate, voter)| TrialFailure::LatePreVote { candidate, voter });
         TrialOutcome {
             setup: self.cluster.history().setup().clone(),
-            deeds: self.deeds,
+            deeds: std::mem::take(&mut self.deeds),
             faults,
             healed: heal,
             recovered_in,

@@ -7,8 +7,8 @@ mod episodes;
 
 use experiment::{Item, News};
 use player::servers::all_servers;
-use scenario::Staleness;
 use scenario::Topic;
+use scenario::{Remark, Staleness};
 use sim::BranchId;
 use web_sys::{Element, HtmlElement};
 
@@ -88,6 +88,7 @@ struct EventRow {
     run: (u64, BranchId),
     item: Item,
     staleness: Option<Staleness>,
+    remark: Option<Remark>,
 }
 
 impl PartialEq for EventRow {
@@ -104,9 +105,14 @@ const MAX_VISIBLE: usize = 12;
 /// The current content of the list.
 fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     let (run, filter) = ((cx.player.runs(), cx.player.run.branch().id()), cx.screen.filter);
-    let to_row =
-        |item: &Item| EventRow { run, item: item.clone(), staleness: cx.player.run.feed().staleness(item) };
-    let items = cx.player.run.feed().latest(filter.has_routine());
+    let feed = cx.player.run.feed();
+    let to_row = |item: &Item| EventRow {
+        run,
+        item: item.clone(),
+        staleness: feed.staleness(item),
+        remark: feed.remark(item),
+    };
+    let items = feed.latest(filter.has_routine());
     // The current step stands above the cluster.
     let is_listed = |item: &Item| has_sentence(item) && !cx.player.is_current_or_unread(item);
     // A late answer is no use of the rule about terms.
@@ -383,9 +389,10 @@ fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }
     let Some(sentence) = text::sentence(&row.item) else {
         return Html::default();
     };
-    let sentence = match row.staleness {
-        Some(staleness) => staleness.explain(sentence),
-        None => sentence,
+    let sentence = match (row.staleness, row.remark) {
+        (Some(staleness), _) => staleness.explain(sentence),
+        (None, Some(remark)) => remark.add_to(sentence),
+        (None, None) => sentence,
     };
     let is = |class: &'static str, condition: bool| condition.then_some(class);
     let class = classes!(

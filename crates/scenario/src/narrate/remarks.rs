@@ -1,0 +1,118 @@
+//! What an event has changed on its server, where the record doesn't say so. The record can't gain events, because links and
+//! completion codes count them.
+
+use language::{gap, tr};
+use raft::{DiskWrite, Membership, Reason, ServerId, Term};
+use sim::{Event, EventKind, Host, World};
+
+use super::Sentence;
+use super::words::configuration;
+
+/// An addition to the sentence about an event.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Remark {
+    /// The snapshot that a server installs has another configuration than the server had (§7).
+    ConfigurationOfSnapshot(ServerId, Membership),
+    /// A server starts with another configuration than it had, because its disk lacks that one or was replaced.
+    ConfigurationOnDisk(ServerId, Membership),
+    /// A write of this term has failed, but an earlier write had saved the term. Only a flaw repeats such a write.
+    TermWasSaved(Term),
+}
+
+impl Remark {
+    /// Adds it to the sentence about its event.
+    #[must_use]
+    pub fn add_to(self, sentence: Sentence) -> Sentence {
+        let remark = match self {
+            Remark::ConfigurationOfSnapshot(s, membership) => {
+                tr!(
+                    "{s} switches to the configuration {}, which is in the snapshot.",
+                    configuration(membership)
+                )
+            }
+            Remark::ConfigurationOnDisk(s, membership) => {
+                tr!(
+                    "{s} switches to the configuration {}, the latest on its disk.",
+                    configuration(membership)
+                )
+            }
+            Remark::TermWasSaved(term) => tr!("An earlier write had already saved term {term}."),
+        };
+        Sentence { detail: [sentence.detail, remark].join(gap()), ..sentence }
+    }
+}
+
+/// Finds the [`Remark`]s in a run. It remembers the configuration that each server last ran with.
+#[derive(Clone, Debug)]
+pub struct Remarks {
+    configurations: Vec<Membership>,
+}
+
+impl Remarks {
+    /// Starts to follow a world.
+    #[must_use]
+    pub fn new(world: &World) -> Remarks {
+        Remarks { configurations: world.hosts().iter().map(Host::membership).collect() }
+    }
+
+    /// The remark about the event at an index in a step. `world` is the one after the step.
+    #[must_use]
+    pub fn about(&self, step: &[Event], index: usize, world: &World) -> Option<Remark> {
+        let changed = |server| self.changed_configuration(server, &step[index + 1..], world);
+        match step.get(index)?.kind {
+            EventKind::Explained { server, reason: Reason::InstalledSnapshot { .. } } => {
+                Some(Remark::ConfigurationOfSnapshot(server, changed(server)?))
+            }
+            EventKind::Explained { server, reason: Reason::Started { .. } } => {
+                Some(Remark::ConfigurationOnDisk(server, changed(server)?))
+            }
+            EventKind::CutOff { server, torn: DiskWrite::Vote { term, voted_for: None } }
+            | EventKind::Stopped { server, write: DiskWrite::Vote { term, voted_for: None } } => {
+                let is_saved = world.host(server)?.disk().held().current_term == term;
+                is_saved.then_some(Remark::TermWasSaved(term))
+            }
+            _ => None,
+        }
+    }
+
+    /// Follows a step, after all remarks about it were asked for.
+    pub fn observe(&mut self, step: &[Event], world: &World) {
+        let may_reconfigure = |event: &Event| {
+            matches!(
+                event.kind,
+                EventKind::Wrote { .. }
+                    | EventKind::Acted(_)
+                    | EventKind::Explained { reason: Reason::Started { .. }, .. }
+            )
+        };
+        if !step.iter().any(may_reconfigure) {
+            return;
+        }
+        for (index, host) in world.hosts().iter().enumerate() {
+            match self.configurations.get_mut(index) {
+                None => self.configurations.push(host.membership()),
+                Some(known) if host.server().is_some() => *known = host.membership(),
+                Some(_) => {}
+            }
+        }
+    }
+
+    /// The configuration of a server, if it has changed in this step and none of the later events names it.
+    fn changed_configuration(&self, server: ServerId, later: &[Event], world: &World) -> Option<Membership> {
+        let names_configuration = |event: &Event| match event.kind {
+            EventKind::Explained {
+                server: whose,
+                reason: Reason::AdoptedMembership { .. } | Reason::RolledBackMembership { .. },
+            } => whose == server,
+            _ => false,
+        };
+        // In a replay, the configuration is a guess.
+        if world.is_replaying() || later.iter().any(names_configuration) {
+            return None;
+        }
+        let before = *self.configurations.get(usize::from(server.number()) - 1)?;
+        let after = world.host(server)?.membership();
+        (before != after).then_some(after)
+    }
+}
