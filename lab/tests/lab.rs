@@ -106,13 +106,24 @@ expect   no violation
 ";
 
 #[test]
+fn a_run_names_what_was_not_checked_beside_its_result() {
+    let (status, stdout, _) = run_lab("run client-retry", "");
+    let gap = "\nnot fully checked: Linearizability\n  Client answers about x are no longer checked: ";
+    assert!(status == 0 && stdout.contains(gap), "{stdout}");
+    let report = object(&run_lab("run --json client-retry", "").1);
+    assert_eq!(report["unchecked"][0]["properties"], json!(["linearizability"]));
+    assert_eq!(object(&run_lab("run --json client-retry-session", "").1).get("unchecked"), None);
+}
+
+#[test]
 fn contradictory_logs_are_a_warning_not_a_violation() {
     let warning = "S1 and S2 can't both have these logs: they share entry 3 of term 3, but entry 2 differs \
                    (Log Matching, §5.3). Entries up to 3 are not checked";
     let (status, stdout, stderr) = run_lab("run -", CLASH);
     assert_eq!((status, stderr.as_str()), (0, ""), "{stdout}");
-    let position =
-        format!("\nstandard input:3: warning: {warning}\n    state    S2 term 5 log 1 2 3\npassed at ");
+    let position = format!(
+        "\nstandard input:3: warning: {warning}\n    state    S2 term 5 log 1 2 3\nnot fully checked: "
+    );
     assert!(stdout.contains(&position), "{stdout}");
     let report = object(&run_lab("run --json -", CLASH).1);
     assert_eq!(report["warnings"], json!([{ "line": 3, "message": warning }]));

@@ -1,13 +1,13 @@
 //! `run --json`: one JSON object per line. It may gain fields, but never lose or change one, because other programs
 //! read it.
 
-use check::Verdict;
+use check::{Gap, Property, Verdict};
 use experiment::{Item, News, Outcome};
 use raft::{LogIndex, ServerId};
 use scenario::{AnswerKind, QuizQuestion, Scenario, Sentence};
 use serde::Serialize;
 
-use super::{AnswerInput, FileProblem, Options, parse, play, read};
+use super::{AnswerInput, FileProblem, Options, Played, parse, play, read};
 use crate::terminal::Terminal;
 
 /// The result of a file.
@@ -51,6 +51,8 @@ struct ReasonJson {
 #[derive(Serialize)]
 struct OutcomeJson {
     violations: Vec<ViolationJson>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unchecked: Vec<GapJson>,
     goals: Vec<GoalJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     questions: Vec<QuestionJson>,
@@ -71,6 +73,13 @@ struct ViolationJson {
     index: Option<u64>,
     events: Vec<u64>,
     expected: bool,
+}
+
+#[derive(Serialize)]
+struct GapJson {
+    /// The ids of the properties.
+    properties: Vec<&'static str>,
+    message: String,
 }
 
 #[derive(Serialize)]
@@ -143,7 +152,7 @@ fn run_report<'a>(
 ) -> FileJson<'a> {
     let title = scenario.title.as_ref().map(ToString::to_string);
     let mut happenings = Vec::new();
-    let (outcome, why) = play(scenario, |now, item| {
+    let Played { outcome, gaps, why } = play(scenario, |now, item| {
         if options.prints_events() && matches!(item.news, News::Explained(..) | News::Happened(_)) {
             happenings.extend(sentence_json(now.feed(), item, options.all));
         }
@@ -161,7 +170,7 @@ fn run_report<'a>(
         passed: outcome.is_success(),
         failures,
         warnings: to_json(&outcome.warnings),
-        outcome: Some(OutcomeJson::of(&outcome, answers)),
+        outcome: Some(OutcomeJson::of(&outcome, &gaps, answers)),
         happenings: options.prints_events().then_some(happenings),
     }
 }
@@ -180,7 +189,7 @@ impl From<Sentence> for ReasonJson {
 }
 
 impl OutcomeJson {
-    fn of(outcome: &Outcome, answers: &mut AnswerInput<'_>) -> OutcomeJson {
+    fn of(outcome: &Outcome, gaps: &[Gap], answers: &mut AnswerInput<'_>) -> OutcomeJson {
         let goal = |goal: &scenario::Goal| GoalJson {
             line: goal.line,
             goal: goal.condition.to_string(),
@@ -188,6 +197,7 @@ impl OutcomeJson {
         };
         OutcomeJson {
             violations: outcome.violations.iter().map(|verdict| violation(verdict, outcome)).collect(),
+            unchecked: gaps.iter().map(unchecked).collect(),
             goals: outcome.goals.iter().map(goal).collect(),
             questions: outcome.questions.iter().map(|asked| question(asked, answers.next_given())).collect(),
             digest: format!("{:016x}", outcome.digest),
@@ -208,6 +218,11 @@ fn violation(verdict: &Verdict, outcome: &Outcome) -> ViolationJson {
         events: verdict.events.clone(),
         expected: outcome.expected.contains(&verdict.property),
     }
+}
+
+fn unchecked(gap: &Gap) -> GapJson {
+    let properties = Property::ALL.into_iter().filter(|property| gap.hides(*property));
+    GapJson { properties: properties.map(Property::id).collect(), message: scenario::narrate_gap(gap) }
 }
 
 fn question(asked: &QuizQuestion, given: Option<String>) -> QuestionJson {

@@ -7,6 +7,7 @@ mod text;
 use std::fs::File;
 use std::io::{self, BufRead, ErrorKind, Read};
 
+use check::Gap;
 use clap::Args;
 use experiment::{Experiment, Item, News, Outcome};
 use lessons::{Chapter, Lesson, chapters};
@@ -23,6 +24,8 @@ With --json, each object has:
               explains a failed expectation: [{headline, detail, section?, rule?}]
   warnings?   [{line, message}]: lines that ran, but describe an impossible state
   violations  [{property, detail, at_us, servers, term, index?, events, expected}]
+  unchecked?  [{properties, message}]: what was not checked, and the properties that it
+              could have broken unnoticed
   goals       [{line, goal, reached}]
   questions?  [{line, question, kind, choices?, answer, decided_line, decided_by, given?,
               correct?, reply?}]: answer is null if the run didn't decide it; kind is
@@ -159,23 +162,29 @@ fn parse(text: &str) -> Result<Scenario, Vec<FileProblem>> {
     Scenario::parse(text).map_err(|errors| errors.0.iter().map(FileProblem::from).collect())
 }
 
-/// Why the first failure of the outcome happened.
-type Explanation = Option<(Question, Vec<Sentence>)>;
+/// A scenario that has run to its end.
+struct Played {
+    outcome: Outcome,
+    /// What was not checked.
+    gaps: Vec<Gap>,
+    /// Why the first failure of the outcome happened.
+    why: Option<(Question, Vec<Sentence>)>,
+}
 
 /// Runs a scenario to its end, and passes on each item of its feed.
-fn play(scenario: &Scenario, mut on_item: impl FnMut(&Experiment, &Item)) -> (Outcome, Explanation) {
+fn play(scenario: &Scenario, mut on_item: impl FnMut(&Experiment, &Item)) -> Played {
     let mut why = None;
-    let outcome = experiment::run(scenario, &mut |now, item| {
+    let result = experiment::run_with_gaps(scenario, &mut |now, item| {
         if let News::Failed(..) = item.news {
             why = now.director().why(now.world(), now.judges());
         }
         on_item(now, item);
     });
-    let mut outcome = outcome.expect("what was parsed has a setup that works");
+    let (mut outcome, gaps) = result.expect("what was parsed has a setup that works");
     // Otherwise an empty file, or a pipe from a program that has failed, would pass a script's check.
     if scenario.lines.is_empty() {
         let message = "this scenario has no statements, so nothing ran: add one, such as “until a leader”";
         outcome.failures.push(Failure { line: 0, message: message.to_owned() });
     }
-    (outcome, why)
+    Played { outcome, gaps, why }
 }

@@ -1,11 +1,11 @@
 //! The text output of `run`.
 
-use check::Verdict;
-use experiment::{Item, News, Outcome};
+use check::{Gap, Property, Verdict};
+use experiment::{Item, News};
 use raft::Time;
 use scenario::{Failure, Line, QuizAnswer, QuizLine, QuizQuestion, Scenario, Sentence, Statement};
 
-use super::{AnswerInput, Explanation, FileProblem, Options, parse, play, read};
+use super::{AnswerInput, FileProblem, Options, Played, parse, play, read};
 use crate::terminal::{Style, Terminal, sanitize};
 
 /// The maximum width of a source line in an error.
@@ -51,7 +51,7 @@ fn play_and_print(
     let separator = if title.is_empty() { "" } else { ": " };
     terminal.print(&terminal.paint(Style::Title, format!("{}{separator}{title}", sanitize(name))));
     let mut given = None;
-    let (outcome, why) = play(scenario, |now, item| match &item.news {
+    let played = play(scenario, |now, item| match &item.news {
         News::Line(moment, line) => {
             print_line(line, moment.at, terminal);
             match (&line.statement, now.director().question_of(line.number)) {
@@ -71,8 +71,8 @@ fn play_and_print(
         // Failures are printed at the end.
         News::Explained(..) | News::Happened(_) | News::Failed(..) => {}
     });
-    print_outcome(&outcome, &why, name, text, terminal);
-    outcome.is_success()
+    print_outcome(&played, name, text, terminal);
+    played.outcome.is_success()
 }
 
 /// Prints texts and actions. Failed `until` and `expect` lines come at the end.
@@ -144,7 +144,8 @@ fn print_violation(verdict: &Verdict, terminal: &mut Terminal<'_>) {
     terminal.print(&format!("{}  {text}", timestamp(verdict.at)));
 }
 
-fn print_outcome(outcome: &Outcome, why: &Explanation, name: &str, text: &str, terminal: &mut Terminal<'_>) {
+fn print_outcome(played: &Played, name: &str, text: &str, terminal: &mut Terminal<'_>) {
+    let Played { outcome, gaps, why } = played;
     for goal in &outcome.goals {
         let reached = if goal.reached { "reached" } else { "not reached" };
         terminal.print(&format!("goal {reached}: {}", goal.condition));
@@ -159,6 +160,11 @@ fn print_outcome(outcome: &Outcome, why: &Explanation, name: &str, text: &str, t
             terminal.print(&format!("  {question}"));
             answer.iter().for_each(|sentence| print_sentence("  - ", sentence, terminal));
         }
+    }
+    if !gaps.is_empty() {
+        let names: Vec<&str> = Gap::properties(gaps).into_iter().map(Property::name).collect();
+        terminal.print(&format!("not fully checked: {}", names.join(", ")));
+        gaps.iter().for_each(|gap| terminal.print(&format!("  {}", scenario::narrate_gap(gap))));
     }
     let verdict = match outcome.is_success() {
         true => terminal.paint(Style::Success, "passed"),

@@ -2,6 +2,7 @@
 
 use std::time::Instant;
 
+use check::{Gap, Property};
 use swarm::{Plan, TrialOutcome};
 
 use super::{Options, report};
@@ -15,6 +16,8 @@ struct SeedResult {
     micros: u64,
     /// How long it took until a client got an answer after healing, in thousandths of the limit.
     recovery_permille: u64,
+    /// The properties that were not fully checked.
+    partly_checked: Vec<Property>,
     /// The minimized run, if it failed.
     failed: Option<TrialOutcome>,
 }
@@ -50,6 +53,13 @@ pub(super) fn run(options: &Options, terminal: &mut Terminal<'_>) -> bool {
             slowest.seed
         ));
     }
+    for property in Property::ALL {
+        let count = results.iter().filter(|result| result.partly_checked.contains(&property)).count();
+        if 0 < count {
+            terminal
+                .print(&format!("# not fully checked in {count} of {seeds} seed{s}: {}", property.name()));
+        }
+    }
     let verdict = match failed {
         0 => terminal.paint(Style::Success, "no seed failed"),
         failed => terminal.paint(Style::Failure, format!("{failed} of {seeds} seed{s} failed")),
@@ -59,7 +69,7 @@ pub(super) fn run(options: &Options, terminal: &mut Terminal<'_>) -> bool {
 }
 
 fn run_seed(seed: u64, options: &Options) -> SeedResult {
-    let outcome = options.run(Plan::new(seed));
+    let (outcome, gaps) = options.run(Plan::new(seed));
     let (events, micros) = (outcome.events, outcome.end.as_micros());
     let recovery_permille = outcome
         .recovered_in
@@ -69,6 +79,7 @@ fn run_seed(seed: u64, options: &Options) -> SeedResult {
         events,
         micros,
         recovery_permille,
+        partly_checked: Gap::properties(&gaps),
         failed: outcome.failure.is_some().then(|| outcome.shrink()),
     }
 }
