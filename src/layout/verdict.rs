@@ -1,9 +1,9 @@
 //! The bar's menu that says whether all guarantees hold.
 
-use check::{Property, Verdict};
+use check::{Gap, Judges, Property, Verdict};
 use experiment::Harm;
 use player::{WrongDecision, broken, broken_later, mistakes};
-use scenario::{Sentence, narrate_mistake, narrate_verdict};
+use scenario::{Sentence, narrate_gap, narrate_mistake, narrate_verdict};
 
 use crate::features::evidence;
 use crate::features::prelude::*;
@@ -68,23 +68,37 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
         });
     }
     let doubt = if broken.is_empty() { doubt(player) } else { None };
+    let gaps = run.judges().gaps();
+    let partly_checked = Gap::properties(&gaps);
+    // The rules are checked for each decision in a log, so its verdict is about those.
+    let is_about_decisions = gaps == [Gap::Replay];
     let (class, short) = match (broken.first(), later.first()) {
         (Some(_), _) if cx.screen.plays_by_hand(player) => ("broken", tr!("✕ unsafe")),
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
         (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
+        (None, Some(_)) if is_about_decisions => ("safe", tr!("✓ no mistake so far")),
+        (None, None) if is_about_decisions => ("safe", tr!("✓ no mistake")),
+        (None, _) if !gaps.is_empty() => ("partial", tr!("? partly checked")),
         (None, Some(_)) => ("safe", tr!("✓ safe so far")),
         (None, None) => ("safe", tr!("✓ safe")),
     };
+    let in_full = match (class, &partly_checked[..]) {
+        ("safe", []) => Some(tr!("✓ No guarantee broken")),
+        ("partial", [only]) => Some(tr!("? {} not fully checked", translated(only.name()))),
+        ("partial", several) => Some(tr!("? {} guarantees not fully checked", several.len())),
+        _ => None,
+    };
+    let is_checked = |property: &Property| !partly_checked.contains(property) && applies(*property, run);
     let name = html! {
         <>
-            if class == "safe" && later.is_empty() && cx.screen.plays_by_hand(player) {
-                <span class="in-full">{ translated("✓ No guarantee broken") }</span>
+            if let Some(in_full) = in_full && later.is_empty() && cx.screen.plays_by_hand(player) {
+                <span class="in-full">{ in_full }</span>
             }
             <span data-verdict={class}>{ short }</span>
             if let Some(next) = later.first() {
                 <span class="later">{ tr!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>
-            } else if doubt.is_none() {
-                <small>{ tr!("{} guarantees", Property::ALL.len()) }</small>
+            } else if doubt.is_none() && !is_about_decisions {
+                <small>{ checked_count(Property::ALL.into_iter().filter(is_checked).count()) }</small>
             }
         </>
     };
@@ -100,9 +114,12 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
             for found in broken.iter().chain(&later) {
                 { violation(found, on) }
             }
+            for gap in &gaps {
+                <li class="unchecked">{ narrate_gap(gap) }</li>
+            }
             if doubt.is_none() && broken.is_empty() && later.is_empty() {
                 for property in Property::ALL {
-                    <li>{ holds(property, run) }</li>
+                    <li>{ holds(property, &partly_checked, run) }</li>
                 }
             }
         </ul>
@@ -138,22 +155,28 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     ))
 }
 
-/// *✓ Election Safety, §5.2*. A property that isn't being checked has no tick.
-fn holds(property: Property, run: &Experiment) -> String {
+/// Whether Raft promises a property in this run. A command takes effect only once if its client has a session (§8).
+fn applies(property: Property, run: &Experiment) -> bool {
+    property != Property::ExactlyOnce || run.world().setup().config.sessions
+}
+
+/// How many guarantees are fully checked.
+fn checked_count(checked: usize) -> String {
+    let all = Property::ALL.len();
+    if checked == all { tr!("{} guarantees", all) } else { tr!("{checked} of {all} guarantees") }
+}
+
+/// *✓ Election Safety, §5.2*. A property that isn't fully checked has no tick.
+fn holds(property: Property, partly_checked: &[Property], run: &Experiment) -> String {
     let (name, section) = (translated(property.name()), translated(property.section()));
-    let unjudged: Vec<String> = run.judges().unjudged().map(|key| key.to_string()).collect();
     match property {
         Property::ExactlyOnce
             if let Some(repeated) = run.chronicle().receipts().rfind(|receipt| 1 < receipt.runs()) =>
         {
             tr!("✕ {name}, {section}, needs sessions: {} ran twice", text::operation(repeated.operation))
         }
-        Property::ExactlyOnce if !run.world().setup().config.sessions => {
-            tr!("– {name}, {section}, not checked without sessions")
-        }
-        Property::Linearizability if !unjudged.is_empty() => {
-            tr!("– {name}, {section}, not checked for {}", language::list(&unjudged))
-        }
+        _ if !applies(property, run) => tr!("– {name}, {section}, not checked without sessions"),
+        _ if partly_checked.contains(&property) => tr!("– {name}, {section}, not fully checked"),
         _ => tr!("✓ {name}, {section}"),
     }
 }
@@ -162,6 +185,7 @@ fn with_repeat_count(detail: &str, count: usize) -> String {
     match count {
         1 => detail.to_owned(),
         2 => tr!("{detail} It happened once more."),
+        Judges::MAX_VIOLATIONS => tr!("{detail} It happened at least {} more times.", count - 1),
         count => tr!("{detail} It happened {} more times.", count - 1),
     }
 }

@@ -193,7 +193,7 @@ test("the chaos preset is one action, and calm resets everything", async () => {
   await page.locator(".transport [data-control='play']").click();
   await holds(page, (state, now) => now + 10_000_000 < state.now_us, (await state(page)).now_us);
   await page.locator(".transport [data-control='pause']").click();
-  assert.equal(await page.locator('[data-verdict="safe"]').count(), 1, "no guarantee is broken");
+  assert.equal(await page.locator('[data-verdict="partial"]').count(), 1, "nothing is broken, but clients have retried");
   await control("calm").click();
   await pressed("calm");
   assert.deepEqual(await values(), before);

@@ -81,6 +81,13 @@ impl Player {
             true => tr!("{run}, a guarantee is still broken."),
             false => tr!("{run}, no guarantee is broken."),
         };
+        let partly_checked = check::Gap::properties(&self.run.judges().gaps());
+        if !partly_checked.is_empty() {
+            let names: Vec<String> =
+                partly_checked.iter().map(|property| translated(property.name()).to_owned()).collect();
+            summary += language::gap();
+            summary += &tr!("Not fully checked: {}.", language::list(&names));
+        }
         let (total, skipped) = redo.counts();
         if 0 < skipped {
             summary += language::gap();

@@ -8,7 +8,7 @@ use super::State;
 use crate::features::evidence_card;
 use crate::features::prelude::*;
 
-const NOTHING_BROKEN: &str = translatable("No guarantee is broken on this branch");
+const NOTHING_BROKEN: &str = translatable("No violation was found on this branch");
 
 commands! {
     "promises", "Broken guarantees" {

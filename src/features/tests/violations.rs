@@ -4,8 +4,10 @@ use player::{Highlight, NO_FLAW, broken, broken_later, moment_of};
 use scenario::Scenario;
 
 use super::*;
+use crate::features::shared::classes::Extent;
 use crate::features::shared::options::Options;
 use crate::features::time;
+use crate::layout::{Drawings, layout};
 
 fn press(page: &mut Page, key: &str) {
     let action = page.key(key).expect(key);
@@ -25,6 +27,34 @@ fn two_leaders() -> Page {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     page
+}
+
+#[test]
+fn the_badge_gives_no_all_clear_for_a_run_that_is_only_partly_checked() {
+    let badge = |lines: &str| {
+        let text = format!("servers 3\nelect S1\nrequest set x 1\nuntil all value x 1\n{lines}");
+        let mut page = Page::new(&Options::parse("panels=all").0, 1, Vec::new());
+        page.change(|player| player.begin(Experiment::new(Scenario::parse(&text).unwrap()).unwrap()));
+        while !page.player.is_over() {
+            page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+        }
+        let on = Callback::noop();
+        texts(layout(&page, &Drawings::new(&page, Extent::Whole, &on), &on)).join("|")
+    };
+    assert!(badge("").contains("|✓ safe|10 of 11 guarantees|"));
+    for (lines, why, property) in [
+        (
+            "request C2 S1 add x 1\nduplicate C2->S1\nwait 50ms",
+            "answers about x are no longer checked",
+            "Linearizability",
+        ),
+        ("crash S2\nwipe S2", "removed from S2's disk", "Monotonicity"),
+        ("state S2 term 1", "not compared with earlier ones", "Election Safety"),
+    ] {
+        let shown = badge(lines);
+        assert!(shown.contains("|? partly checked|") && shown.contains(why), "{shown}");
+        assert!(!shown.contains("✓ safe") && !shown.contains(&format!("✓ {property}")), "{shown}");
+    }
 }
 
 fn names(page: &Page) -> Vec<Property> {
@@ -84,7 +114,7 @@ fn the_replay_without_the_flaw_breaks_nothing_and_can_be_undone() {
 fn without_a_flaw_there_is_nothing_to_explain_or_replay() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     page.update(Command::Time(time::Command::To(time::Step::Next(Landmark::Election))), &mut Vec::new());
-    for (key, why) in [("X", "No guarantee is broken on this branch"), ("Y", NO_FLAW)] {
+    for (key, why) in [("X", "No violation was found on this branch"), ("Y", NO_FLAW)] {
         press(&mut page, key);
         assert_eq!(page.player.notices.list().last().map(|notice| &*notice.text), Some(why));
     }

@@ -181,12 +181,15 @@ const MAX_REPLAYED_EVENTS: u64 = 1_000_000;
 
 /// Searches random runs for a violation.
 ///
-/// Returns *nothing 20 9000* with the number of runs and events, or *found 3 14* with the number of runs, the number of
-/// actions in the last one, and in the following lines a scenario with those that are needed.
+/// Returns *nothing 20 9000 4* with the numbers of runs, of events and of runs that were only partly checked. Or it returns
+/// *found 3 14* with the number of runs, the number of actions in the last one, and in the following lines a scenario with those
+/// that are needed.
 fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
     let mut events = 0;
+    let mut partly_checked = 0;
     for seed in from.. {
-        let outcome = plan(flaw, seed).run();
+        let (outcome, gaps) = plan(flaw, seed).run_with_gaps();
+        partly_checked += u64::from(!gaps.is_empty());
         events += outcome.events;
         if let Some(failure) = &outcome.failure {
             let replays = MAX_REPLAYED_EVENTS / outcome.events.max(1);
@@ -196,7 +199,7 @@ fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
             return format!("found {} {}\n{scenario}", seed - from + 1, outcome.deeds.len());
         }
         if is_late() {
-            return format!("nothing {} {events}", seed - from + 1);
+            return format!("nothing {} {events} {partly_checked}", seed - from + 1);
         }
     }
     String::new()

@@ -153,7 +153,17 @@ fn search_summary(cx: &FeatureContext<State>) -> String {
             [failure, effort].join(language::gap())
         }
         None if search.runs == 0 => String::new(),
-        None => tr!("{runs} with {} events, and no violation.", text::thousands(search.events)),
+        None => {
+            let mut result = tr!("{runs} with {} events, and no violation.", text::thousands(search.events));
+            if 0 < search.partly_checked {
+                result += language::gap();
+                result += &tr!(
+                    "Some checks were skipped in {} of them, for example after a command was sent twice without a session.",
+                    text::thousands(search.partly_checked)
+                );
+            }
+            result
+        }
     }
 }
 

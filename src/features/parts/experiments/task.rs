@@ -42,6 +42,8 @@ pub struct SearchState {
     pub runs: u64,
     /// The number of their events.
     pub events: u64,
+    /// The number of runs in which some check was skipped.
+    pub partly_checked: u64,
     /// The run that breaks a guarantee.
     pub found: Option<FoundRun>,
 }
@@ -226,10 +228,12 @@ impl State {
             Job::Search => {
                 let (first, scenario) = job::first_line(answer);
                 let (word, numbers) = first.split_once(' ')?;
-                let [runs, number] = job::values(numbers).collect::<Vec<_>>()[..] else { return None };
+                let mut numbers = job::values(numbers);
+                let (runs, number) = numbers.next().zip(numbers.next())?;
                 self.search.runs += runs;
                 if word == "nothing" {
                     self.search.events += number;
+                    self.search.partly_checked += numbers.next()?;
                     return Some(Job::Search);
                 }
                 let scenario = Scenario::parse(scenario).ok();

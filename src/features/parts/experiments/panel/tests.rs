@@ -242,7 +242,7 @@ fn a_screen_reader_hears_the_start_the_end_and_little_in_between() {
     // Correct Raft breaks no guarantee, so the search goes on until the visitor stops it.
     for _ in 0..240 {
         let Some(SideEffect::Request(request, _)) = effects.pop() else { panic!("it goes on") };
-        let answer = "nothing 10 5000".to_owned();
+        let answer = "nothing 10 5000 0".to_owned();
         page.update(Command::Experiments(experiments::Command::Answered(request, answer, 125)), &mut effects);
         record(&page);
     }

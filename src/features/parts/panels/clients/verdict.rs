@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use check::{Exchange, Unjudged};
+use check::{Exchange, Property};
 use experiment::{Asked, Contradiction};
 
 use super::State;
@@ -14,54 +14,41 @@ pub(super) fn verdict(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let (judges, found) = (cx.player.run.judges(), cx.state.contradictions(cx.player));
     let is_ahead = |contradiction: &Contradiction| cx.player.run.moment() < contradiction.moment;
     let judged = judges.keys().filter(|(_, why)| why.is_none()).count();
-    let unjudged = judges.keys().filter_map(|(key, why)| Some((key, why?)));
+    let mut gaps = judges.gaps();
+    gaps.retain(|gap| gap.hides(Property::Linearizability));
     html! {
         <div class="linearizable">
             if found.iter().all(|contradiction| is_ahead(contradiction)) {
-                <p>{ so_far(cx.player.run.operations().count(), judged) }</p>
+                <p>{ so_far(cx.player.run.operations().count(), judged, !gaps.is_empty()) }</p>
             }
             for contradiction in found {
                 { broken(contradiction, is_ahead(contradiction), on) }
             }
-            for (key, why) in unjudged.filter(|(_, why)| *why != Unjudged::Broken) {
-                <p class="unjudged">{ tr!("{key} is no longer checked: {}.", because(why)) }</p>
+            for gap in &gaps {
+                <p class="unjudged">{ scenario::narrate_gap(gap) }</p>
             }
         </div>
     }
 }
 
-fn so_far(operations: u64, judged: usize) -> String {
+/// The all-clear for the `judged` keys. It counts the operations only if all of them were checked.
+fn so_far(operations: u64, judged: usize, has_gaps: bool) -> String {
+    let keys = match judged {
+        1 => tr!("1 key"),
+        _ => tr!("{} keys", text::thousands(judged as u64)),
+    };
     match (operations, judged) {
         (0, _) => tr!("No client has sent a request yet."),
         (_, 0) => tr!("Client answers are no longer checked."),
+        _ if has_gaps => tr!("The checked answers about {keys} are linearizable so far."),
         _ => {
             let operations = match operations {
                 1 => tr!("1 operation"),
                 _ => tr!("{} operations", text::thousands(operations)),
             };
-            let keys = match judged {
-                1 => tr!("1 key"),
-                _ => tr!("{} keys", text::thousands(judged as u64)),
-            };
             tr!("Linearizable so far: {operations} on {keys}.")
         }
     }
-}
-
-fn because(why: Unjudged) -> &'static str {
-    translated(match why {
-        Unjudged::Broken => "its answers are not linearizable",
-        Unjudged::SentTwice => {
-            "a command was sent twice without a session and may take effect twice, which Raft does not \
-             prevent (§8)"
-        }
-        Unjudged::SessionEnded => {
-            "a session has ended, so a command that was sent twice may take effect twice (thesis 6.3)"
-        }
-        Unjudged::StateSet => "the state of a server was changed by hand",
-        Unjudged::TooManyOpen => "too many operations have no answer and may still take effect",
-        Unjudged::TooMuchPossible => "there are too many possible orders of its operations",
-    })
 }
 
 /// A violation of linearizability, with the contradicting operations.

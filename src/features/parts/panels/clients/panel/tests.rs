@@ -100,7 +100,7 @@ fn a_command_that_took_effect_twice_is_reported() {
 #[test]
 fn keys_that_are_no_longer_checked_have_a_reason() {
     let page = broken_or_end(include_str!("../../../../../../scenarios/client-retry.raft"));
-    let why = "x is no longer checked: a command was sent twice without a session and may take effect twice, which Raft does not prevent (§8).";
+    let why = "Client answers about x are no longer checked: a command was sent twice without a session and may take effect twice, which Raft does not prevent (§8).";
     assert_eq!(verdict_texts(&page), ["Client answers are no longer checked.", why]);
 }
 
