@@ -5,6 +5,7 @@
 
 mod code;
 mod file;
+mod homework;
 mod record;
 mod review;
 
@@ -149,9 +150,26 @@ impl LearningProgress {
         self.add(&text);
     }
 
-    /// Forgets everything.
+    /// What an embedded playground stores: the tests that the visitor has written, and no new results. `None` if the storage
+    /// needs no change. Call [`LearningProgress::follow`] first.
+    pub fn text_without_new_results(&self) -> Option<String> {
+        let results_in = |text: &str| -> String {
+            let results = text.lines().skip(1).filter(|line| !line.starts_with(record::PREFIX));
+            results.flat_map(|line| [line, "\n"]).collect()
+        };
+        // After *Reset*, the stored results go, too.
+        let is_reset = results_in(&self.text()).is_empty();
+        let results = if is_reset { String::new() } else { results_in(&self.stored) };
+        let lines = results + &self.tests.lines();
+        let stored_lines = self.stored.split_once('\n').map_or("", |(_, lines)| lines);
+        (lines != stored_lines).then(|| format!("{FIRST_LINE}\n{lines}"))
+    }
+
+    /// Forgets everything except the tests that the visitor has written, which can be graded homework.
     pub fn forget(&mut self) {
+        let tests = std::mem::take(&mut self.tests);
         self.clear();
+        self.tests = tests;
         self.left = None;
     }
 
@@ -283,6 +301,20 @@ mod tests {
         tab.follow("raft-progress 1\nshown basics-8-your-turn\nreview off\ncatch all 0 there\n");
         let both = "raft-progress 1\nshown basics-8-your-turn\ncatch all 0 there\ncatch all 0 here\n";
         assert_eq!(tab.text(), both);
+    }
+
+    #[test]
+    fn an_embedded_playground_stores_written_tests_and_no_results() {
+        let mut embedded = LearningProgress::default();
+        embedded.add("done election-first missed\npath 30");
+        assert_eq!(embedded.text_without_new_results(), None);
+        embedded.follow("raft-progress 1\nshown basics-8-your-turn\n");
+        assert_eq!(embedded.text_without_new_results(), None);
+        embedded.tests.keep("all", 0, "a");
+        let with_test = "raft-progress 1\nshown basics-8-your-turn\ncatch all 0 a\n";
+        assert_eq!(embedded.text_without_new_results().as_deref(), Some(with_test));
+        embedded.forget();
+        assert_eq!(embedded.text_without_new_results().as_deref(), Some("raft-progress 1\ncatch all 0 a\n"));
     }
 
     #[test]

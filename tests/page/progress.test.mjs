@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { chooseFile, saved, start } from "./visit.mjs";
+import { chooseFile, drawn, newPage, saved, start, state, until } from "./visit.mjs";
 import { learner, result, textIn } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
@@ -43,4 +43,43 @@ test("Learn and Write Raft load each other's file, keep the work of both, and ru
   await learn.page.getByText("versions of code in Write Raft (1)").first().waitFor();
   assert.equal(await learn.page.locator(".river .done").count(), 2);
   assert.deepEqual([...learn.errors, ...code.errors], []);
+});
+
+test("the site stores a finished lesson, and a host page stores nothing, with the element or with an iframe", async () => {
+  const script = '<script type="module" src="raft-playground.js"></script>';
+  site.pages.set("/element.html", `${script}<raft-playground scenario="basics-1-crash"></raft-playground>`);
+  site.pages.set("/iframe.html", '<iframe src="./?scenario=basics-1-crash" width="1000" height="700"></iframe>');
+  for (const [path, isSite] of [
+    ["?scenario=basics-1-crash", true],
+    ["element.html", false],
+    ["iframe.html", false],
+  ]) {
+    const { page, close } = await newPage(browser, { firstVisit: true, realFrames: true, reducedMotion: "reduce" });
+    await page.goto(site.url + path);
+    const frame = page.frames().at(-1);
+    await until(frame, () => document.querySelector("raft-playground")?.state);
+    const onward = frame.locator('[data-control="show-answer"]:visible, [data-control="next-sentence"]:visible').first();
+    do {
+      await onward.click();
+      await until(frame, () => !document.querySelector("raft-playground").state.playing);
+      await state(frame);
+      await drawn(frame);
+    } while (await onward.count());
+    const stored = await page.evaluate(() => ({ ...localStorage }));
+    if (isSite) assert.match(stored["raft-playground progress"], /done basics-1-crash/);
+    else assert.deepEqual(stored, {}, path);
+    await close();
+  }
+});
+
+test("the second click of a double click doesn't confirm Reset, although a phone scrolls the question to the pointer", async () => {
+  const scripts = [() => (localStorage["raft-playground progress"] = "raft-progress 1\ndone election-first\n")];
+  const { page } = await newPage(browser, { firstVisit: true, scripts, viewport: { width: 390, height: 664 } });
+  await page.goto(`${site.url}?at=learn/`);
+  await button(page, "Reset").click();
+  await button(page, "Delete progress").dispatchEvent("click", { detail: 2 });
+  await state(page);
+  assert.match(await page.evaluate(() => localStorage["raft-playground progress"]), /done election-first/);
+  await button(page, "Delete progress").click();
+  await until(page, () => localStorage["raft-playground progress"] === "raft-progress 1\n");
 });

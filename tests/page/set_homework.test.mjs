@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { test } from "./test.mjs";
-import { axeFindings, control, holds, look, newPage, pass, start, state, until } from "./visit.mjs";
+import { axeFindings, chooseFile, control, holds, look, newPage, pass, saved, start, state, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -109,6 +109,39 @@ test("one click sets a path, its link follows later changes, and students read t
   await page.goto(address);
   await page.getByText("Only your first answer to each question counts.").waitFor();
   assert.deepEqual(errors, []);
+});
+
+test("Save progress takes homework to another browser, which goes on from there and keeps its own first answers", async () => {
+  const homework = `${site.url}homework.html#do=basics-1-crash&do=basics-2-majority&number=4711`;
+  const browserWith = async (answer) => {
+    const { page } = await newPage(browser, { firstVisit: true });
+    await page.goto(homework);
+    assert.equal(await readOn(page), "question");
+    await answer(page).click();
+    await until(page, () => /answers\\":\\"[^\\]/.test(JSON.stringify({ ...localStorage })));
+    return page;
+  };
+  const showAnswer = (page) => control(page, "show-answer");
+  const first = await browserWith(showAnswer);
+  await finish(first);
+  await first.getByText("lesson 1 of 2 is done").waitFor();
+  await first.goto(`${site.url}?at=learn/`);
+  const { bytes } = await saved(first, () => control(first, "save-progress").click());
+
+  const fresh = (await newPage(browser, { firstVisit: true })).page;
+  const same = await browserWith(showAnswer);
+  const other = await browserWith((page) => page.getByRole("button", { name: "That x has no value" }));
+  for (const [page, news, position] of [
+    [fresh, "homework (1)", "lesson 2 of 2"],
+    [same, "homework (1)", "lesson 2 of 2"],
+    [other, "The answers in this browser were kept", "lesson 1 of 2"],
+  ]) {
+    await page.goto(`${site.url}?at=learn/`);
+    await chooseFile(page, { name: "a.txt", mimeType: "text/plain", buffer: bytes }, () => control(page, "load-progress").click());
+    await page.getByText(news).first().waitFor();
+    await page.goto(homework);
+    await page.getByText(`Number 4711: ${position}`).waitFor();
+  }
 });
 
 test("students with unusual numbers keep their work apart", async () => {

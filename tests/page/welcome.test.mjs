@@ -116,7 +116,15 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   const { name, bytes } = await saved(again, () => control(again, "save-progress").click());
   assert.equal(name, "raft-progress.txt");
   assert.match(String(bytes), /^raft-progress 1\nlines 5\ndone basics-1-crash missed\nreview basics-1-crash 0 \d+ 1 0 218\nlesson \S+\n$/);
-  await control(again, "forget-progress").click();
+  await control(again, "forget-progress").press("Enter");
+  await again.getByRole("group", { name: /can't be undone/ }).waitFor();
+  await again.keyboard.press("Enter");
+  await control(again, "cancel-reset").waitFor({ state: "detached" });
+  assert.equal(await again.locator(".resume").count(), 1, "a second Enter cancels");
+  for (const key of ["Enter", "Tab", "Enter"]) {
+    await again.keyboard.press(key);
+    await settle(again);
+  }
   await again.locator(".resume").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
 });

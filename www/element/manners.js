@@ -66,14 +66,16 @@ function keepUsedKey(event) {
 
 /**
  * Ignores the second click of a double click in a lesson or on the start page. Many beginners double-click, and by then another
- * button can be there. The four actions of free play keep their places, and there a second click is a second request or crash.
+ * button can be there. The same holds for the question after Reset, which may scroll to where the pointer is. The four actions of
+ * free play keep their places, and there a second click is a second request or crash.
  *
  * @param {MouseEvent} event
  */
 function ignoreSecondClick(event) {
   const isSecond = 0 < event.detail && event.detail % 2 === 0;
   const target = /** @type {Element} */ (event.target);
-  if (!isSecond || target.closest(".actions") || !target.closest(".frame:not(.with-tools) :is(.guide, .server)")) return;
+  const mayHaveMoved = target.closest(".frame:not(.with-tools) :is(.guide, .server), .progress .reset");
+  if (!isSecond || target.closest(".actions") || !mayHaveMoved) return;
   event.stopImmediatePropagation();
   event.preventDefault();
 }

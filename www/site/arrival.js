@@ -1,6 +1,5 @@
 // Offers to add the work that a visitor brings from the site's old address (www/site/moving.js), and leads on.
 import { importFrom } from "../element/program/import.js";
-import { Homework } from "../homework/student-work.js";
 import { tr } from "../language/tr.js";
 import { digestOf } from "../service-worker/hash.js";
 import { unpack } from "../write/storage/packed.js";
@@ -55,7 +54,7 @@ export async function arrive(luggage, { top, version, orderCopy }) {
 }
 
 /**
- * Merges as *Load progress* and a link to a homework do, so nothing here is lost, and no code runs before the visitor says so.
+ * Merges as *Load progress* does, so nothing here is lost, and no code runs before the visitor says so.
  *
  * @param {[string, string][]} work
  * @param {string} loader the address of www/element/program/load.js
@@ -68,16 +67,7 @@ async function add(work, loader) {
     for (const [task, fields] of kind === "write" ? Object.entries(JSON.parse(text)) : []) {
       lines.push(`write ${JSON.stringify({ ...fields, task, for: name })}`);
     }
-    /** @type {import("../homework/types.js").StoredHomework | undefined} */
-    const homework = kind === "homework" ? JSON.parse(text) : undefined;
-    if (!homework) continue;
-    const own = new Homework(new URLSearchParams(name.split(" ").map((lesson) => ["do", lesson])));
-    const here = own.number ?? homework.here;
-    for (const { number, ...done } of homework.students) {
-      own.setStudent(number);
-      own.add(done);
-    }
-    own.setStudent(here);
+    if (kind === "homework") lines.push(`homework ${JSON.stringify({ lessons: name, stored: JSON.parse(text) })}`);
   }
   if (lines.length === 0) return;
   /** @type {typeof import("../element/program/load.js")} */

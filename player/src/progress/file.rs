@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use language::tr;
 use lessons::{Lesson, Path};
 
-use super::{DONE, FIRST_LINE, LearningProgress, TRIED, code, record, review};
+use super::{DONE, FIRST_LINE, LearningProgress, TRIED, code, homework, record, review};
 
 /// What the browser has stored, by key.
 type Stored = BTreeMap<String, String>;
@@ -25,6 +25,7 @@ impl LearningProgress {
     pub fn file(&self, stored: &Stored) -> String {
         let progress = self.with(stored);
         let mut rest = progress.text().split_off(FIRST_LINE.len() + 1) + &progress.left_line();
+        rest.extend(stored.iter().filter_map(|(key, text)| homework::line(key, text)));
         rest.extend(stored.iter().map(|(key, text)| code::lines(key, text)));
         format!("{FIRST_LINE}\n{LINES}{}\n{rest}", rest.lines().count() + 2)
     }
@@ -42,6 +43,7 @@ impl LearningProgress {
     ) -> Result<String, String> {
         check(file)?;
         let (mut changes, versions) = merged_code(file, stored)?;
+        let homework = merge_homework(file, stored, &mut changes)?;
         let mut merged = self.with(stored);
         let before = merged.text();
         merged.merge(file);
@@ -62,7 +64,14 @@ impl LearningProgress {
             ));
         }
         *self = merged;
-        Ok(news(&before, &self.stored, versions))
+        let mut news = news(&before, &self.stored, versions, &homework);
+        if homework.has_conflict {
+            news += language::gap();
+            news += &tr!(
+                "Some homework in the file has other first answers than this browser. The answers in this browser were kept."
+            );
+        }
+        Ok(news)
     }
 
     /// This progress with what other tabs have stored.
@@ -125,8 +134,9 @@ fn has_meaning(line: &str) -> bool {
     let mut progress = LearningProgress::default();
     progress.add(line);
     progress.take_left(line);
-    // A line of code is checked when it is read.
+    // A line of code or homework is checked when it is read.
     line.starts_with(code::PREFIX)
+        || line.starts_with(homework::PREFIX)
         || progress.left.is_some()
         || progress.text() != LearningProgress::default().text()
 }
@@ -150,8 +160,22 @@ fn merged_code(file: &str, stored: &Stored) -> Result<(Stored, usize), String> {
     Ok((stores.into_iter().map(text).collect(), new))
 }
 
-/// What a file has added to the progress, besides these versions of code.
-fn news(before: &str, after: &str, versions: usize) -> String {
+/// Adds what to store for the homework in a file to `changes`.
+fn merge_homework(file: &str, stored: &Stored, changes: &mut Stored) -> Result<homework::Merged, String> {
+    let mut merged = homework::Merged::default();
+    for (index, line) in file.lines().enumerate() {
+        let Some(line) = line.strip_prefix(homework::PREFIX) else { continue };
+        let (key, loaded) = homework::read(line).ok_or_else(|| damaged(index + 1))?;
+        let text = changes.entry(key).or_insert_with_key(|key| read(stored, key).to_owned());
+        let mut own = homework::parse(text);
+        homework::merge(&mut own, &loaded, &mut merged);
+        *text = own.to_string();
+    }
+    Ok(merged)
+}
+
+/// What a file has added to the progress, besides these versions of code and this homework.
+fn news(before: &str, after: &str, versions: usize, homework: &homework::Merged) -> String {
     let is_new = |line: &&str| !before.lines().any(|known| known == *line);
     let count = |prefix| after.lines().filter(|line| line.starts_with(prefix)).filter(is_new).count();
     let [lessons, questions, tests, tried] = [DONE, review::PREFIX, record::PREFIX, TRIED].map(count);
@@ -160,6 +184,7 @@ fn news(before: &str, after: &str, versions: usize) -> String {
         (questions, tr!("questions to review ({questions})")),
         (tests, tr!("tests in Catch the bug ({tests})")),
         (tried, tr!("things to try ({tried})")),
+        (homework.added, tr!("homework ({})", homework.added)),
         (versions, tr!("versions of code in Write Raft ({versions})")),
     ];
     let added: Vec<String> =

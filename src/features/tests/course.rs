@@ -46,6 +46,20 @@ fn progress_counts_within_the_chosen_path_and_the_rest_is_folded() {
 }
 
 #[test]
+fn reset_asks_first_and_keeps_written_tests() {
+    let mut page = reader("done election-first\ncatch vote-twice 2 servers 3", "learn/");
+    let before = page.player.progress.text();
+    update(&mut page, scenarios::Command::AskToReset);
+    assert!(shown(&page).contains("This can't be undone."));
+    update(&mut page, scenarios::Command::CancelReset);
+    assert!(!shown(&page).contains("This can't be undone."));
+    assert_eq!(page.player.progress.text(), before);
+    update(&mut page, scenarios::Command::AskToReset);
+    update(&mut page, scenarios::Command::ConfirmReset);
+    assert_eq!(page.player.progress.text(), "raft-progress 1\ncatch vote-twice 2 servers 3\n");
+}
+
+#[test]
 fn a_reader_anywhere_on_the_released_path_keeps_all_progress_and_continues_with_what_is_new_to_them() {
     let released = "election-silence election-you-terms election-tie log-you-sell log-turned-away log-you-append \
         log-you-walk-back log-you-late safety-lost-ticket safety-you-vote safety-overlap safety-you-vote-longer \

@@ -182,3 +182,73 @@ proptest! {
         }
     }
 }
+
+const HOMEWORK: &str = "raft-playground homework election-first log-figure-8 task-new-leader";
+
+/// A browser in which student 4711 has given these first answers in one lesson after another. The last lesson is unfinished.
+fn with_homework(lessons: &[String]) -> Stored {
+    let (unfinished, finished) = lessons.split_last().unwrap();
+    let code =
+        |answers: &String| format!("raft1.lesson.4711.5f0c9b21.{}.0e6b8d13", answers.replace(';', "."));
+    let codes: Vec<String> =
+        finished.iter().map(|answers| code(answers).replace(' ', "_").replace(',', "-2c")).collect();
+    let student = json!({ "number": "4711", "codes": codes, "answers": unfinished });
+    Stored::from([(HOMEWORK.to_owned(), json!({ "here": "4711", "students": [student] }).to_string())])
+}
+
+/// All ways to stop in three lessons with two questions each, if each answer can be one of two.
+fn all_homework() -> Vec<Vec<String>> {
+    let mut all = Vec::new();
+    for count in 0..6 {
+        for choices in 0..1 << count {
+            let answer =
+                |index: usize| if index < count { ["shown", "S1, S3"][choices >> index & 1] } else { "" };
+            let lesson = |index: usize| format!("{};{}", answer(2 * index), answer(2 * index + 1));
+            all.push((0..=count / 2).map(lesson).collect());
+        }
+    }
+    all
+}
+
+#[test]
+fn homework_of_every_student_arrives_whole_with_fields_that_this_version_does_not_know() {
+    let students = json!([
+        { "number": "1", "codes": ["raft1.a", "raft1.b"], "answers": "?!;B", "later": [1] },
+        { "number": "2", "codes": [], "answers": "shown" },
+    ]);
+    let homework = json!({ "here": "2", "students": students }).to_string();
+    let file = file_of(&Stored::from([(HOMEWORK.to_owned(), homework.clone())]));
+    let mut stored = Stored::new();
+    assert_eq!(
+        load_with(usize::MAX, file.trim_end(), &mut stored).unwrap(),
+        "Added from the file: homework (2)."
+    );
+    assert_eq!(stored[HOMEWORK], homework);
+    for damaged in [&file[..file.len() - 5], &file.replace("\"codes\":[]", "\"codes\":7")] {
+        assert!(load_with(usize::MAX, damaged, &mut Stored::new()).unwrap_err().contains("at line 3"));
+    }
+}
+
+#[test]
+fn a_file_continues_homework_but_never_replaces_a_first_answer() {
+    let given = |lessons: &[String]| -> Vec<String> {
+        let answers = lessons.iter().flat_map(|answers| answers.split(';'));
+        answers.filter(|answer| !answer.is_empty()).map(str::to_owned).collect()
+    };
+    let all = all_homework();
+    for theirs in &all {
+        let file = file_of(&with_homework(theirs));
+        for ours in &all {
+            let mut stored = with_homework(ours);
+            let news = load_with(usize::MAX, &file, &mut stored).unwrap();
+            // Finished lessons stay as they are. From the open lesson on, the file counts if it agrees with this browser.
+            let open = ours.len() - 1;
+            let rest = theirs.get(open..).unwrap_or_default();
+            let continues = !rest.is_empty() && given(rest).starts_with(&given(&ours[open..]));
+            let expected = if continues { [&ours[..open], rest].concat() } else { ours.clone() };
+            assert_eq!(stored[HOMEWORK], with_homework(&expected)[HOMEWORK], "{ours:?} loads {theirs:?}");
+            let agrees = given(ours).iter().zip(given(theirs)).all(|(our, their)| *our == their);
+            assert_eq!(news.contains("were kept"), !agrees, "{ours:?} loads {theirs:?}: {news}");
+        }
+    }
+}

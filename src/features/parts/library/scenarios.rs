@@ -24,6 +24,8 @@ pub struct State {
     searched: Option<LibraryPage>,
     /// The search text of the lessons.
     search: String,
+    /// Whether the visitor has chosen *Reset*, and not confirmed it yet.
+    asks_to_reset: bool,
     /// The text as the visitor has changed it; `None` while it is unchanged.
     pub(in crate::features) edited: Option<Rc<str>>,
     /// The errors in it.
@@ -52,6 +54,7 @@ impl Feature for State {
 
     fn sync(&mut self, player: &mut Player, _: &mut Screen) {
         let here = (player.scene == Scene::Lessons).then_some(player.library_page);
+        self.asks_to_reset &= here.is_some();
         // *Back* from a result returns to the page of the search, with the other results.
         let has_left_for_result = here.is_none() && self.searched == Some(LibraryPage::Search);
         if self.searched != here && !has_left_for_result {

@@ -41,11 +41,15 @@ commands! {
         /// Put a text with errors into the panel and show it, whatever scene is visible.
         Correct(String);
         /// Save what the visitor has learned and written as a file.
-        SaveProgress = button("save-progress", "Save progress", "Save your progress and your code as a file").always();
+        SaveProgress = button("save-progress", "Save progress", "Save your progress, code and homework as a file").always();
         /// Add such a file.
-        LoadProgress = button("load-progress", "Load progress", "Add the progress and code in a file to yours").always();
-        /// Forget what the visitor has learned.
-        ForgetProgress = button("forget-progress", "Reset", "Reset your progress but keep your code").always();
+        LoadProgress = button("load-progress", "Load progress", "Add the progress, code and homework in a file to yours").always();
+        /// Ask whether to forget what the visitor has learned.
+        AskToReset = button("forget-progress", "Reset", "Reset your progress but keep your code and tests").always();
+        /// Forget it.
+        ConfirmReset = button("confirm-reset", "Delete progress", "Delete your finished lessons and review questions").always();
+        /// Keep it.
+        CancelReset = button("cancel-reset", "Cancel", "Keep your progress").always();
     }
 }
 
@@ -113,11 +117,23 @@ impl CommandHandler<State> for Command {
             }
             Command::SaveProgress => screen.then(files::Command::SaveProgress),
             Command::LoadProgress => screen.effects.push(SideEffect::PickProgress),
-            Command::ForgetProgress => {
+            Command::AskToReset => {
+                state.asks_to_reset = true;
+                screen.focus(Focus::Control("cancel-reset"));
+            }
+            Command::CancelReset => {
+                state.asks_to_reset = false;
+                screen.focus(Focus::Control("forget-progress"));
+            }
+            Command::ConfirmReset => {
+                state.asks_to_reset = false;
+                screen.focus(Focus::Control("save-progress"));
                 player.progress.forget();
                 screen.preferences.has_changed = true;
                 screen.save_progress();
-                player.inform(translated("Your progress was reset. Your code in Write Raft is still there."));
+                player.inform(translated(
+                    "Your progress was reset. Your code, tests and homework are still there.",
+                ));
             }
         }
     }

@@ -50,7 +50,7 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             <p class="unseen" role="status">{ count }</p>
             { match (found, page) {
                 (Some(found), _) => results(words, &found, &cx.view, on),
-                (None, LibraryPage::Map) => map::map(&cx.view, on),
+                (None, LibraryPage::Map) => map::map(&cx.view, cx.state.asks_to_reset, on),
                 (None, LibraryPage::Chapter(open)) => chapter::opening(open, &cx.view, on),
                 (None, LibraryPage::Recap(open)) => chapter::recap(open, &cx.view, on),
                 (None, LibraryPage::Recaps) => chapter::recaps(&cx.view),

@@ -44,7 +44,7 @@ pub(super) fn paths(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 /// The map, below the heading and the search.
-pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
+pub(super) fn map(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     let path = shown_path(cx);
     let others = [LibraryPage::Recaps, LibraryPage::Practice, LibraryPage::Questions, LibraryPage::Study];
@@ -69,7 +69,7 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 }
             </ul>
             { for_experts(cx, on) }
-            { progress_controls(cx, on) }
+            { progress_controls(cx, asks_to_reset, on) }
             { cx.translation() }
         </>
     }
@@ -135,7 +135,7 @@ fn for_experts(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 /// The buttons to review, save, load and reset progress.
-fn progress_controls(cx: &ViewContext, on: &Callback<Command>) -> Html {
+fn progress_controls(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Command>) -> Html {
     let is_off = cx.player.progress.reviews.is_off;
     let has_progress = cx.player.progress.has_any() || is_off;
     let reminders = if is_off {
@@ -143,20 +143,41 @@ fn progress_controls(cx: &ViewContext, on: &Callback<Command>) -> Html {
     } else {
         translatable("Turn off questions from last time")
     };
+    let storage = if cx.screen.location.site.is_some() {
+        translated("Your progress stays in this browser.")
+    } else {
+        translated("This page doesn't store your progress. Save it to keep it.")
+    };
     html! {
         <div class="progress">
             if has_progress {
                 { button(practice::Command::AskAgain, None, on) }
                 { labeled_button(lesson::Command::RemindMe(is_off), reminders, on) }
             }
-            <p>{ translated("Your progress stays in this browser.") }</p>
+            <p>{ storage }</p>
             { button(scenarios::Command::SaveProgress, None, on) }
             if !cx.is_locked(opening::Command::PickFile) {
                 { button(scenarios::Command::LoadProgress, None, on) }
             }
             if has_progress {
-                { button(scenarios::Command::ForgetProgress, None, on) }
+                { button(scenarios::Command::AskToReset, None, on) }
             }
+            if has_progress && asks_to_reset {
+                { reset_question(on) }
+            }
+        </div>
+    }
+}
+
+/// Asks before a reset. `www/element/manners.js` keeps the second click of a double click from confirming it.
+fn reset_question(on: &Callback<Command>) -> Html {
+    html! {
+        <div class="reset" role="group" aria-labelledby="reset-question">
+            <p id="reset-question">
+                { translated("Delete your finished lessons, review questions and things to try? This can't be undone. Your code, tests and homework stay.") }
+            </p>
+            { button(scenarios::Command::CancelReset, None, on) }
+            { button(scenarios::Command::ConfirmReset, None, on) }
         </div>
     }
 }
