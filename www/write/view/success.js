@@ -6,7 +6,8 @@ import { withoutCommentText } from "../tasks/raft-file.js";
 /** @import { Counts, Dialect } from "../types.js" */
 
 const [WIDTH, HEIGHT] = [1_200, 630];
-const LAB = "npx --package raft-playground raft-lab";
+/** We haven't published the package, so npx must not install whatever has its name in the registry. */
+const LAB = "npx --no-install --package raft-playground raft-lab";
 const TERM_COLORS = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#0072b2"];
 const count = (/** @type {unknown} */ number) => (Number(number) || 0).toLocaleString("en");
 
@@ -54,7 +55,7 @@ export function nextSteps(fileName) {
   return make(
     "div",
     { className: "next-step" },
-    paragraph(tr("To continue in your own editor, run the same tests on the saved file:")),
+    paragraph(tr("To continue in your own editor, install the npm package of Raft Playground, and run the same tests on the saved file:")),
     command(`${LAB} judge ${fileName} --watch`),
     inProcesses,
     paragraph(tr("Or write Raft in Rust, with the same methods:")),
