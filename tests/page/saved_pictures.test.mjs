@@ -236,6 +236,21 @@ test("the visitor is told if the script for pictures can't be downloaded", async
   await notice(page, "The picture could not be created").waitFor();
 });
 
+test("no texts collide if the visitor has no Arial, and the font that replaces it is wide", async () => {
+  const { page } = await figure(CROWDED);
+  await page.locator("raft-playground").evaluate(({ shadowRoot }) => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('.offprint[class] { font-family: "DejaVu Sans", Verdana, monospace; }');
+    shadowRoot.adoptedStyleSheets.push(sheet);
+  });
+  const files = [await savedBy(page, "figure-svg"), ...(await savedAs(page, ["both", "page"]))];
+  for (const { name, bytes } of files) {
+    assert.match(String(bytes), /^<svg[^>]*Verdana/, name);
+    await view(bytes);
+    assert.deepEqual(await viewer.evaluate(misplacedTexts), [], name);
+  }
+});
+
 for (const scenario of [CROWDED, ...sampleOf(LESSONS, 100)]) {
   test(`${scenario.split("\n")[0]}: its pictures, slides and pages can be read, and look the same in rsvg-convert`, async () => {
     const { page, errors } = await figure(scenario);

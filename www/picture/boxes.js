@@ -1,5 +1,5 @@
 // Traces HTML into SVG as the browser has laid it out, because only browsers draw a <foreignObject>. It knows the CSS that the logs use.
-import { escaped, isHidden, paint, rounded, tag } from "./markup.js";
+import { escaped, isHidden, narrowed, paint, rounded, tag } from "./markup.js";
 import { groupOf } from "./shapes.js";
 /** @import { Attributes, Box } from "./markup.js" */
 
@@ -101,12 +101,17 @@ function words(node, style, locate) {
     "text-anchor": isCentered ? "middle" : undefined,
     ...paint("fill", style.color),
   };
+  const clip = style.overflowX === "visible" ? undefined : node.parentElement?.getBoundingClientRect();
   const texts = linesOf(node).map((line) => {
-    const box = locate(line.getBoundingClientRect());
+    const whole = line.getBoundingClientRect();
+    // The page cuts off a text that is too wide for its cell, which depends on the visitor's fonts. The file narrows it instead.
+    const share = clip && whole.left < clip.right ? Math.min(1, (clip.right - whole.left) / whole.width) : 1;
+    const box = locate(new DOMRect(whole.x, whole.y, share * whole.width, whole.height));
     if (!box) return "";
-    const { x, y, width, height } = box;
+    const x = isCentered ? box.x + box.width / 2 : box.x;
     // In common fonts, the baseline is this far below the middle of a line.
-    return tag("text", { x: isCentered ? x + width / 2 : x, y: y + height / 2 + 0.35 * size, ...look }, escaped(line.toString()));
+    const y = box.y + box.height / 2 + 0.35 * size;
+    return tag("text", { x, y, transform: narrowed(share, x), ...look }, escaped(line.toString()));
   });
   return texts.join("");
 }

@@ -28,5 +28,15 @@ export function paint(name, color) {
   return { [name]: `#${hex}`, [`${name}-opacity`]: alpha < 1 ? alpha : undefined };
 }
 
+/**
+ * The transform that narrows a text to a share of its width, around its anchor at `x`. Undefined if the text stays as it is.
+ *
+ * @type {(share: number, x: number) => string | undefined}
+ */
+export function narrowed(share, x) {
+  const scale = rounded(share);
+  return scale < 1 ? `matrix(${scale} 0 0 1 ${rounded(x * (1 - scale))} 0)` : undefined;
+}
+
 /** @param {CSSStyleDeclaration} style */
 export const isHidden = (style) => style.display === "none" || style.visibility === "hidden" || style.clipPath === "inset(50%)";

@@ -1,5 +1,5 @@
 // Copies an SVG of the page with its computed styles as attributes, so that it needs no style sheet.
-import { escaped, isHidden, paint, rounded, tag } from "./markup.js";
+import { escaped, isHidden, narrowed, paint, rounded, tag } from "./markup.js";
 /** @import { Attributes, Box } from "./markup.js" */
 
 /** These are written where they change. */
@@ -117,8 +117,8 @@ function text(element, style, own, content) {
   if (pen) {
     pen.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
     const scale = element.textLength.baseVal.value / pen.measureText(element.textContent ?? "").width;
-    if (scale < 1)
-      own.transform = `${own.transform ?? ""} matrix(${rounded(scale)} 0 0 1 ${rounded(Number(own.x ?? 0) * (1 - scale))} 0)`.trim();
+    const narrowing = narrowed(scale, Number(own.x ?? 0));
+    if (narrowing) own.transform = `${own.transform ?? ""} ${narrowing}`.trim();
   }
   const whole = tag("text", own, content);
   return style.paintOrder.startsWith("stroke") ? whole + tag("text", { ...own, stroke: "none" }, content) : whole;
