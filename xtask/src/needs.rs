@@ -179,6 +179,13 @@ fn find_package(package: Package, tools: &mut Toolbox) -> Result<bool> {
         Package::Python => python::find(tools),
         Package::Browser => chromium::find(tools)?,
         Package::ChromeDriver => has("chromedriver"),
+        Package::ArialAndTimes => {
+            let has_font = |family| output("fc-list", family).is_some_and(|fonts| !fonts.is_empty());
+            !System::current().is_linux()
+                || [["Liberation Sans", "Arial"], ["Liberation Serif", "Times New Roman"]]
+                    .into_iter()
+                    .all(|alike| alike.into_iter().any(has_font))
+        }
         Package::ChineseFont => {
             !System::current().is_linux()
                 || output("fc-list", ":lang=zh").is_some_and(|fonts| !fonts.is_empty())

@@ -28,6 +28,7 @@ pub enum Package {
     Python,
     Browser,
     ChromeDriver,
+    ArialAndTimes,
     ChineseFont,
     Rsvg,
     Poppler,
@@ -46,6 +47,7 @@ impl Package {
             Package::Python => "Python 3 with venv (https://python.org)",
             Package::Browser => "Chrome, Edge or Chromium (or its path in CHROMIUM)",
             Package::ChromeDriver => "chromedriver",
+            Package::ArialAndTimes => "the Liberation fonts, which have the widths of Arial and Times",
             Package::ChineseFont => "a Chinese font",
             Package::Rsvg => "rsvg-convert",
             Package::Poppler => "Poppler's pdftotext",
@@ -65,6 +67,7 @@ impl Package {
             Package::Python => ["python3-venv", "python3-venv", "python3", "python", "python", "Python.Python.3.13"],
             Package::Browser => ["chromium chromium-driver", "chromium-browser", "chromium", "chromium", "google-chrome", "Google.Chrome"],
             Package::ChromeDriver => ["chromium-driver", "chromium-chromedriver", "chromedriver", "chromium", "", ""],
+            Package::ArialAndTimes => ["fonts-liberation fontconfig", "fonts-liberation fontconfig", "liberation-sans-fonts liberation-serif-fonts fontconfig", "ttf-liberation fontconfig", "", ""],
             Package::ChineseFont => ["fonts-noto-cjk fontconfig", "fonts-noto-cjk fontconfig", "google-noto-sans-cjk-fonts", "noto-fonts-cjk", "", ""],
             Package::Rsvg => ["librsvg2-bin", "librsvg2-bin", "librsvg2-tools", "librsvg", "librsvg", ""],
             Package::Poppler => ["poppler-utils", "poppler-utils", "poppler-utils", "poppler", "poppler", ""],
@@ -110,7 +113,7 @@ impl System {
         known.into_iter().find(|(name, _)| names.contains(name)).map_or(Other, |(_, system)| system)
     }
 
-    /// Only there does a package manager need root, and can a font for Chinese be missing.
+    /// Only there does a package manager need root, and can Arial or a font for Chinese be missing.
     pub fn is_linux(self) -> bool {
         !matches!(self, MacOs | Windows)
     }

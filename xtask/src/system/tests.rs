@@ -75,6 +75,14 @@ fn each_system_installs_what_the_two_commands_need_with_its_own_package_manager(
 }
 
 #[test]
+fn each_linux_can_install_the_fonts_that_the_other_systems_come_with() {
+    for system in [Debian, Ubuntu, Fedora, Arch] {
+        let command = system.install_commands(&[Package::ArialAndTimes]).unwrap().pop().unwrap();
+        assert!(command.contains("liberation"), "{command}");
+    }
+}
+
+#[test]
 fn the_headless_shell_never_upgrades_chromium() {
     assert!(Debian.shell_commands("140.0-1").unwrap()[1].ends_with(" chromium-headless-shell=140.0-1"));
     assert_eq!(Ubuntu.shell_commands("140.0-1"), None);

@@ -55,8 +55,13 @@ const WASM_PACK: &[Need] = &[Need::Tool(setup::WASM_PACK), Need::Tool(setup::WAS
 const FOR_PAGE: &[&[Need]] = &[TO_OPEN, TO_BUILD];
 /// Without a font that has Han characters, the layout can't be measured in Chinese.
 const CHINESE_FONT: Need = Need::System(Package::ChineseFont);
-const FOR_SHIPPED: &[&[Need]] =
-    &[TO_OPEN, TO_BUILD, &[Need::RecentNode, PYTHON, CHINESE_FONT, Need::System(Package::Rsvg)]];
+/// Saved pictures name these fonts, and are compared between Chromium and rsvg-convert, which replace missing fonts differently.
+const PICTURE_FONTS: Need = Need::System(Package::ArialAndTimes);
+const FOR_SHIPPED: &[&[Need]] = &[
+    TO_OPEN,
+    TO_BUILD,
+    &[Need::RecentNode, PYTHON, CHINESE_FONT, PICTURE_FONTS, Need::System(Package::Rsvg)],
+];
 
 /// In each group the fast ones come first, so that simple mistakes show up early, and the page compiles meanwhile.
 pub static PARTS: [Part; 28] = [
@@ -223,7 +228,7 @@ pub static PARTS: [Part; 28] = [
             TO_BUILD,
             OTHER_BROWSERS,
             &[Need::System(Package::Poppler)],
-            &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON, CHINESE_FONT],
+            &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON, CHINESE_FONT, PICTURE_FONTS],
             &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::SiteBuilders],
         ],
         run: suites::tools,
