@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { after } from "node:test";
-import { brotliCompressSync } from "node:zlib";
 import { versionOf } from "../../xtask/version.mjs";
+import { downloadsFrom, FIRST_VISITS } from "./downloads.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { newPage, ready, start } from "./visit.mjs";
@@ -12,54 +12,15 @@ import { newPage, ready, start } from "./visit.mjs";
 const { site, browser, stop } = await start();
 after(stop);
 
-site.pages.set(
-  "/a-course.html",
-  '<script type="module" src="raft-playground.js"></script><raft-playground scenario="log-figure-8"></raft-playground>',
-);
+const download = downloadsFrom(site, browser);
 site.pages.set("/a-cluster.html", '<script type="module" src="raft-playground.js"></script><raft-playground></raft-playground>');
-/** The one limit for every way to a lesson or to free play. */
-const ENTRANCE_KB = 640;
-const sizes = new Map();
-
-/** The kilobytes of a file of the site, with Brotli. */
-function sizeOf(path) {
-  if (!sizes.has(path)) sizes.set(path, brotliCompressSync(site.pages.get(path) ?? readFileSync(DIST + path)).length / 1000);
-  return sizes.get(path);
-}
-
-/** The kilobytes that a first visit downloads until it is done, and a list of its files. */
-async function download(path, done) {
-  const { page, close } = await newPage(browser, { firstVisit: true, realFrames: true, prefetches: true });
-  const paths = new Set();
-  page.on("response", (response) => response.ok() && response.url().startsWith(site.url) && paths.add(new URL(response.url()).pathname));
-  await page.goto(site.url + path);
-  await done(page);
-  await close();
-  return [[...paths].reduce((sum, path) => sum + sizeOf(path.replace(/\/$/, "/index.html")), 0), [...paths].join(" ")];
-}
 
 test("a Chinese lesson takes at most 60 KB more than an English one", async () => {
   const [[english], [chinese, files]] = [await download("learn/log-figure-8/", ready), await download("zh/learn/log-figure-8/", ready)];
   assert.ok(english < chinese && chinese <= english + 60, `${Math.round(chinese - english)} KB more, in ${files}`);
 });
 
-for (const [what, path, limit, done] of [
-  ["a lesson in a course page", "a-course.html", ENTRANCE_KB, ready],
-  ["a link to a lesson", "?scenario=log-figure-8", ENTRANCE_KB, ready],
-  ["the page of the first lesson", "learn/story-1-one-server/", ENTRANCE_KB, ready],
-  ["free play", "playground/", ENTRANCE_KB, ready],
-  [
-    "Learn Raft",
-    "",
-    ENTRANCE_KB,
-    async (page) => {
-      await page.getByText("Learn Raft", { exact: true }).click();
-      await page.getByRole("button", { name: /^Next/ }).waitFor();
-      await page.locator("#text").waitFor();
-    },
-  ],
-  ["the first exercise of Write Raft with its servers", "?write=1", 1_090, (page) => page.locator(".servers.loaded").waitFor()],
-]) {
+for (const { what, path, limit, done } of FIRST_VISITS) {
   test(`${what} takes at most ${limit} KB`, async (t) => {
     const [kilobytes, files] = await download(path, done);
     t.diagnostic(`${Math.round(kilobytes)} KB`);
