@@ -240,10 +240,7 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File, coverage: &'a TraceCo
         detail: scenario::narrate_verdict(verdict).detail,
         at_us: verdict.at.as_micros(),
     };
-    let violations = experiment.judges().violations();
-    // Except for the clients' answers, guarantees are checked on the servers of the replay, whose states may be guessed.
-    let is_exact = !violations.is_empty() && run.trace.is_exact();
-    let violations = violations.iter().filter(|verdict| is_exact || verdict.misplaced.is_some());
+    let violations = experiment.judges().violations().iter();
     let remark = |remark: &trace::Remark| {
         let (file, line) = location(remark.line);
         RemarkJson { line, file, count: remark.count, text: remark.unclear.to_string() }
