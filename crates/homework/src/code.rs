@@ -10,6 +10,7 @@ use scenario::{Instruction, QuizAnswer, QuizLine, Statement};
 use sim::Moment;
 
 use crate::hash::short_hash;
+use crate::saved::SHOWN;
 use crate::{Number, SavedAnswers, Task, Variant, digest, own_name};
 
 /// A completion code.
@@ -62,8 +63,6 @@ pub enum Problem {
 const FORMAT: &str = "raft1";
 /// Stands for the lesson in the code for a text that catches flaws.
 pub(crate) const CATCH: &str = "catch";
-/// Stands for the answer after *Show answer*.
-pub(crate) const SHOWN: &str = "shown";
 /// Follows the answers if the student hasn't reached the end of the lesson.
 pub(crate) const UNFINISHED: &str = "unfinished";
 
@@ -150,6 +149,15 @@ impl Code {
     #[must_use]
     pub fn with_solution_shown(self) -> Code {
         Code { actions: Vec::new(), ..self }
+    }
+
+    /// Whether this code can be the end of the saved work: it has the same first answers, and no solution of its own if the student had
+    /// already seen ours.
+    #[must_use]
+    pub fn continues(&self, saved: &SavedAnswers) -> bool {
+        let keeps_solution = self.actions.is_empty() || !saved.has_seen_solution;
+        keeps_solution
+            && saved.agree_with(self.answers.iter().map(|answer| answer.as_deref().unwrap_or(SHOWN)))
     }
 
     /// Whether two students did the same at the same moments, or handed in the same scenarios.

@@ -5,9 +5,10 @@ use std::fmt::{self, Display, Formatter};
 use scenario::{QuizAnswer, QuizQuestion};
 
 use crate::Naming;
-use crate::code::SHOWN;
 
 const SEPARATOR: &str = ";";
+/// Stands for the answer after *Show answer*, here and in codes.
+pub(crate) const SHOWN: &str = "shown";
 /// Marks answers to a variant with [`Naming::Drawn`].
 const DRAWN_MARK: &str = "v2";
 /// Marks that the student has chosen *Show me how*.
@@ -72,6 +73,21 @@ impl SavedAnswers {
         questions.iter().zip(&self.fields).filter_map(answer).collect()
     }
 
+    /// Whether `later` continues this work: it is for the same variant, and has each of these answers.
+    #[must_use]
+    pub fn are_part_of(&self, later: &SavedAnswers) -> bool {
+        let keeps_solution = later.has_seen_solution || !self.has_seen_solution;
+        self.is_empty()
+            || self.naming == later.naming
+                && keeps_solution
+                && self.agree_with(later.fields.iter().map(String::as_str))
+    }
+
+    /// Whether each of these answers is also in `others`, for the same question.
+    pub(crate) fn agree_with<'a>(&self, mut others: impl Iterator<Item = &'a str>) -> bool {
+        self.fields.iter().all(|answer| others.next() == Some(answer) || answer.is_empty())
+    }
+
     /// Replaces the answers. The list has an item for each question, which is `None` until the question is answered.
     pub fn set_given(&mut self, given: impl Iterator<Item = Option<Option<QuizAnswer>>>) {
         let field = |given| match given {
@@ -104,6 +120,17 @@ mod tests {
         for text in ["", "5", "B;;shown", "S1 S4;v2", ";no;v2;solution", "3;solution", "v2;solution"] {
             assert_eq!(SavedAnswers::read(text).to_string(), text);
         }
+    }
+
+    #[test]
+    fn later_work_keeps_the_variant_each_answer_and_the_solution_that_was_shown() {
+        let continues = |earlier, later| SavedAnswers::read(earlier).are_part_of(&SavedAnswers::read(later));
+        assert!(continues("", "B") && continues("B;;v2", "B;no;v2;solution") && continues("B;", "B;no"));
+        assert!(
+            !continues("B;;v2", "A;no;v2")
+                && !continues("B;", "B;no;v2")
+                && !continues("B;v2;solution", "B;v2")
+        );
     }
 
     #[test]

@@ -75,7 +75,7 @@ impl Player {
             self.lesson.attempts.push(attempt.clone());
             attempt
         });
-        let saved = attempt.saved.borrow().clone();
+        let saved = attempt.with_saved(|saved| saved.clone());
         let variant = (coursework().variant)(text, &attempt.lesson, &student, saved.naming);
         let given = saved.given(&variant.questions);
         self.open_variant(variant, OpenScenario { name, attempt: Some(attempt), ..OpenScenario::default() });

@@ -1,8 +1,7 @@
 //! Homework, as `www/homework/student-work.js` stores it, and as lines of a file (`docs/sessions.md`).
 
+use homework::{Code, SavedAnswers};
 use serde_json::{Value, json};
-
-use crate::ANSWER_SEPARATOR;
 
 /// What the storage key of a homework begins with. Its lessons follow.
 const KEY: &str = "raft-playground homework ";
@@ -68,19 +67,19 @@ pub(super) fn merge(own: &mut Value, loaded: &Value, merged: &mut Merged) {
 fn merge_student(ours: &mut Value, theirs: &Value, merged: &mut Merged) {
     let our_codes = list(&ours["codes"]);
     let their_codes = list(&theirs["codes"]);
-    let our_answers = text(&ours["answers"]);
-    let their_answers = text(&theirs["answers"]);
+    let our_answers = SavedAnswers::read(text(&ours["answers"]));
+    let their_answers = SavedAnswers::read(text(&theirs["answers"]));
     merged.has_conflict |= our_codes.iter().zip(their_codes).any(|(our, their)| our != their);
     // The answers belong to the first lesson without a code.
     let Some(later_codes) = their_codes.get(our_codes.len()..) else {
-        merged.has_conflict |= !is_in_code(their_answers, text(&our_codes[their_codes.len()]));
+        merged.has_conflict |= !is_in_code(&their_answers, text(&our_codes[their_codes.len()]));
         return;
     };
     let continues_ours = match later_codes.first() {
-        Some(code) => is_in_code(our_answers, text(code)),
+        Some(code) => is_in_code(&our_answers, text(code)),
         // The file has nothing new.
-        None if is_part_of(their_answers, our_answers) => return,
-        None => is_part_of(our_answers, their_answers),
+        None if their_answers.are_part_of(&our_answers) => return,
+        None => our_answers.are_part_of(&their_answers),
     };
     if continues_ours {
         let codes = [our_codes, later_codes].concat();
@@ -92,21 +91,8 @@ fn merge_student(ours: &mut Value, theirs: &Value, merged: &mut Merged) {
     }
 }
 
-/// Whether each of some first answers is also in `all`, for the same question.
-fn is_part_of(some: &str, all: &str) -> bool {
-    let mut all = all.split(ANSWER_SEPARATOR);
-    some.split(ANSWER_SEPARATOR).all(|answer| all.next() == Some(answer) || answer.is_empty())
-}
-
-/// Whether a completion code has these first answers. They follow its format, lesson, number and digest: see [`homework::Code`].
-fn is_in_code(answers: &str, code: &str) -> bool {
-    let in_code: Vec<&str> = code.split('.').skip(4).collect();
-    let as_in_code = |byte: u8| match byte {
-        b' ' => "_".to_owned(),
-        b';' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
-        _ => format!("-{byte:02x}"),
-    };
-    is_part_of(&answers.bytes().map(as_in_code).collect::<String>(), &in_code.join(ANSWER_SEPARATOR))
+fn is_in_code(answers: &SavedAnswers, code: &str) -> bool {
+    answers.is_empty() || code.parse::<Code>().is_ok_and(|code| code.continues(answers))
 }
 
 fn list(value: &Value) -> &[Value] {

@@ -1,6 +1,6 @@
 //! Lessons as homework: a student's first answers, and their completion code.
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::{Cell, OnceCell};
 
 use homework::{Number, SavedAnswers, Task};
 use language::translatable;
@@ -18,7 +18,7 @@ pub(crate) struct Attempt {
     student: Number,
     /// The lesson's name in completion codes.
     pub(crate) lesson: String,
-    pub(crate) saved: RefCell<SavedAnswers>,
+    saved: Cell<SavedAnswers>,
     /// The first completion code, and what it says about the task.
     code: OnceCell<(String, Option<Task>)>,
 }
@@ -26,6 +26,14 @@ pub(crate) struct Attempt {
 impl Attempt {
     pub(crate) fn new(student: Number, lesson: String, saved: SavedAnswers) -> Attempt {
         Attempt { student, lesson, saved: saved.into(), code: OnceCell::new() }
+    }
+
+    /// Reads or changes the student's first answers.
+    pub(crate) fn with_saved<T>(&self, access: impl FnOnce(&mut SavedAnswers) -> T) -> T {
+        let mut saved = self.saved.take();
+        let result = access(&mut saved);
+        self.saved.set(saved);
+        result
     }
 }
 
@@ -88,26 +96,26 @@ impl Player {
 
     /// Whether the task earns no point, because the student chose *Show me how* before solving it.
     pub fn has_given_up_task(&self) -> bool {
-        self.homework().is_some_and(|(_, attempt)| attempt.saved.borrow().has_seen_solution)
+        self.homework().is_some_and(|(_, attempt)| attempt.with_saved(|saved| saved.has_seen_solution))
     }
 
     /// A student's first answers so far, for the setting `answers`; empty without any.
     pub fn answers_so_far(&self) -> String {
-        self.homework().map_or_else(String::new, |(_, attempt)| attempt.saved.borrow().to_string())
+        self.homework().map_or_else(String::new, |(_, attempt)| attempt.with_saved(|saved| saved.to_string()))
     }
 
     /// Keeps a student's first answers beyond this run.
     pub(crate) fn save_answers(&self) {
         if let Some((opened, attempt)) = self.homework() {
             let given = opened.answer_key.iter().map(|(line, _)| self.reading.answers.to(*line));
-            attempt.saved.borrow_mut().set_given(given);
+            attempt.with_saved(|saved| saved.set_given(given));
         }
     }
 
     /// Records that a student sees the solution. A point that they have already earned stays.
     pub(crate) fn give_up_task(&self) {
         if let Some((_, attempt)) = self.homework().filter(|_| self.has_open_homework()) {
-            attempt.saved.borrow_mut().has_seen_solution = true;
+            attempt.with_saved(|saved| saved.has_seen_solution = true);
         }
     }
 

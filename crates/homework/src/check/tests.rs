@@ -195,3 +195,15 @@ fn the_lecturer_reads_the_words_of_an_answer_with_the_servers_of_the_lesson_and_
     let replies = &class.results().nth(1).unwrap()[7];
     assert!(replies.starts_with(&format!("B: {seen}")), "{replies}");
 }
+
+#[test]
+fn a_code_continues_only_work_with_the_same_first_answers_and_the_same_use_of_the_solution() {
+    let continues = |rest: &str, saved: &str| {
+        let code: Code =
+            crate::code::with_checksum(format!("raft1.task.4711.00000000.{rest}")).parse().unwrap();
+        code.continues(&crate::SavedAnswers::read(saved))
+    };
+    assert!(continues("S1_S4.shown", "S1 S4;;v2") && continues("shown", "shown;v2;solution"));
+    assert!(continues("3.9-9-crash_S1", "3;v2"));
+    assert!(!continues("3", "shown;v2") && !continues("3.9-9-crash_S1", "3;v2;solution"));
+}

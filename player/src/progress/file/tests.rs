@@ -188,10 +188,13 @@ const HOMEWORK: &str = "raft-playground homework election-first log-figure-8 tas
 /// A browser in which student 4711 has given these first answers in one lesson after another. The last lesson is unfinished.
 fn with_homework(lessons: &[String]) -> Stored {
     let (unfinished, finished) = lessons.split_last().unwrap();
-    let code =
-        |answers: &String| format!("raft1.lesson.4711.5f0c9b21.{}.0e6b8d13", answers.replace(';', "."));
-    let codes: Vec<String> =
-        finished.iter().map(|answers| code(answers).replace(' ', "_").replace(',', "-2c")).collect();
+    let code = |answers: &String| {
+        let answers = answers.replace(';', ".").replace(' ', "_").replace(',', "-2c");
+        let code = format!("raft1.lesson.4711.5f0c9b21.{answers}");
+        let hash = lessons::hash(&code);
+        format!("{code}.{:08x}", (hash ^ hash >> 32) as u32)
+    };
+    let codes: Vec<String> = finished.iter().map(code).collect();
     let student = json!({ "number": "4711", "codes": codes, "answers": unfinished });
     Stored::from([(HOMEWORK.to_owned(), json!({ "here": "4711", "students": [student] }).to_string())])
 }
