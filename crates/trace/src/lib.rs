@@ -75,6 +75,7 @@ mod infer {
     pub(crate) mod changed_addresses;
     pub(crate) mod dummy_entry;
     pub(crate) mod first_index;
+    pub(crate) mod first_snapshot;
     pub(crate) mod hidden_snapshots;
     pub(crate) mod log_offsets;
     pub(crate) mod long_logs;

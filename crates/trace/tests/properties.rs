@@ -116,6 +116,13 @@ fn a_correct_run_is_never_accused_when_the_log_lacks_something() {
     check_damaged(0..300);
 }
 
+/// An event whose commit index counts from its snapshot.
+fn with_relative_commit(line: &str) -> String {
+    let event: Value = serde_json::from_str(line).expect("it is JSON");
+    let [commit, start] = ["commitIndex", "logStart"].map(|name| event[name].as_u64().expect(name));
+    line.replace(&format!("\"commitIndex\":{commit}"), &format!("\"commitIndex\":{}", commit - start))
+}
+
 /// Correct runs with snapshots, from programs that log them in other ways, often with damage.
 fn check_snapshots(seeds: impl Iterator<Item = u64>) {
     for seed in seeds {
@@ -123,14 +130,9 @@ fn check_snapshots(seeds: impl Iterator<Item = u64>) {
         let (is_relative, restarts_at_0) = (dice.below(3) == 0, dice.below(2) == 0);
         let omitted = ["nothing", "nothing", "logStart", "log"][dice.below(4) as usize];
         let rewrite = |line: String| {
-            let event: Value = serde_json::from_str(&line).expect("it is JSON");
-            let [commit, start] = ["commitIndex", "logStart"].map(|name| event[name].as_u64().expect(name));
-            let logged = match is_relative || restarts_at_0 && event["event"] == "start" {
-                true => commit - start,
-                false => commit,
-            };
+            let is_start = line.contains(r#""event":"start""#);
             let line =
-                line.replace(&format!("\"commitIndex\":{commit}"), &format!("\"commitIndex\":{logged}"));
+                if is_relative || restarts_at_0 && is_start { with_relative_commit(&line) } else { line };
             damage::without_field(&line, omitted)
         };
         let kind = Kind { snapshots: true, changes_members: false, ..kind(seed) };
@@ -142,8 +144,36 @@ fn check_snapshots(seeds: impl Iterator<Item = u64>) {
 
 #[test]
 fn a_correct_run_is_never_accused_however_it_logs_its_snapshots() {
-    // In these two, only the followers show that a list and a commit index both count from a snapshot.
-    check_snapshots((0..30).chain([150, 578]));
+    // In 150 and 578, only the followers show that a list and a commit index both count from a snapshot. 1044 ends with
+    // the event in which a leader commits its first entries and takes a snapshot of them.
+    check_snapshots((0..30).chain([150, 578, 1044]));
+}
+
+/// Correct runs without `logStart` that end with a server's first snapshot, so that no later line explains its short list.
+fn check_first_snapshots(seeds: impl Iterator<Item = u64>) {
+    let mut checked = 0;
+    for seed in seeds {
+        let run = scribe::run(seed, Kind { snapshots: true, changes_members: false, ..kind(seed) });
+        for server in 1..=5 {
+            let is_own = |line: &String| line.starts_with(&format!("{{\"server\":{server},"));
+            let is_first = |line: &String| is_own(line) && !line.contains("\"logStart\":0");
+            let Some(end) = run.iter().position(is_first) else { continue };
+            let rewrite = |line: &String| damage::without_field(&with_relative_commit(line), "logStart");
+            let mut lines: Vec<String> = run[..=end].iter().map(rewrite).collect();
+            check(&format!("seed {seed}, S{server}"), &lines);
+            lines.retain(is_own);
+            check(&format!("seed {seed}, only S{server}"), &lines);
+            checked += 1;
+        }
+    }
+    assert_ne!(checked, 0);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_correct_run_is_never_accused_if_it_ends_with_a_first_snapshot() {
+    // In the last two, the snapshot comes from the leader.
+    check_first_snapshots((0..20).chain([68, 96, 286, 331]));
 }
 
 /// Correct runs whose servers have several names, or whose indexes count from 0, often with damage.
@@ -219,5 +249,6 @@ fn by_hand_many_names_and_files_are_never_accused() {
         check_names(start..start + 100);
         check_files(start..start + 100);
         check_snapshots(start..start + 100);
+        check_first_snapshots(start..start + 100);
     }
 }

@@ -154,3 +154,33 @@ fn a_commit_index_that_counts_from_the_snapshot_gets_a_question() {
     let (gets, hears) = (installs(1, 1, (3, 1), &compacts(0)), accepts(1, 1, (3, "[]", 3), r#""log":[]"#));
     assert_eq!(question(&with_log_starts(&after_commits(&[(3, &gets), (3, &hears)]))), Some(14));
 }
+
+#[test]
+fn a_list_that_gets_shorter_is_a_mistake_unless_a_first_snapshot_can_explain_it() {
+    let (one, vote) = (stands(1, 1), grants(1, 1, r#""votedFor":1"#));
+    let wins = grants(1, 1, r#""from":2,"state":"leader""#);
+    let after_election = |events: &[(usize, &str)]| {
+        story(&[&[(1, &*one), (2, &vote), (1, &wins), (1, r#""log":[1,1]"#)], events].concat())
+    };
+    let note = |log: &str| {
+        assert_eq!(found(log), "");
+        let file = trace::read(log.as_bytes()).expect("it has events");
+        let mut remarks = file.runs[0].remarks.iter();
+        remarks.find(|remark| remark.unclear == Unclear::LogStart).map(|remark| remark.line)
+    };
+    let takes = accepts(1, 1, (0, "[1,1]", 0), r#""log":[1,1]"#);
+
+    let leader = after_election(&[(2, &takes), (1, &accepts(1, 1, (0, "[1,1]", 0), r#""from":2,"log":[]"#))]);
+    assert_eq!(note(&leader), Some(9));
+    assert_eq!(found(&with_log_starts(&leader)), "9: RewroteOwnLog");
+    // No follower has the entries, so they can't be committed.
+    assert_eq!(found(&after_election(&[(1, r#""log":[]"#)])), "8: RewroteOwnLog");
+
+    let follower = |previous, commit| {
+        after_election(&[(2, &takes), (2, &accepts(1, 1, (previous, "[]", commit), r#""log":[]"#))])
+    };
+    assert_eq!(note(&follower(2, 2)), Some(9));
+    assert_eq!(found(&with_log_starts(&follower(2, 2))), "9: DeletedEntries");
+    assert_eq!(found(&follower(2, 0)), "9: DeletedEntries");
+    assert_eq!(found(&follower(3, 3)), "9: SkippedCheck");
+}

@@ -52,18 +52,22 @@ pub(crate) fn restarts_whole(
     has_start: bool,
 ) -> bool {
     let report = &reports[position];
-    let Some(restored) = list(report) else { return false };
     let own = reports[position + 1..].iter().filter(|later| later.server == report.server);
-    let mut life = own.clone().take_while(|later| later.told != Told::Start);
+    let mut life = own.take_while(|later| later.told != Told::Start);
     // “logStart” may be a constant that was copied with the logging function, so nothing else may look like a snapshot.
-    if has_start
+    let has_true_start = has_start
         && report.after.commit == Some(LogIndex::ZERO)
-        && !life.any(|later| is_short(later) || handles_beyond_list(later, handled))
-    {
-        return true;
-    }
+        && !life.any(|later| is_short(later) || handles_beyond_list(later, handled));
+    has_true_start || turns_out_whole(reports, handled, position)
+}
+
+/// Whether later events show that the list in `reports[position]` is the server's whole log.
+pub(crate) fn turns_out_whole(reports: &[Report], handled: &[Handled], position: usize) -> bool {
+    let report = &reports[position];
+    let Some(listed) = list(report) else { return false };
+    let own = reports[position + 1..].iter().filter(|later| later.server == report.server);
     // After a snapshot, the list would never again be as long as the log.
-    let mut before = restored;
+    let mut before = listed;
     for later in own.take_while(|later| !handles_beyond_list(later, handled)) {
         let Some(terms) = list(later) else { continue };
         if let Some((previous, last)) = accepted(later, handled)
@@ -81,7 +85,7 @@ pub(crate) fn restarts_whole(
         *from == report.server
             && !letter.partial
             && report.after.term.is_some_and(|term| term < letter.term)
-            && matches!(letter.says, Says::RequestVote { last_log_index, pre_vote: false, .. } if last_log_index.0 == restored.len() as u64)
+            && matches!(letter.says, Says::RequestVote { last_log_index, pre_vote: false, .. } if last_log_index.0 == listed.len() as u64)
     })
 }
 
@@ -136,7 +140,7 @@ pub(crate) fn list(report: &Report) -> Option<&[Term]> {
 }
 
 /// Whether the numbers show that no event is missing since the server's last list.
-fn is_gapless(reports: &[Report], position: usize) -> bool {
+pub(crate) fn is_gapless(reports: &[Report], position: usize) -> bool {
     let Report { server, number: Some(to), .. } = reports[position] else { return false };
     let is_event = |report: &Report| report.number.is_some() || !matches!(report.told, Told::Send(_));
     let Some(last) = reports[..position].iter().rposition(|other| other.server == server && is_event(other))

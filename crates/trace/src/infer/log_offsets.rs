@@ -8,6 +8,7 @@ use sim::{Report, SeenLog, Told};
 use crate::Unclear;
 use crate::events::term_lists::TermListCache;
 use crate::infer::dummy_entry::has_dummy_entry;
+use crate::infer::first_snapshot::may_be_first_snapshot;
 use crate::infer::hidden_snapshots::{
     commits_missing_entry, cuts_after_request, handles_beyond_list, list, restarts_whole, shows_snapshot,
 };
@@ -101,6 +102,9 @@ pub(crate) fn name_entries(
                 || has_start[position]
                     && are_starts_true
                     && cuts_after_request(reports, handled, position, last);
+            known.is_cut |= !has_start[position]
+                && !known.commits_wrongly
+                && may_be_first_snapshot(reports, handled, position, last);
         }
         let Report { line, told, after, .. } = &mut reports[position];
         let log = match &after.log {

@@ -74,7 +74,7 @@ pub(crate) fn leave_out_commits(reports: &mut [Report]) -> bool {
 }
 
 /// If the server accepts entries here: the last one, and "min(leaderCommit, index of last new entry)" (Figure 2).
-fn accepted(report: &Report, handled: &[Handled]) -> Option<(LogIndex, LogIndex)> {
+pub(crate) fn accepted(report: &Report, handled: &[Handled]) -> Option<(LogIndex, LogIndex)> {
     let Told::Handle { message, grants: Some(true) } = report.told else { return None };
     let letter = &handled[message.0 as usize].letter;
     let Says::AppendEntries { prev_log_index, entries, leader_commit, .. } = &letter.says else {
