@@ -285,3 +285,15 @@ fn a_suspicious_decision_names_its_excuse_and_fails_only_with_strict() {
     assert_eq!((status, &run["mistakes"], &run["suspicious"][0]["line"]), (Some(1), &json!([]), &json!(4)));
     assert_eq!(trace(&["--strict"], include_str!("../../tests/trace/correct-1.jsonl")).0, Some(0));
 }
+
+#[test]
+fn a_vote_that_is_not_compared_with_the_voters_log_is_named() {
+    let log = r#"{"server":"a","event":"RequestVote","args":{"term":3,"candidateId":"b","lastLogIndex":5,"lastLogTerm":1},"reply":{"term":3,"voteGranted":true},"state":"follower","currentTerm":3,"votedFor":"b","commitIndex":5,"logStart":5,"log":[]}"#;
+    let expected = "the log comparison in the vote of a in term 3, because the voter's entries are all in a snapshot whose term no message shows";
+    let (status, told) = trace(&[], log);
+    let ending = format!("  no mistake found, but not everything was checked:\n  not checked: {expected}\n");
+    assert!(status == Some(0) && told.ends_with(&ending), "{status:?}: {told}");
+
+    let run: Value = serde_json::from_str(&trace(&["--json"], log).1).expect("it is JSON");
+    assert_eq!((&run["all_checked"], &run["unchecked"]), (&json!(false), &json!([expected])));
+}

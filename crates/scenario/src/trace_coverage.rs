@@ -26,6 +26,9 @@ impl TraceCoverage {
         if !fields.is_empty() {
             coverage.add(format!("the rules that need fields that no event has: {}", fields.join(", ")));
         }
+        if let Some(votes) = unchecked_votes(run) {
+            coverage.add(votes);
+        }
         for key in unjudged_keys(run) {
             coverage
                 .add(format!("the clients' answers about {key}, once too many requests were open at a time"));
@@ -40,6 +43,21 @@ impl TraceCoverage {
         }
         self.unchecked.push(unchecked);
     }
+}
+
+/// The votes that weren't compared with the voter's log, if there are any.
+fn unchecked_votes(run: &Run) -> Option<String> {
+    let votes = run.trace.unchecked_votes();
+    let (voter, term) = votes.first()?;
+    let others = match votes.len() - 1 {
+        0 => String::new(),
+        more => format!(" (and {more} more)"),
+    };
+    Some(run.with_own_names(&format!(
+        "the log comparison in the vote of {voter} in term {}{others}, because the voter's entries are all in a \
+         snapshot whose term no message shows",
+        term.0
+    )))
 }
 
 /// The keys for which the check of the clients' answers reaches a limit. That doesn't depend on the servers.

@@ -9,6 +9,7 @@
 //!   known, and every difference counts. Otherwise, it names the gaps.
 //! - `promises` and `interrupted` allow a crash to undo what no other server relies on yet.
 //! - `extent` says which indexes a replay can hold, and `exact` whether it has to guess any state.
+//! - `unchecked_votes` finds the votes for which it lacks the voter's last entry.
 //! - `suspicion` finds what isn't proven, but wrong unless something happened that the log doesn't show.
 //!
 //! A mistake with the effect of a lost message is only listed (`Mistake::is_harmless`), and the replay continues. A log
@@ -28,6 +29,7 @@ mod proof;
 mod slots;
 mod snapshots;
 mod suspicion;
+mod unchecked_votes;
 
 use std::any::Any;
 use std::hash::{Hash, Hasher};

@@ -14,7 +14,8 @@ use crate::{File, Names, Problem, Run, Source};
 impl Run {
     /// Tells the trace how much of the run is checked, because a replay knows only the trace.
     pub(crate) fn note_coverage(&mut self, event_count: usize) {
-        let is_partly_checked = !self.is_understood() || !self.unlogged().is_empty();
+        let is_partly_checked =
+            !self.is_understood() || !self.unlogged().is_empty() || !self.trace.unchecked_votes().is_empty();
         self.trace = std::mem::take(&mut self.trace).with_coverage(event_count, is_partly_checked);
     }
 

@@ -189,3 +189,46 @@ fn by_hand_ten_times_as_many_names_take_ten_times_as_long() {
         assert!(many < 30 * few, "{event}");
     }
 }
+
+#[test]
+fn a_vote_is_named_if_nothing_shows_the_term_of_the_voters_last_entry() {
+    let state = r#""state":"follower","commitIndex":5,"logStart":5,"log":[]"#;
+    let vote = |granted: bool, more: &str| {
+        format!(
+            r#"{{"server":1,"event":"RequestVote","args":{{"term":3,"candidateId":2,"lastLogIndex":5,"lastLogTerm":1}},"reply":{{"term":3,"voteGranted":{granted}}},{more},{state}}}"#
+        )
+    };
+    let grants = vote(true, r#""currentTerm":3,"votedFor":2"#);
+    let refuses = vote(false, r#""currentTerm":3,"votedFor":null"#);
+    let count = |lines: &[&str]| runs(&lines.join("\n"))[0].trace.unchecked_votes().len();
+    for line in [&grants, &refuses] {
+        assert_eq!((count(&[line]), &*runs(line)[0].verdict()), (1, Run::PARTLY_CHECKED));
+    }
+
+    // The log doesn't matter for these answers.
+    assert_eq!(count(&[&vote(false, r#""currentTerm":4,"votedFor":null"#)]), 0);
+    assert_eq!(count(&[&vote(false, r#""currentTerm":3,"votedFor":3"#)]), 0);
+
+    // Each of these events shows that the last entry has term 2, so the vote is checked, and found to be wrong.
+    let appends = |previous: u64, entries: &str| {
+        format!(
+            r#"{{"server":1,"event":"AppendEntries","args":{{"term":2,"leaderId":3,"prevLogIndex":{previous},"prevLogTerm":2,"entries":{entries},"leaderCommit":5}},"reply":{{"term":2,"success":true}},"currentTerm":2,"votedFor":null,{state}}}"#
+        )
+    };
+    let lists = |log: &str| {
+        format!(
+            r#"{{"server":1,"state":"follower","currentTerm":2,"votedFor":null,"commitIndex":3,"logStart":0,"log":{log}}}"#
+        )
+    };
+    let compacts = format!(r#"{{"server":1,"currentTerm":2,"votedFor":null,{state}}}"#);
+    for earlier in [
+        [compacts.clone(), appends(5, "[]")],
+        [lists("[2,2,2,2,2]"), compacts],
+        [lists("[2,2,2,2]"), appends(4, "[2]")],
+    ] {
+        let lines = [&*earlier[0], &earlier[1], &grants];
+        let log = lines.join("\n");
+        assert_eq!(count(&lines), 0, "{log}");
+        assert!(first_mistake_in("log", &log).is_some() || !suspicions(&log).is_empty(), "{log}");
+    }
+}

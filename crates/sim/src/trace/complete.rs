@@ -232,7 +232,7 @@ pub(super) fn missing_kinds(reports: &[Report]) -> Gaps {
 }
 
 /// The message that a server handles in this report.
-fn handled<'a>(report: &Report, messages: &[&'a Letter]) -> Option<&'a Letter> {
+pub(super) fn handled<'a>(report: &Report, messages: &[&'a Letter]) -> Option<&'a Letter> {
     let Told::Handle { message, .. } = report.told else { return None };
     messages.get((message.0 as usize).checked_sub(1)?).copied()
 }

@@ -280,6 +280,14 @@ mod tests {
     }
 
     #[test]
+    fn a_vote_that_is_not_compared_with_the_voters_log_is_named() {
+        check(
+            r#"{"server":1,"event":"RequestVote","args":{"term":3,"candidateId":2,"lastLogIndex":5,"lastLogTerm":1},"reply":{"term":3,"voteGranted":true},"state":"follower","currentTerm":3,"votedFor":2,"commitIndex":5,"logStart":5,"log":[]}"#,
+            &["Not checked: the log comparison in the vote of S1 in term 3", "not everything was checked."],
+        );
+    }
+
+    #[test]
     fn a_link_to_a_log_still_tells_names_and_what_is_not_understood() {
         check(
             r#"{"server":"n1","event":"VoteRequest"}"#,
