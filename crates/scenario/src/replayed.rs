@@ -50,6 +50,19 @@ mod tests {
 "#;
 
     #[test]
+    fn a_scenario_remembers_that_its_log_had_a_damaged_line() {
+        let reopen = |log: &str| {
+            let run = trace::read(log.as_bytes()).expect("it has events").runs.remove(0);
+            let text = crate::Scenario { title: None, setup: replayed(&run), lines: Vec::new() }.to_string();
+            let scenario = crate::Scenario::parse(&text).expect("it was printed");
+            assert_eq!(scenario.to_string(), text);
+            scenario.setup.trace.expect("it has a trace")
+        };
+        assert!(!reopen(LOG).is_partly_checked());
+        assert!(reopen(&format!("{LOG}{{\"server\":1,\"ti")).is_partly_checked());
+    }
+
+    #[test]
     fn faults_in_a_log_are_shown_and_accuse_nobody() {
         let run = trace::read(LOG.as_bytes()).expect("it has events").runs.remove(0);
         assert_eq!(trace::reread(&run.trace).map(|again| again.faults).as_ref(), Some(&run.faults));

@@ -9,7 +9,7 @@ use crate::input::lines::Lines;
 use crate::output::problem;
 use crate::runs::collect::Runs;
 use crate::runs::kept_lines::{self, LineProblem};
-use crate::{File, Names, Problem, Run, Source};
+use crate::{File, Names, Problem, Run, Source, Unclear};
 
 impl Run {
     /// Tells the trace how much of the run is checked, because a replay knows only the trace.
@@ -113,7 +113,11 @@ impl Reader {
         };
         self.runs.current.is_one_run = true;
         self.runs.lines = number.saturating_sub(1);
-        self.runs.take(text, false);
+        let unmarked = text.strip_suffix(kept_lines::LEFT_OUT);
+        self.runs.take(unmarked.unwrap_or(text), false);
+        if unmarked.is_some() {
+            self.runs.note_unread(Unclear::LeftOut);
+        }
         Ok(())
     }
 
@@ -139,6 +143,9 @@ impl Reader {
         if let Some(last) = runs.finished.last_mut() {
             last.remarks.extend(remarks.finish(&runs.event_lines));
             last.note_coverage(last.trace.event_count());
+        }
+        for run in &mut runs.finished {
+            run.mark_left_out(0 < runs.skipped);
         }
         let Runs {
             finished, lines, skipped, first, damaged, problem, taken, fields, sources, outline, ..

@@ -232,3 +232,24 @@ fn a_vote_is_named_if_nothing_shows_the_term_of_the_voters_last_entry() {
         assert!(first_mistake_in("log", &log).is_some() || !suspicions(&log).is_empty(), "{log}");
     }
 }
+
+#[test]
+fn a_link_gets_the_all_clear_only_if_its_file_had_no_damaged_or_skipped_line() {
+    let reopen = |run: &Run| trace::reread(&run.trace).expect("it is short");
+    let events: Vec<&str> = CORRECT.lines().take(30).collect();
+    let whole = &runs(&events.join("\n"))[0];
+    assert_eq!(reopen(whole).verdict(), "every decision follows Raft");
+
+    let damage = [r#"{"server":1,"sta"#, r#"{"server":1,bad}"#, r#"{"currentTerm":1}"#];
+    let cases = damage.into_iter().flat_map(|text| [(text, "\n"), (text, "")]).chain([("PASS", "\n")]);
+    for ((text, separator), position) in cases.flat_map(|case| [0, 20, 30].map(|position| (case, position))) {
+        let mut lines = events.clone();
+        lines.insert(position, text);
+        let linked = reopen(&runs(&lines.join(separator))[0]);
+        let case = format!("{text} at {position}, {separator:?}");
+        assert!(linked.remarks.iter().any(|remark| remark.unclear == Unclear::LeftOut), "{case}");
+        assert!(linked.trace.is_partly_checked() && !linked.verdict().contains("follows Raft"), "{case}");
+        assert_eq!(linked.trace.event_count(), 30, "{case}");
+        assert_eq!(reopen(&linked), linked, "a link to the link, {case}");
+    }
+}

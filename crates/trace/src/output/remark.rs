@@ -107,6 +107,8 @@ pub enum Unclear {
     Answers,
     /// The run continues another one, which had no room for more servers.
     Continued,
+    /// The run comes from a link or a saved session, and its file had more than these events.
+    LeftOut,
     /// There are more kinds of remarks than are listed.
     More,
 }
@@ -247,6 +249,11 @@ impl fmt::Display for Unclear {
             Unclear::Continued => write!(
                 f,
                 "the trace is cut here to make room for new servers, so no decision is checked against earlier lines"
+            ),
+            Unclear::LeftOut => write!(
+                f,
+                "parts of the original file, such as damaged or skipped lines, aren't kept in a link or saved session, \
+                 so they aren't checked. Open the file to see them"
             ),
             Unclear::More => write!(f, "more isn't understood from here on. Fix the other remarks to see it"),
         }

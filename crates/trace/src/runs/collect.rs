@@ -226,7 +226,7 @@ impl Runs {
     }
 
     /// Notes something in the current line that may be an event of any group.
-    fn note_unread(&mut self, unclear: Unclear) {
+    pub(crate) fn note_unread(&mut self, unclear: Unclear) {
         let ordinal = self.event_lines.add(self.lines);
         self.current.unread.add(ordinal, unclear);
     }

@@ -2,8 +2,13 @@
 
 use sim::{LogLine, Trace};
 
+use crate::events::recognize::{self, LineContent};
 use crate::objects::json::{self, JsonError};
 use crate::runs::event_lines::EventLines;
+use crate::{Remark, Run, Unclear};
+
+/// Ends the first line of a run whose file had more than the kept lines. Other text after an event has always been allowed.
+pub(crate) const LEFT_OUT: &str = r#" {"leftOut":true}"#;
 
 /// The text of each event, by its ordinal, as long as a run may fit into a scenario.
 pub(crate) struct KeptLines {
@@ -73,6 +78,31 @@ impl KeptLines {
     }
 }
 
+impl Run {
+    /// Adds [`LEFT_OUT`] to the kept lines, if reading them again would lose a note beside the verdict.
+    pub(crate) fn mark_left_out(&mut self, has_skipped_lines: bool) {
+        let Some(lines @ [first, rest @ ..]) = self.trace.lines() else { return };
+        let is_external = |line: &LogLine| {
+            recognize::read(&line.text).is_some_and(|found| matches!(found.what, LineContent::External(_)))
+        };
+        let is_lost = |remark: &Remark| match remark.unclear {
+            Unclear::Damaged(_)
+            | Unclear::NoServer
+            | Unclear::LongLine
+            | Unclear::OtherName { .. }
+            | Unclear::Continued
+            | Unclear::LeftOut => true,
+            Unclear::Answers => !lines.iter().any(is_external),
+            _ => false,
+        };
+        if has_skipped_lines || self.remarks.iter().any(is_lost) {
+            let marked = LogLine { number: first.number, text: format!("{}{LEFT_OUT}", first.text).into() };
+            let lines = [&[marked], rest].concat();
+            self.trace = std::mem::take(&mut self.trace).with_lines(lines);
+        }
+    }
+}
+
 /// The error for a line that can't be a part of a trace.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LineProblem {
@@ -107,8 +137,7 @@ mod tests {
 
     #[test]
     fn the_lines_of_a_trace_give_the_same_trace_again() {
-        let log =
-            "12:00 ready\n12:01 [s1] {\"server\":1, \"currentTerm\":1} \n\n{\"server\":3}\n{\"server\":2}";
+        let log = "\n12:01 [s1] {\"server\":1, \"currentTerm\":1} \n\n{\"server\":3}\n{\"server\":2}";
         let first = &crate::read(log.as_bytes()).expect("it has events").runs[0];
         let lines = first.trace.lines().expect("it is short");
         let numbers: Vec<u32> = lines.iter().map(|line| line.number).collect();

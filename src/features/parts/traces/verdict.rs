@@ -280,6 +280,16 @@ mod tests {
     }
 
     #[test]
+    fn a_link_to_a_log_with_a_damaged_or_skipped_line_gets_no_all_clear() {
+        for line in [r#"{"server":1,"sta"#, "PASS"] {
+            check(
+                &format!("{{\"server\":1,\"state\":\"leader\"}}\n{line}"),
+                &["damaged or skipped lines", "no mistake found, but not everything is understood."],
+            );
+        }
+    }
+
+    #[test]
     fn a_vote_that_is_not_compared_with_the_voters_log_is_named() {
         check(
             r#"{"server":1,"event":"RequestVote","args":{"term":3,"candidateId":2,"lastLogIndex":5,"lastLogTerm":1},"reply":{"term":3,"voteGranted":true},"state":"follower","currentTerm":3,"votedFor":2,"commitIndex":5,"logStart":5,"log":[]}"#,
