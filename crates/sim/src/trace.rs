@@ -79,6 +79,7 @@ pub(crate) struct TraceCode {
     pub(crate) begin: fn(&mut dyn Any, Trace),
     pub(crate) report: fn(&mut dyn Any, &mut Vec<Event>),
     pub(crate) is_same: fn(&Trace, &Trace) -> bool,
+    pub(crate) is_exact: fn(&Trace) -> bool,
 }
 
 /// A line of the log that a trace was read from.

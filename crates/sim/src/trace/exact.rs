@@ -10,6 +10,10 @@ impl Trace {
     /// breaks in the replay prove anything. This reads the whole trace.
     #[must_use]
     pub fn is_exact(&self) -> bool {
+        (self.code.is_exact)(self)
+    }
+
+    pub(crate) fn shows_every_state(&self) -> bool {
         let reports = self.reports();
         let has_whole_states = reports.iter().all(|report| match report.sent() {
             Some(letter) => letter.shows_entries(),

@@ -80,6 +80,7 @@ impl Default for Trace {
             begin: |any, trace| world(any).begin_replay(trace),
             report: |any, out| world(any).report(out),
             is_same: Trace::is_same,
+            is_exact: Trace::shows_every_state,
         })
     }
 }
