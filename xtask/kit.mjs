@@ -9,6 +9,9 @@ import { digestOfFiles } from "./version.mjs";
 /** In the top folder of the site. */
 export const KIT = "raft-playground-kit.zip";
 
+/** The parts of the program that only Write Raft and the homework pages load. */
+const UNUSED_PARTS = /sandbox|homework/;
+
 /** The pages of the site that the program links to. */
 const MISSING = [...Object.keys(FOR_TEACHERS), "manual/translating/index.html"];
 
@@ -19,7 +22,7 @@ const MISSING = [...Object.keys(FOR_TEACHERS), "manual/translating/index.html"];
 export async function kit(siteVersion, program) {
   // A version of its own, so that cached scripts notice when the kit replaces a copy of dist/, or the other way round.
   const version = `app-${digestOfFiles([siteVersion, KIT]).slice(0, 12)}`;
-  const names = Object.keys(program).filter((name) => !name.includes("sandbox"));
+  const names = Object.keys(program).filter((name) => !UNUSED_PARTS.test(name));
   const layout = { version, program: Object.fromEntries(names.map((name) => [name, name])), sandbox: [], isKit: true };
   // Site generators would turn a file in Markdown into a page.
   const files = {
