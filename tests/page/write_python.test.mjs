@@ -48,9 +48,11 @@ test("choosing Python downloads it with a progress bar, and each language keeps 
 
   await replace(page, "class Raft(Server):");
   await page.keyboard.type("\ndef on_vote(self, args):\nif args.cand");
-  await page.getByRole("option", { name: /^candidate_id/ }).click();
+  // While the editor updates its suggestions, it ignores a click on them.
+  const suggestions = page.locator(".cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)");
+  await suggestions.getByRole("option", { name: /^candidate_id/ }).click();
   await page.keyboard.type(":\nself.rest");
-  await page.getByRole("option", { name: /^restart_election_timer/ }).click();
+  await suggestions.getByRole("option", { name: /^restart_election_timer/ }).click();
   await page.keyboard.type("\nreturn\n#");
   const text =
     "class Raft(Server):\n    def on_vote(self, args):\n        if args.candidate_id:\n            self.restart_election_timer\n            return\n        #";

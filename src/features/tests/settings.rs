@@ -225,7 +225,8 @@ fn check_place(route: Route) {
 }
 
 fn check_student(number: &str) {
-    let [page, seeded] = ["", "seed=9"].map(|seed| open(&format!("{QUIZ}&for={number}&start=end&{seed}")));
+    let [page, seeded] =
+        ["", "seed=9"].map(|seed| open(&format!("{QUIZ}&for={number}&answers=B;v2&start=end&{seed}")));
     assert_eq!(
         page.player.completion_code().expect(number).0.to_string(),
         number.replace(['.', '_', '@'], "-")
