@@ -7,6 +7,7 @@
 //! | --- | --- |
 //! | `episode` | when an episode of each kind begins and ends, and what it records |
 //! | `outlook` | whether an open episode can finish with the present links and logs |
+//! | `own_messages` | which messages belong to a write or an election |
 //! | `subject` | which episode the headline is about |
 //! | `steps` | which moments become the steps of a figure |
 //! | [`words`] | how all of that is said |
@@ -15,6 +16,7 @@ mod counts;
 mod episode;
 mod leadership;
 mod outlook;
+mod own_messages;
 mod steps;
 mod subject;
 pub mod words;
@@ -28,14 +30,15 @@ use sim::{EventKind, Moment};
 pub use counts::{MessageCounts, MessageKind};
 use episode::actions::Actions;
 pub use episode::actions::{Author, Deed, Effect};
-pub use episode::election::{Campaign, Election, ElectionOutcome, Round};
+pub use episode::election::{Campaign, Election, ElectionOutcome, Gap, Motive, Round};
 pub use episode::membership::MembershipChange;
 pub use episode::message::{Delivery, HandledMessage};
 pub use episode::repair::Repair;
-pub use episode::request::{Commit, Confirmation, Request};
+pub use episode::request::{Commit, Confirmation, Request, Retry};
 pub use episode::{Cause, Episode, KeyMoment, Kind, Milestone};
 use leadership::Leaders;
-pub use outlook::{Hindrance, Obstacle, Outlook, Remedy};
+pub use outlook::{Hindrance, Obstacle, Outlook, Remedy, StaleLog};
+pub use own_messages::Copies;
 
 /// How many closed episodes an account keeps, besides the open ones.
 const MAX_CLOSED: usize = 64;
@@ -259,6 +262,7 @@ impl Extension for Account {
             self.note_repairs(&was_led, step);
             stop = stop.or(self.note_requests(deed.as_ref(), step));
         }
+        self.note_own_messages(step);
         self.note_violations(step);
         if self.is_bounded && self.episodes.len() > MAX_CLOSED && (is_eventful || stop.is_some()) {
             self.drop_oldest();

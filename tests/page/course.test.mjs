@@ -131,7 +131,7 @@ const CLAIMS = [
   [/^(S\d) has crashed/, "$1 is crashed"],
   [/^(S\d) is running again/, "$1 is running"],
   [/^S1 still leads term 1/, "S1 leads term 1 and S5 leads term 2"],
-  [/^(S\d) saw a higher term, and stepped down/, "$1 is follower"],
+  [/^(S\d) stepped down, because S\d brought term/, "$1 is follower"],
   [/^S1 and S2 had entry 1/, "S1 is crashed and S3 log 0"],
   [/^A Raft rule is off\. Can you break the cluster/, "no violation"],
   [/^The write x←7 was confirmed, but is now lost/, "violation leader-completeness and leader log 0"],

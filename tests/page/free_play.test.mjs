@@ -104,7 +104,7 @@ test("by keyboard alone, a visitor commits a value of their own, cuts a link, an
   await enter("[data-control=cut-off]");
   await says(page, "S4 asks for votes, but can't win.");
   await enter("[data-control=heal-all]");
-  await says(page, "S4 couldn't hear the leader S3, so it started a new term.");
+  await says(page, "S4 couldn't hear the leader, so it started a new term.");
 });
 
 test("a laptop shows ten entries with their commands", async () => {

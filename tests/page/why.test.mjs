@@ -141,7 +141,7 @@ test("an episode has its duration and its messages, and opens into key moments a
   const { page, errors } = await open("?seed=7&speed=1/2&load=0");
   const election = page.locator(".episode-list > li", { hasText: "S3 won the election for term 1" });
   await appears(page, election);
-  assert.match(await election.innerText(), /185 ms, \d+ messages/);
+  assert.match(await election.innerText(), /0\.184 s[^]*184 ms without a leader/);
   await election.locator("> button").press("Enter");
   await election.locator("summary").press("Enter");
   assert.match(await election.innerText(), /\(RequestVote\)\s+4\s/);

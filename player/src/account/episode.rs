@@ -13,7 +13,7 @@ use sim::{Action, EventKind, Moment};
 
 use super::counts::{MessageCounts, MessageKind};
 use actions::{Author, Deed, Effect};
-use election::{Election, ElectionOutcome};
+use election::{Election, ElectionOutcome, Motive};
 use membership::MembershipChange;
 use message::HandledMessage;
 use repair::Repair;
@@ -71,8 +71,15 @@ pub enum Kind {
     Request(Request),
     /// A leader brings a follower's log up to date.
     Repair(Repair),
-    /// The leader of a term becomes a follower for this reason. A higher term comes with a message.
-    StepDown { leader: ServerId, term: Term, reason: Reason, message: Option<MessageKind> },
+    /// The leader of a term becomes a follower for this reason. A higher term comes with a message, and its `origin` is the
+    /// server that began it.
+    StepDown {
+        leader: ServerId,
+        term: Term,
+        reason: Reason,
+        message: Option<MessageKind>,
+        origin: Option<(ServerId, Motive)>,
+    },
     /// The members of the cluster change.
     Membership(MembershipChange),
     /// An action on a server, a link or a setting, with its immediate effect.
@@ -108,6 +115,12 @@ pub enum Milestone {
     Outcome,
 }
 
+/// The time between two moments as the page's clock shows them, in whole milliseconds. So a reader who subtracts the two times gets
+/// the same number.
+pub(super) fn on_the_clock(from: Time, until: Time) -> Duration {
+    Duration::from_millis((until.as_micros() / 1_000).saturating_sub(from.as_micros() / 1_000))
+}
+
 impl Episode {
     /// Whether its outcome is still to come.
     pub fn is_open(&self) -> bool {
@@ -121,7 +134,7 @@ impl Episode {
 
     /// How long it took, or has taken until `now`.
     pub fn duration(&self, now: Time) -> Duration {
-        self.end.map_or(now, |end| end.at).since(self.start.at)
+        on_the_clock(self.start.at, self.end.map_or(now, |end| end.at))
     }
 
     /// Its details, if it is an election.

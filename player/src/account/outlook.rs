@@ -39,8 +39,8 @@ pub struct Hindrance {
 pub enum Obstacle {
     /// It can exchange messages with only so many of the voters, including itself.
     TooFew { reached: u32, voters: u32 },
-    /// Too many voters have a newer log, and one of those ends with this entry (§5.4.1).
-    LogBehind { index: LogIndex, term: Term },
+    /// Too many voters have a newer log (§5.4.1).
+    LogBehind { log: StaleLog },
     /// The voters still hear their leader, so they ignore its requests (thesis 9.6).
     Ignored,
     /// The leader's messages reach a majority, but too few replies can come back.
@@ -57,6 +57,42 @@ pub enum Obstacle {
     KeepsDoomedEntry,
     /// The follower has lost entries that it had confirmed, and this leader sends those again only in a snapshot (Figure 2).
     LostEntries,
+}
+
+/// How a candidate's log compares with that of a voter who would refuse it (§5.4.1).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "each variant explains its fields")]
+pub enum StaleLog {
+    /// It has no entry, and the voter's log has one.
+    Empty { voter: ServerId },
+    /// Its last term is older than the voter's, so its length doesn't matter.
+    OlderTerm { voter: ServerId, own: Term, theirs: Term },
+    /// Both end in this term, and it is shorter.
+    Shorter { voter: ServerId, term: Term },
+    /// It is shorter, and a flaw makes the voter compare nothing else.
+    ShorterWithFlaw { voter: ServerId },
+}
+
+impl StaleLog {
+    fn of(candidate: &Host, voter: &Host) -> StaleLog {
+        let own = candidate.log().last_term();
+        let theirs = voter.log().last_term();
+        let compares_length = has_flaw(voter, Flaw::CompareLogByIndexOnly);
+        let voter = voter.id();
+        if candidate.log().last_index() == LogIndex::ZERO {
+            StaleLog::Empty { voter }
+        } else if own == theirs {
+            StaleLog::Shorter { voter, term: own }
+        } else if compares_length {
+            StaleLog::ShorterWithFlaw { voter }
+        } else {
+            StaleLog::OlderTerm { voter, own, theirs }
+        }
+    }
+}
+
+fn has_flaw(host: &Host, flaw: Flaw) -> bool {
+    host.server().is_some_and(|server| server.state().config().flaws.has(flaw))
 }
 
 /// What would unblock an episode.
@@ -171,10 +207,9 @@ fn too_few(host: &Host, world: &World) -> Obstacle {
 /// The servers that can exchange messages with a candidate, and don't refuse it for its log (§5.4.1).
 pub(super) fn willing_voters(candidate: &Host, world: &World) -> ServerSet {
     let accepts_log = |voter: &Host| {
-        let has = |flaw| voter.server().is_some_and(|server| server.state().config().flaws.has(flaw));
-        if has(Flaw::SkipElectionRestriction) {
+        if has_flaw(voter, Flaw::SkipElectionRestriction) {
             true
-        } else if has(Flaw::CompareLogByIndexOnly) {
+        } else if has_flaw(voter, Flaw::CompareLogByIndexOnly) {
             voter.log().last_index() <= candidate.log().last_index()
         } else {
             voter.log().end() <= candidate.log().end()
@@ -198,8 +233,8 @@ pub(super) fn of_candidate(candidate: &Host, world: &World) -> Option<Obstacle> 
         return None;
     }
     let unwilling = partners(candidate.id(), world).difference(willing);
-    let (term, index) = unwilling.iter().filter_map(|id| Some(world.host(id)?.log().end())).min()?;
-    Some(Obstacle::LogBehind { index, term })
+    let voter = unwilling.iter().filter_map(|id| world.host(id)).min_by_key(|voter| voter.log().end())?;
+    Some(Obstacle::LogBehind { log: StaleLog::of(candidate, voter) })
 }
 
 /// Whether the votes that a candidate has already got, or that are on their way, can still make it win its current term.

@@ -36,6 +36,8 @@ impl Account {
     /// 2. An open episode that this action has started, joined or unblocked.
     /// 3. Whichever began or ended last, among the episodes that this action has affected, those that began later, and changes
     ///    of the leader.
+    ///
+    /// While there is no leader, the election takes the place of the second and the third whenever it has newer news.
     pub fn subject(&self) -> Option<&Episode> {
         let action = self.last_action();
         let is_since_action = |moment: Moment| action.is_none_or(|action| action <= moment);
@@ -72,7 +74,13 @@ impl Account {
                 .filter(is_news)
                 .max_by_key(|episode| (latest_of(episode), is_outcome(episode), episode.number))
         };
-        harm.or_else(open).or_else(latest).filter(|episode| episode.is_open() || !episode.is_by_page())
+        let other = open().or_else(latest);
+        let leaderless = self.open_election().filter(|episode| {
+            let is_leaderless = episode.election().is_some_and(super::Election::is_leaderless);
+            let news = episode.key_moments.last().map_or(episode.start, |key| key.moment);
+            is_leaderless && other.is_none_or(|other| news >= latest_of(other))
+        });
+        harm.or(leaderless).or(other).filter(|episode| episode.is_open() || !episode.is_by_page())
     }
 }
 

@@ -4,6 +4,7 @@
 //! `present` adds what only holds at the cursor.
 
 pub mod caption;
+mod deeds;
 mod election;
 pub mod facts;
 mod messages;
@@ -11,6 +12,7 @@ mod others;
 mod plain;
 mod present;
 mod request;
+pub mod rows;
 mod title;
 
 use experiment::Experiment;
@@ -19,7 +21,7 @@ use raft::{Flaw, ServerId};
 use scenario::{Sentence, flaw_does, narrate, narrate_verdict};
 use sim::{Event, EventKind, World};
 
-use super::{Episode, Hindrance, Kind, Obstacle, Outlook, Remedy};
+use super::{Episode, Hindrance, Kind, Motive, Obstacle, Outlook, Remedy, StaleLog};
 pub(crate) use present::headline;
 
 /// What is said about an episode.
@@ -66,7 +68,7 @@ impl Words {
 impl Episode {
     /// What has happened in it and why, or how it stands at the cursor of its run.
     pub fn words(&self, run: &Experiment, voice: Voice) -> Words {
-        let speaker = Speaker { episode: self, run, world: run.world(), outlook: self.outlook(run), voice };
+        let speaker = Speaker::new(self, run, voice);
         match voice {
             Voice::Beginner => speaker.for_beginner(),
             Voice::Visitor | Voice::Reader => speaker.words(),
@@ -83,14 +85,18 @@ struct Speaker<'a> {
     voice: Voice,
 }
 
-impl Speaker<'_> {
+impl<'a> Speaker<'a> {
+    fn new(episode: &'a Episode, run: &'a Experiment, voice: Voice) -> Speaker<'a> {
+        Speaker { episode, run, world: run.world(), outlook: episode.outlook(run), voice }
+    }
+
     fn words(&self) -> Words {
         match &self.episode.kind {
             Kind::Election(election) => self.election(election),
             Kind::Request(request) => self.request(request),
             Kind::Repair(repair) => self.repair(repair),
-            &Kind::StepDown { leader, term, reason, message } => {
-                others::step_down(leader, term, reason, message)
+            &Kind::StepDown { leader, term, reason, message, origin } => {
+                others::step_down(leader, term, reason, message, origin)
             }
             Kind::Membership(change) => self.membership(change),
             Kind::Action { action, effect } => self.action(action, *effect),
@@ -145,9 +151,7 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
                 share(reached, voters, world)
             )
         }
-        Obstacle::LogBehind { index, .. } => {
-            tr!("{server} lacks entry {index}, so its log is too old to win.")
-        }
+        Obstacle::LogBehind { log } => stale_log(server, log),
         Obstacle::Ignored => tr!("The others still hear their leader, so they ignore {server}."),
         Obstacle::NoReplies => {
             tr!("{server}'s messages arrive, but it doesn't get replies from a majority.")
@@ -166,6 +170,33 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
         Obstacle::LostEntries => {
             tr!("{server} lost entries that it had confirmed. This leader only resends them in a snapshot.")
         }
+    }
+}
+
+/// The comparison that decides a vote: the last terms, and the lengths only if those are equal (§5.4.1).
+fn stale_log(server: ServerId, log: StaleLog) -> String {
+    match log {
+        StaleLog::Empty { voter } => tr!("{server}'s log is empty, and {voter}'s isn't."),
+        StaleLog::OlderTerm { voter, own, theirs } => {
+            tr!("{server}'s log ends in term {own}, and {voter}'s in term {theirs}.")
+        }
+        StaleLog::Shorter { voter, term } => {
+            tr!("{server}'s log ends in term {term} like {voter}'s, but is shorter.")
+        }
+        StaleLog::ShorterWithFlaw { voter } => {
+            tr!("{server}'s log is shorter than {voter}'s, and with the rule off, only the length counts.")
+        }
+    }
+}
+
+/// Why a server has begun a new term.
+fn why_it_stood(server: ServerId, motive: Motive) -> String {
+    match motive {
+        Motive::Removed => tr!("{server} doesn't know that it was removed, so it started a new term."),
+        Motive::CutOff => tr!("{server} couldn't hear the leader, so it started a new term."),
+        Motive::Forced => tr!("{server} was forced to time out, so it started a new term."),
+        Motive::Handover => tr!("The leader handed over to {server}, which started a new term."),
+        Motive::TimedOut => tr!("{server}'s timer ran out, so it started a new term."),
     }
 }
 

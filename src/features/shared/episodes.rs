@@ -3,6 +3,7 @@
 //! Free play has this list beside the cluster, and *Details* has it with more facts.
 
 use player::account::words::Voice;
+use player::account::words::rows::{self, When};
 use player::account::{Account, Episode, KeyMoment, Kind, Milestone};
 use web_sys::{Element, MouseEvent};
 use yew::TargetCast;
@@ -42,10 +43,11 @@ pub(crate) fn look_of(episode: &Episode) -> Classes {
 #[derive(PartialEq)]
 struct Row {
     look: Classes,
-    end: Option<Time>,
+    /// `None` for what is going on now.
+    time: Option<Time>,
     headline: String,
     detail: String,
-    length: Option<String>,
+    numbers: String,
     is_later: bool,
     /// `None` if the host page has locked moving through time.
     visit: Option<Command>,
@@ -58,12 +60,10 @@ impl EpisodeList<'_> {
     pub(crate) fn draw(&self) -> Html {
         let Some(account) = Account::at_end_of(&self.cx.player.run) else { return Html::default() };
         let subject = self.cx.player.subject().map(|episode| episode.number);
-        // A row tells how its episode has ended, so it stands at that moment. Open episodes come last.
-        let episodes: Vec<_> = account.episodes().collect();
-        let order =
-            sim::sorted_places(episodes.iter().map(|episode| episode.end.map_or(u64::MAX, |end| end.events)));
-        let rows = order.map(|index| episodes[index]).map(|episode| {
-            keyed(episode.number, draw_row, self.row(episode, account, subject == Some(episode.number)))
+        let rows = rows::rows(&self.cx.player.run).into_iter().map(|row| {
+            let key = format!("{} {}", row.episode.number, row.part);
+            let is_open = subject == Some(row.episode.number) && row.part == 0;
+            keyed(key, draw_row, self.row(row, account, is_open))
         });
         html! { <ol class="episode-list" onclick={keep_choice_in_sight} aria-label={translated("What happened, oldest first")}>{ for rows }</ol> }
     }
@@ -72,22 +72,20 @@ impl EpisodeList<'_> {
         (!self.cx.is_locked(command.clone())).then_some(command)
     }
 
-    fn row(&self, episode: &Episode, account: &Account, is_open: bool) -> Row {
-        let run = &self.cx.player.run;
-        let words = episode.listed_words(run);
-        let duration = text::duration(episode.duration(run.end().at));
-        let messages = account.messages_during(episode).total_in_words();
+    fn row(&self, row: rows::Row, account: &Account, is_open: bool) -> Row {
+        let episode = row.episode;
+        let moment = match row.when {
+            When::Past(moment) | When::Later(moment) => Some(moment),
+            When::Now => None,
+        };
         Row {
             look: look_of(episode),
-            end: episode.end.map(|end| end.at),
-            headline: words.headline,
-            detail: if self.is_brief { String::new() } else { words.detail },
-            length: match episode.end {
-                None => Some(tr!("{duration} so far, {messages}")),
-                Some(end) => (end != episode.start).then(|| tr!("{duration}, {messages}")),
-            },
-            is_later: run.moment() < episode.start,
-            visit: self.allowed((self.visit)(episode.number, episode.end.unwrap_or(run.end()))),
+            time: moment.map(|moment| moment.at),
+            headline: row.headline,
+            detail: if self.is_brief { String::new() } else { row.detail },
+            numbers: row.numbers.join(" · "),
+            is_later: matches!(row.when, When::Later(_)),
+            visit: self.allowed((self.visit)(episode.number, moment.unwrap_or(self.cx.player.run.moment()))),
             inside: is_open.then(|| self.inside(episode, account)),
             on: self.on.clone(),
         }
@@ -104,7 +102,7 @@ impl EpisodeList<'_> {
         let key_moment = |key: &&KeyMoment| {
             let words = html! {
                 <>
-                    <time>{ "+" }{ text::duration(key.moment.at.since(episode.start.at)) }</time>
+                    <time>{ text::seconds(key.moment.at) }{ " s" }</time>
                     <span>{ episode.key_moment_in_words(key, run, Voice::Visitor) }</span>
                 </>
             };
@@ -133,17 +131,17 @@ fn keep_choice_in_sight(event: MouseEvent) {
 fn draw_row(row: &Row) -> Html {
     let words = html! {
         <>
-            <time>{ row.end.map_or_else(|| tr!("now"), |end| text::seconds(end) + " s") }</time>
+            <time>{ row.time.map_or_else(|| tr!("now"), |time| text::seconds(time) + " s") }</time>
             <i class={classes!("episode", row.look.clone())} />
             <span>
                 <b>{ &row.headline }</b>{ " " }
                 if row.is_later { <span class="unseen">{ translated(", later than now") }</span> }
-                <small>{ row.length.clone() }</small>
+                <small>{ &row.numbers }</small>
             </span>
         </>
     };
     html! {
-        <li class={row.is_later.then_some("later")} aria-current={row.inside.is_some().then_some("true")}>
+        <li class={row.is_later.then_some("later")} data-heading={row.is_later.then(|| translated("Still to come"))} aria-current={row.inside.is_some().then_some("true")}>
             { line(words, row.visit.clone(), &row.on) }
             if !row.detail.is_empty() { <p>{ &row.detail }</p> }
             { row.inside.clone().unwrap_or_default() }

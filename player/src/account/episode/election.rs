@@ -8,12 +8,12 @@ use raft::{Duration, ElectionCause, Reason, Refusal, ServerId, ServerSet, Term, 
 use sim::{Action, ClusterAction, EventKind, Host, Packet, ServerAction, Status, World};
 
 use super::actions::Deed;
-use super::{Cause, Episode, Kind, Milestone};
+use super::{Cause, Episode, Kind, Milestone, on_the_clock};
 use crate::account::leadership::{Leaders, heard_leader, is_challenger};
 use crate::account::outlook::{self, Obstacle};
 use crate::account::{Account, MessageKind, reasons};
 
-/// How many rounds an election keeps. Its totals include the earlier ones.
+/// How many rounds and gaps an election keeps. Its totals include the earlier ones.
 const MAX_ROUNDS: usize = 6;
 
 /// An election, which can take several terms.
@@ -33,17 +33,46 @@ pub struct Election {
     pub last_candidate: Option<ServerId>,
     /// The latest campaign that couldn't win because of its log.
     pub stale_campaign: Option<Campaign>,
-    /// The server that has asked for votes because it couldn't hear a leader whom a majority did hear.
-    pub deaf_candidate: Option<ServerId>,
+    /// The servers that have asked for votes or pre-votes.
+    pub candidates: ServerSet,
+    /// How many requests for votes and pre-votes were sent, and replies to them.
+    pub vote_messages: u64,
     /// The leader that has stepped down for one of its terms.
     pub deposed: Option<ServerId>,
+    /// The server that began that term, and why.
+    pub deposer: Option<(ServerId, Motive)>,
     /// `None` while it is open.
     pub outcome: Option<ElectionOutcome>,
-    /// For how long no majority has heard a leader, until `leaderless_since`.
-    leaderless: Duration,
-    leaderless_since: Option<Time>,
+    /// Its latest times without a leader.
+    pub gaps: Vec<Gap>,
+    /// The length of the earlier ones.
+    earlier_gaps: Duration,
     /// Whether it was blocked after the latest action.
     was_blocked: bool,
+}
+
+/// A time in which no majority heard a leader. It begins when the leader crashes, steps down or loses its majority.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Gap {
+    /// When it began.
+    pub from: Time,
+    /// When it ended; `None` while it lasts.
+    pub until: Option<Time>,
+}
+
+/// Why a server has asked for votes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Motive {
+    /// It is no longer a member, so the leader sent it no heartbeats (thesis 4.2.3).
+    Removed,
+    /// The link from the leader was cut.
+    CutOff,
+    /// An action made it time out.
+    Forced,
+    /// The leader handed over to it (thesis 3.10).
+    Handover,
+    /// Its timer ran out for any other reason.
+    TimedOut,
 }
 
 /// How an election has ended.
@@ -72,6 +101,8 @@ pub struct Round {
 pub struct Campaign {
     /// The server that asks for votes.
     pub candidate: ServerId,
+    /// Why it asks.
+    pub motive: Motive,
     /// What kept it from winning when it began, whatever the timers do.
     pub obstacle: Option<Obstacle>,
     /// The length of its election timeout, if that is what has started the campaign.
@@ -84,20 +115,34 @@ pub struct Campaign {
     pub refused_for_vote: ServerSet,
 }
 
+impl Gap {
+    fn length(self, now: Time) -> Duration {
+        on_the_clock(self.from, self.until.unwrap_or(now))
+    }
+}
+
+impl Round {
+    /// Whether all candidates have the same number of votes. Otherwise a split vote isn't called a tie.
+    pub fn has_equal_counts(&self) -> bool {
+        let counts = || self.campaigns.iter().map(|campaign| campaign.granted.len());
+        counts().all(|count| Some(count) == counts().max())
+    }
+}
+
 impl Election {
     pub(crate) fn without_leader(since: Time) -> Election {
-        Election { leaderless_since: Some(since), ..Election::default() }
+        Election { gaps: vec![Gap { from: since, until: None }], ..Election::default() }
     }
 
     /// For how long no majority has heard a leader, until `now` if that is still so.
     pub fn leaderless(&self, now: Time) -> Duration {
-        let ongoing = self.leaderless_since.map_or(0, |since| now.since(since).as_micros());
-        Duration::from_micros(self.leaderless.as_micros() + ongoing)
+        let gaps: u64 = self.gaps.iter().map(|gap| gap.length(now).as_micros()).sum();
+        Duration::from_micros(self.earlier_gaps.as_micros() + gaps)
     }
 
     /// Whether no majority hears a leader at the moment.
     pub fn is_leaderless(&self) -> bool {
-        self.leaderless_since.is_some()
+        self.gaps.last().is_some_and(|gap| gap.until.is_none())
     }
 
     /// The latest round, if it is a tie and no later term has begun.
@@ -106,18 +151,24 @@ impl Election {
     }
 
     fn set_leaderless(&mut self, is_leaderless: bool, now: Time) {
-        self.leaderless = self.leaderless(now);
-        self.leaderless_since = is_leaderless.then_some(now);
+        if is_leaderless == self.is_leaderless() {
+            return;
+        }
+        match self.gaps.last_mut() {
+            Some(gap) if !is_leaderless => gap.until = Some(now),
+            _ => self.gaps.push(Gap { from: now, until: None }),
+        }
+        if self.gaps.len() > MAX_ROUNDS {
+            let dropped = self.gaps.remove(0).length(now);
+            self.earlier_gaps = Duration::from_micros(self.earlier_gaps.as_micros() + dropped.as_micros());
+        }
     }
 
-    /// Notes that a leader has learned of a term from a server. A deaf candidate is the cause only if that term has come from it.
-    fn depose(&mut self, leader: ServerId, from: ServerId, term: Term) {
-        let round = self.rounds.iter().find(|round| round.term == term);
-        let stood_alone = |deaf| {
-            round.is_some_and(|round| round.campaigns.iter().all(|campaign| campaign.candidate == deaf))
-        };
-        self.deaf_candidate = self.deaf_candidate.filter(|deaf| *deaf == from || stood_alone(*deaf));
-        self.deposed = Some(leader);
+    /// The server that began a term, and why. Several can begin the same term, and then `messenger` is the one that matters.
+    fn origin_of(&self, term: Term, messenger: ServerId) -> Option<(ServerId, Motive)> {
+        let campaigns = &self.rounds.iter().find(|round| round.term == term)?.campaigns;
+        let campaign = campaigns.iter().min_by_key(|campaign| campaign.candidate != messenger)?;
+        Some((campaign.candidate, campaign.motive))
     }
 
     fn campaign_mut(&mut self, candidate: ServerId, term: Term) -> Option<&mut Campaign> {
@@ -126,9 +177,17 @@ impl Election {
     }
 
     /// Returns whether it is the first campaign of its term.
-    fn add_campaign(&mut self, candidate: ServerId, term: Term, cause: ElectionCause, world: &World) -> bool {
+    fn add_campaign(
+        &mut self,
+        candidate: ServerId,
+        term: Term,
+        cause: ElectionCause,
+        motive: Motive,
+        world: &World,
+    ) -> bool {
         let campaign = Campaign {
             candidate,
+            motive,
             timeout: match cause {
                 ElectionCause::NoLeader { timeout } | ElectionCause::NoWinner { timeout } => Some(timeout),
                 _ => None,
@@ -299,9 +358,18 @@ impl Account {
         // A leader that was cut off long ago isn't deposed by the election that happens to be going on.
         let was_latest = self.leaders.heard.is_none_or(|(heard, _)| heard == server);
         let election = self.open_election().filter(|_| was_latest).map(|episode| episode.number);
+        let origin = match reason {
+            HigherTerm { from, new, .. } => {
+                self.episodes().rev().find_map(|episode| episode.election()?.origin_of(new, from))
+            }
+            _ => None,
+        };
         let cause = match (reason, election, self.actions.cause_of_step(self.now)) {
-            (HigherTerm { from, new, .. }, Some(number), _) => {
-                self.update_election(&mut |election, _| election.depose(server, from, new));
+            (HigherTerm { .. }, Some(number), _) => {
+                self.update_election(&mut |election, _| {
+                    election.deposed = Some(server);
+                    election.deposer = origin;
+                });
                 Cause::Episode { number }
             }
             (_, _, Cause::Action(deed)) => Cause::Action(deed),
@@ -315,7 +383,7 @@ impl Account {
             ) if message.from == from && message.term == new => Some(MessageKind::of(packet, step.world)),
             _ => None,
         });
-        self.record(Kind::StepDown { leader: server, term, reason, message }, cause);
+        self.record(Kind::StepDown { leader: server, term, reason, message, origin }, cause);
         Some(Cause::Episode { number: self.count })
     }
 
@@ -359,27 +427,52 @@ impl Account {
         }
     }
 
-    fn note_campaign(&mut self, candidate: ServerId, reason: Reason, world: &World) {
-        let now = self.now;
-        let is_deaf = self
+    fn motive_of(&self, candidate: ServerId, reason: Reason, world: &World) -> Motive {
+        let (Reason::StartedElection { cause, .. } | Reason::StartedPreVote { cause, .. }) = reason else {
+            return Motive::TimedOut;
+        };
+        let leader = self
             .leaders
             .heard
-            .is_some_and(|(leader, _)| leader != candidate && world.link(leader, candidate).cut);
+            .and_then(|(leader, _)| world.host(leader))
+            .filter(|leader| leader.id() != candidate);
+        let earlier = self.open_election().and_then(Episode::election).and_then(|election| {
+            let mut campaigns = election.rounds.iter().flat_map(|round| &round.campaigns);
+            campaigns.rfind(|campaign| campaign.candidate == candidate)
+        });
+        match (cause, leader) {
+            (ElectionCause::MadeToTimeOut | ElectionCause::Asked, _) => Motive::Forced,
+            (ElectionCause::Transfer { .. }, _) => Motive::Handover,
+            (_, Some(leader)) if !leader.membership().all().contains(candidate) => Motive::Removed,
+            (_, Some(leader)) if world.link(leader.id(), candidate).cut => Motive::CutOff,
+            // A server whose link has healed still stands because it was cut off.
+            (ElectionCause::NoWinner { .. }, _)
+                if earlier.is_some_and(|earlier| earlier.motive == Motive::CutOff) =>
+            {
+                Motive::CutOff
+            }
+            _ => Motive::TimedOut,
+        }
+    }
+
+    fn note_campaign(&mut self, candidate: ServerId, reason: Reason, world: &World) {
+        let now = self.now;
+        let motive = self.motive_of(candidate, reason, world);
         if self.open_election().is_none() {
             match self.actions.cause_of_step(now) {
                 Cause::Action(deed) => self.begin_election(Cause::Action(deed.clone()), Some(&deed), world),
-                _ if is_deaf => self.begin_election(self.actions.last_to_change(candidate), None, world),
+                _ if motive == Motive::CutOff => {
+                    self.begin_election(self.actions.last_to_change(candidate), None, world)
+                }
                 timer => self.begin_election(timer, None, world),
             }
         }
         self.update_election(&mut |election, marks| {
             election.last_candidate = Some(candidate);
-            if is_deaf && election.deposed.is_none() {
-                election.deaf_candidate = Some(candidate);
-            }
+            election.candidates.insert(candidate);
             let is_news = match reason {
                 Reason::StartedElection { term, cause } => {
-                    election.add_campaign(candidate, term, cause, world)
+                    election.add_campaign(candidate, term, cause, motive, world)
                 }
                 _ => {
                     election.pre_votes += 1;

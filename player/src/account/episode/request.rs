@@ -2,11 +2,14 @@
 
 use experiment::{Fate, ObservedStep, Receipt};
 use raft::{LogIndex, ReadProof, Reason, ServerId, ServerSet};
-use sim::{Action, ClusterAction, Moment};
+use sim::{Action, ClusterAction, EventKind, Moment};
 
 use super::actions::Deed;
 use super::{Cause, Episode, Kind, Milestone};
-use crate::account::{Account, outlook, reasons};
+use crate::account::{Account, Copies, outlook, reasons};
+
+/// A client that retries by itself can fill a log, so a request keeps only its latest retries.
+const MAX_RETRIES: usize = 8;
 
 /// A write or a read.
 #[derive(Clone, PartialEq, Debug)]
@@ -15,6 +18,10 @@ pub struct Request {
     pub receipt: Receipt,
     /// The first commit of one of its entries.
     pub commit: Option<Commit>,
+    /// Its further entries that were committed, because the client had asked again.
+    pub retries: Vec<Retry>,
+    /// Its own messages between the servers.
+    pub copies: Copies,
     /// The followers that its leader has sent the entry to.
     pub sent_to: ServerSet,
     /// How often its leader has sent the entry to a follower again, before it was committed.
@@ -69,7 +76,41 @@ pub struct Commit {
     pub voters: u32,
 }
 
+/// A further entry of a write, once a state machine has reached it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Retry {
+    /// When that was.
+    pub moment: Moment,
+    /// The index of the entry.
+    pub index: LogIndex,
+    /// Whether the write ran again. With sessions, a state machine skips it (§8).
+    pub has_run: bool,
+}
+
 impl Request {
+    /// The retries that a state machine is the first to reach in this step.
+    fn new_retries(&self, step: &ObservedStep) -> Vec<Retry> {
+        let mut retries = Vec::new();
+        let Some((commit, receipt)) = self.commit.zip(step.chronicle.receipt(self.receipt.number)) else {
+            return retries;
+        };
+        let mut latest = self.retries.last().map_or(commit.index, |retry| retry.index);
+        for event in step.happened {
+            if let EventKind::Applied { entry, executed, .. } = &event.kind
+                && entry.index > latest
+                && receipt.entries.iter().any(|own| (own.index, own.term) == (entry.index, entry.term))
+            {
+                latest = entry.index;
+                retries.push(Retry {
+                    moment: Moment::of(step.world),
+                    index: entry.index,
+                    has_run: *executed,
+                });
+            }
+        }
+        retries
+    }
+
     /// Whether something has happened to it that a client would mind: it was lost, overwritten, out of date, or ran twice.
     pub fn is_harmed(&self) -> bool {
         let receipt = &self.receipt;
@@ -190,7 +231,26 @@ impl Account {
         };
         let mut sender = None;
         self.update(&may_change, &mut |episode| update_request(episode, deed, repeater, &mut sender, step));
+        self.note_retries(step);
         sender
+    }
+
+    /// A retry can be committed long after its request was answered.
+    fn note_retries(&mut self, step: &ObservedStep) {
+        if !step.happened.iter().any(|event| matches!(event.kind, EventKind::Applied { .. })) {
+            return;
+        }
+        let has_retry = |episode: &Episode| {
+            episode.request().is_some_and(|request| !request.new_retries(step).is_empty())
+        };
+        self.update(&has_retry, &mut |episode| {
+            if let Kind::Request(request) = &mut episode.kind {
+                request.retries.extend(request.new_retries(step));
+                let excess = request.retries.len().saturating_sub(MAX_RETRIES);
+                request.retries.drain(..excess);
+            }
+            false
+        });
     }
 
     fn begin_request(&mut self, receipt: &Receipt) {
@@ -198,6 +258,8 @@ impl Account {
         let request = Request {
             receipt: receipt.clone(),
             commit: None,
+            retries: Vec::new(),
+            copies: Copies::default(),
             sent_to: ServerSet::EMPTY,
             resends: 0,
             stored_by: ServerSet::EMPTY,

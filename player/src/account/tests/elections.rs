@@ -16,12 +16,12 @@ struct Summary {
     outcome: Option<ElectionOutcome>,
     campaigns: u32,
     pre_votes: u32,
-    leaderless_micros: u64,
+    leaderless_millis: u64,
 }
 
 impl Summary {
     fn beginning_at(start: Moment) -> Summary {
-        Summary { start, end: None, outcome: None, campaigns: 0, pre_votes: 0, leaderless_micros: 0 }
+        Summary { start, end: None, outcome: None, campaigns: 0, pre_votes: 0, leaderless_millis: 0 }
     }
 
     fn of(episode: &Episode, now: Moment) -> Option<Summary> {
@@ -32,7 +32,7 @@ impl Summary {
             outcome: election.outcome,
             campaigns: election.campaigns,
             pre_votes: election.pre_votes,
-            leaderless_micros: election.leaderless(now.at).as_micros(),
+            leaderless_millis: election.leaderless(now.at).as_millis(),
         })
     }
 }
@@ -60,7 +60,8 @@ fn read(steps: &[Step]) -> Vec<Summary> {
         let [before, step] = pair else { unreachable!() };
         let now = step.moment;
         if let Some(election) = open.as_mut().filter(|_| accepted_leader(&before.world).is_none()) {
-            election.leaderless_micros += now.at.since(before.moment.at).as_micros();
+            // The page's clock shows whole milliseconds.
+            election.leaderless_millis += now.at.as_micros() / 1_000 - before.moment.at.as_micros() / 1_000;
         }
         let mut close = |election: Summary, outcome| {
             closed.push(Summary { end: Some(now), outcome: Some(outcome), ..election })

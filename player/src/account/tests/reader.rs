@@ -115,7 +115,7 @@ impl Reader<'_> {
                 self.has_commit(request) && self.has_fate(request) && self.has_confirmation(request),
             ),
             Kind::Repair(repair) => ("repair", self.has_repair(repair)),
-            Kind::StepDown { leader, term, reason, message } => {
+            Kind::StepDown { leader, term, reason, message, .. } => {
                 let before = self.steps[first.moment.events as usize - 1].world.host(*leader);
                 let has_led =
                     before.is_some_and(|host| host.status() == Status::Leader && host.term() == *term);

@@ -54,12 +54,14 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "timeout-beside-leader",
             "Election 304799-337898, StepDown 320963-320963",
-            "S2 won term 2, 33 ms after the election began. The leader S3 stepped down when it saw a higher term.",
+            "S2 won term 2, after 17 ms without a working leader. S2 was forced to time out, so it started a new term. \
+             That made the leader S3 step down.",
         ),
         (
             "write-then-timeout",
             "Request 284799-357472, Election 340354-370862, StepDown 358179-358179",
-            "S1 won term 2, 31 ms after the election began. The leader S3 stepped down when it saw a higher term.",
+            "S1 won term 2, after 16 ms without a working leader. S1 was forced to time out, so it started a new term. \
+             That made the leader S3 step down.",
         ),
         (
             "leader-crash",
@@ -74,12 +76,13 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "stale-candidate",
             "Request 284799-366518, Election 466518-941177, Repair 941177-",
-            "S2 won term 4, after 475 ms without a working leader. S1 also asked for votes, but couldn't win: its log lacked entry 1.",
+            "S2 won term 4, after 475 ms without a working leader. S1 also asked for votes, but couldn't win. \
+             S1's log is empty, and S2's isn't.",
         ),
         (
             "nobody-can-win",
             "Request 284799-358385, Election 358385-",
-            "Nobody can win an election until a link heals. S1 lacks entry 1, so its log is too old to win. \
+            "Nobody can win an election until a link heals. S1's log is empty, and S2's isn't. \
              S2, S3, S4 and S5 can each reach at most 2 of 5 servers. So far: 15 attempts in 1,000 ms.",
         ),
         (
@@ -157,7 +160,7 @@ fn the_election_that_the_visitor_has_caused_stays_the_subject_while_a_write_fini
         &all[all.iter().position(|headline| headline.starts_with("S1 asks for votes")).unwrap()..];
     assert_eq!(
         since_timeout,
-        ["S1 asks for votes in term 2.", "S1 won term 2, 31 ms after the election began."]
+        ["S1 asks for votes in term 2.", "S1 won term 2, after 16 ms without a working leader."]
     );
 }
 

@@ -41,7 +41,7 @@ const CASES: &[(&str, &str)] = &[
     ),
     (
         "cut S3 -> S1; until S3 is follower; until a leader",
-        "S1 couldn't hear the leader S3, so it started a new term.",
+        "S1 couldn't hear the leader, so it started a new term. That made the leader S3 step down.",
     ),
     ("crash S1; crash S2; crash S4; crash S5; crash S3", "No server is running."),
     (
@@ -51,8 +51,27 @@ const CASES: &[(&str, &str)] = &[
     ("request C12 S3 get x; until C12 answered", "confirmed that it still leads."),
     (
         "cut S1 <-> all; until S1 term 2; timeout S2; until S2 leads",
-        "The leader S3 stepped down when it saw a higher term.",
+        "S2 was forced to time out, so it started a new term.",
     ),
+    (
+        "remove S1; until S3 is follower",
+        "S1 doesn't know that it was removed, so it started a new term. That made the leader S3 step down.",
+    ),
+    (
+        "partition S3 S4 | S1 S2 S5; request C12 S3 set x 2; request C13 S3 set x 3; elect S2; request C14 S2 set x 4; \
+         until C14 answered; crash S3; crash S2; heal; timeout S4",
+        "S4's log ends in term 1, and S1's in term 2.",
+    ),
+    (
+        "crash S1; request C12 S3 set x 2; until C12 answered; crash S3; restart S1; timeout S1",
+        "S1's log ends in term 1 like S2's, but is shorter.",
+    ),
+    (
+        "flaw compare-log-by-index-only on; partition S3 S4 | S1 S2 S5; request C12 S3 set x 2; request C13 S3 set x 3; elect S2; \
+         request C14 S2 set x 4; until C14 answered; wait 100ms; crash S1; crash S2; heal; timeout S5",
+        "with the rule off, only the length counts.",
+    ),
+    ("transfer S1; until S1 leads", "The leader handed over to S1"),
     ("compact S1", "S1 takes a snapshot up to entry 1."),
 ];
 
@@ -138,7 +157,7 @@ fn each_sentence_that_the_headline_can_say_is_said_in_some_run() {
 #[test]
 fn the_list_says_which_message_deposed_a_leader_and_that_a_crash_erased_a_vote() {
     for (statements, words) in [
-        ("timeout S1; until S3 is follower", "Then it saw term 2 in the RequestVote from S1."),
+        ("timeout S1; until S3 is follower", "S3 led term 1, and saw term 2 in the RequestVote from S1."),
         ("timeout S1; crash S1", "Its vote for S1 wasn't on its disk yet"),
     ] {
         let player = case(statements, &mut |_| {});

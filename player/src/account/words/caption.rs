@@ -41,8 +41,7 @@ pub fn about_cursor(run: &Experiment, decision: Option<&Decision>) -> Vec<String
 }
 
 fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decision>) -> Vec<String> {
-    let speaker =
-        Speaker { episode, run, world: run.world(), outlook: episode.outlook(run), voice: Voice::Reader };
+    let speaker = Speaker::new(episode, run, Voice::Reader);
     let here = || episode.key_moments.iter().filter(|key| key.moment == run.moment());
     let Some(last) = here().next_back() else { return Vec::new() };
     let Words { headline, detail, .. } = speaker.words();
@@ -91,7 +90,7 @@ fn new_tie(round: &Round, world: &World) -> Words {
         return election::tie(round);
     }
     Words::new(
-        tr!("Term {} is a tie, so it will have no winner.", round.term),
+        tr!("Term {} will have no winner.", round.term),
         tr!(
             "Each server votes only once. The votes are split ({}), and too few are left for a majority.",
             election::shares(round)

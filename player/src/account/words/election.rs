@@ -4,11 +4,11 @@ use language::tr;
 use raft::{Role, ServerId, ServerSet, Term};
 use sim::{Host, Status, World};
 
-use super::{Speaker, Voice, Words, joined, obstacle_of, share};
+use super::{Speaker, Voice, Words, joined, obstacle_of, share, stale_log, why_it_stood};
 use crate::Situation;
 use crate::account::leadership::heard_leader;
 use crate::account::{
-    Account, Campaign, Cause, Election, ElectionOutcome, Hindrance, Obstacle, Remedy, Round,
+    Account, Campaign, Cause, Election, ElectionOutcome, Hindrance, Motive, Obstacle, Remedy, Round,
 };
 use crate::explain::situation::have_crashed;
 use crate::text::{duration, servers};
@@ -39,23 +39,15 @@ impl Speaker<'_> {
     }
 
     fn win(&self, election: &Election, leader: ServerId, term: Term, reason: String) -> Words {
-        let now = self.world.now();
-        let leaderless = election.leaderless(now);
-        if self.episode.cause == Cause::Start && term == Term::ZERO.next() {
-            Words::new(
-                tr!("{leader} won the first election, for term {term}, after {}.", self.duration()),
-                reason,
-            )
-        } else if leaderless == self.episode.duration(now) && leaderless.as_micros() > 0 {
-            Words::new(
-                tr!("{leader} won term {term}, after {} without a working leader.", self.duration()),
-                reason,
-            )
-        } else if election.terms > 1 {
-            Words::new(tr!("{leader} won term {term}, {} after the first attempt.", self.duration()), reason)
+        let leaderless = duration(election.leaderless(self.world.now()));
+        let headline = if self.episode.cause == Cause::Start && term == Term::ZERO.next() {
+            tr!("{leader} won the first election, for term {term}, after {}.", leaderless)
+        } else if election.gaps.is_empty() {
+            tr!("{leader} won the election for term {term}.")
         } else {
-            Words::new(tr!("{leader} won term {term}, {} after the election began.", self.duration()), reason)
-        }
+            tr!("{leader} won term {term}, after {} without a working leader.", leaderless)
+        };
+        Words::new(headline, reason)
     }
 
     /// The deciding reason. Timers get the credit only if nothing else has decided.
@@ -74,29 +66,41 @@ impl Speaker<'_> {
         let was_first_to_time_out =
             first.is_some_and(|first| first.candidate == leader && first.timeout.is_some());
         if let Some(campaign) = stale
-            && let Some(Obstacle::LogBehind { index, .. }) = campaign.obstacle
+            && let Some(Obstacle::LogBehind { log }) = campaign.obstacle
         {
-            tr!(
-                "{} also asked for votes, but couldn't win: its log lacked entry {index}.",
-                campaign.candidate
-            )
+            joined([
+                tr!("{} also asked for votes, but couldn't win.", campaign.candidate),
+                stale_log(campaign.candidate, log),
+            ])
         } else if let Some(round) = tie
             && was_first_to_time_out
         {
             tr!("The votes were split in term {}. Then {leader}'s random timer ran out first.", round.term)
         } else if let Some(round) = tie {
-            tr!("Term {} was a tie. After that, {leader} got a majority in a new term.", round.term)
-        } else if let (Some(deposed), Some(candidate)) = (election.deposed, election.deaf_candidate) {
             tr!(
-                "{candidate} couldn't hear the leader {deposed}, so it started a new term. That made {deposed} step down."
+                "The votes were split in term {}. After that, {leader} got a majority in a new term.",
+                round.term
             )
-        } else if let Some(deposed) = election.deposed {
-            tr!("The leader {deposed} stepped down when it saw a higher term.")
+        } else if let Some(why) = self.why_deposed() {
+            why
         } else if votes.len() == 1 {
             tr!("A single server is its own majority.")
         } else {
             tr!("It had the votes of {}: {} of {voters}, a majority.", servers(votes), votes.len())
         }
+    }
+
+    /// Which server has made the leader step down in this election, and why.
+    fn why_deposed(&self) -> Option<String> {
+        let election = self.episode.election()?;
+        let (deposed, (candidate, motive)) = election.deposed.zip(election.deposer)?;
+        Some(joined([why_it_stood(candidate, motive), tr!("That made the leader {deposed} step down.")]))
+    }
+
+    /// Whether the leader was deposed by a server that was removed or cut off. That explains more than the server's old log.
+    fn is_disrupted(&self) -> bool {
+        let deposer = self.episode.election().and_then(|election| election.deposer);
+        matches!(deposer, Some((_, Motive::Removed | Motive::CutOff)))
     }
 
     fn without_winner(&self, election: &Election, leader: ServerId) -> Words {
@@ -214,7 +218,11 @@ impl Speaker<'_> {
             let detail = if behind.is_empty() { rule() } else { self.hindrances_of(behind) };
             Words::new(self.ask_for_votes(candidates, term), detail)
         } else if !hopeless.is_empty() {
-            Words::new(self.in_vain(hopeless), joined([self.hindrances_of(hopeless), only()]))
+            let why = self
+                .why_deposed()
+                .filter(|_| self.is_disrupted())
+                .unwrap_or_else(|| self.hindrances_of(hopeless));
+            Words::new(self.in_vain(hopeless), joined([why, only()]))
         } else {
             let timers = tr!("The first server whose timer runs out asks for votes.");
             let next = if behind.is_empty() { timers } else { joined([self.hindrances_of(behind), only()]) };
@@ -290,11 +298,14 @@ pub(super) fn shares(round: &Round) -> String {
 }
 
 pub(super) fn tie(round: &Round) -> Words {
-    Words::new(
-        tr!("Term {} is a tie, so it has no winner.", round.term),
-        tr!(
-            "Each server votes only once, and the votes are split: {}. A new term can break the tie.",
-            shares(round)
-        ),
-    )
+    let headline = if round.has_equal_counts() {
+        tr!("Term {} is a tie, so it has no winner.", round.term)
+    } else {
+        tr!("Term {} has no winner, because nobody has a majority.", round.term)
+    };
+    let detail = tr!(
+        "Each server votes only once, and the votes are split: {}. They will try again in a new term.",
+        shares(round)
+    );
+    Words::new(headline, detail)
 }

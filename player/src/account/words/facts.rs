@@ -3,9 +3,10 @@
 use experiment::Experiment;
 use language::tr;
 use raft::{Reason, ServerId};
-use sim::{Action, ClusterAction, EventKind};
+use sim::{Action, ClusterAction};
 
-use super::{Voice, Words, joined};
+use super::{Voice, Words, deeds, joined, stale_log};
+use crate::account::episode::on_the_clock;
 use crate::account::{
     Account, Campaign, Cause, Effect, Election, ElectionOutcome, Episode, KeyMoment, Kind, Milestone,
     Obstacle, Request, Round,
@@ -39,7 +40,7 @@ impl Episode {
                 return None;
             }
             (Cause::Start | Cause::Timer, _) => return None,
-            (Cause::Action(deed), _) => Words::of_event(EventKind::Acted(deed.action.clone())),
+            (Cause::Action(deed), _) => Words::new(deeds::what_happened(&deed.action), String::new()),
             // The outcome of that election comes only later.
             (Cause::Episode { .. }, Kind::StepDown { .. }) => {
                 return Some(tr!("Cause: another server began an election."));
@@ -56,7 +57,7 @@ impl Episode {
                 "{} committed it as entry {} after {}, when it knew that {} had stored it.",
                 commit.leader,
                 commit.index,
-                duration(commit.moment.at.since(self.start.at)),
+                duration(on_the_clock(self.start.at, commit.moment.at)),
                 servers(commit.holders)
             )
         });
@@ -78,7 +79,7 @@ impl Episode {
             Some(key.moment.at)
         };
         let appended = time_of(|reason| matches!(reason, Reason::AppendedCommand { .. }))?;
-        let delay = time_of(|reason| matches!(reason, Reason::SentEntries { .. }))?.since(appended);
+        let delay = on_the_clock(appended, time_of(|reason| matches!(reason, Reason::SentEntries { .. }))?);
         (delay.as_millis() > 0).then(|| tr!("The leader sent the entry {} after appending it. By default, a leader waits for a follower's reply before sending it more.", duration(delay)))
     }
 
@@ -93,7 +94,7 @@ impl Episode {
                 let name = if request.is_read() { tr!("a read") } else { operation(request) };
                 tr!("A client sends {} to {server}.", name)
             }
-            Milestone::Acted(ref action) => Words::of_event(EventKind::Acted(action.clone())).headline,
+            Milestone::Acted(ref action) => deeds::what_happened(action),
             Milestone::Decided { server, reason } => {
                 let of_request = self.request().and_then(|request| about_request(request, server, reason));
                 of_request.unwrap_or_else(|| tr!("{}.", text::reason(server, reason).headline))
@@ -136,7 +137,7 @@ fn of_election(election: &Election, run: &Experiment) -> Vec<String> {
     }];
     if election.campaigns > 1 {
         let Election { terms, campaigns, ties, .. } = election;
-        facts.push(tr!("Terms: {terms}. Attempts: {campaigns}. Ties: {ties}."));
+        facts.push(tr!("Terms: {terms}. Attempts: {campaigns}. Split votes: {ties}."));
     }
     if election.pre_votes > 0 {
         facts.push(tr!("Rounds of pre-votes: {}.", election.pre_votes));
@@ -151,14 +152,14 @@ fn of_round(round: &Round, outcome: Option<ElectionOutcome>) -> String {
         Some(ElectionOutcome::Won { leader, term: won, .. }) if won == term => {
             tr!("Term {term}, won by {leader}:")
         }
-        _ if round.is_tie => tr!("Term {term}, a tie:"),
+        _ if round.is_tie => tr!("Term {term}, a split vote:"),
         _ => tr!("Term {term}:"),
     };
     joined([title].into_iter().chain(round.campaigns.iter().flat_map(of_campaign)))
 }
 
 fn of_campaign(campaign: &Campaign) -> [String; 5] {
-    let Campaign { candidate, granted, refused_for_log, refused_for_vote, obstacle, timeout } = *campaign;
+    let Campaign { candidate, granted, refused_for_log, refused_for_vote, obstacle, timeout, .. } = *campaign;
     let unless_empty =
         |set: raft::ServerSet, words: String| if set.is_empty() { String::new() } else { words };
     [
@@ -178,7 +179,7 @@ fn of_campaign(campaign: &Campaign) -> [String; 5] {
             tr!("{} had already voted, and refused {candidate}.", servers(refused_for_vote)),
         ),
         match obstacle {
-            Some(Obstacle::LogBehind { index, .. }) => tr!("{candidate} lacked entry {index}."),
+            Some(Obstacle::LogBehind { log }) => stale_log(candidate, log),
             Some(Obstacle::TooFew { reached, voters }) => {
                 tr!("{candidate} reached only {reached} of {voters} voters.")
             }

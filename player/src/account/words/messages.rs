@@ -7,14 +7,6 @@ use crate::account::{MessageCounts, MessageKind};
 use crate::text::thousands;
 
 impl MessageCounts {
-    /// The number of all messages: *9 messages*.
-    pub fn total_in_words(&self) -> String {
-        match self.total() {
-            1 => tr!("1 message"),
-            total => tr!("{} messages", thousands(total)),
-        }
-    }
-
     /// The rows of a table, each with a name and a count: the kinds that were sent, the losses, and the share of each server.
     pub fn rows(&self, servers: ServerSet) -> Vec<(String, String)> {
         let kinds = MessageKind::ALL.map(|kind| (kind.plural(), self.of(kind)));

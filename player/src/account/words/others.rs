@@ -7,8 +7,8 @@ use raft::{LogIndex, Reason, ServerId, Term};
 use scenario::entry_range;
 use sim::{Action, Endpoint, EventKind, LossCause, MessageAction, ServerAction, Setting, SettingUnit};
 
-use super::{Speaker, Voice, Words, joined, with_rule_off};
-use crate::account::{Delivery, Effect, HandledMessage, MembershipChange, MessageKind, Repair};
+use super::{Speaker, Voice, Words, deeds, joined, why_it_stood, with_rule_off};
+use crate::account::{Delivery, Effect, HandledMessage, MembershipChange, MessageKind, Motive, Repair};
 use crate::text::{self, configuration, servers};
 
 impl Speaker<'_> {
@@ -142,7 +142,10 @@ impl Speaker<'_> {
             }
             (_, Effect::AllHealed) => only(tr!("All links work again.")),
             (_, Effect::Decided { server, reason }) => Words::of_sentence(text::reason(server, reason)),
-            (_, Effect::None | Effect::LostVote { .. }) => Words::of_event(EventKind::Acted(action.clone())),
+            (_, Effect::None | Effect::LostVote { .. }) => match deeds::change_of_setting(action) {
+                Some(change) => only(change),
+                None => Words::of_event(EventKind::Acted(action.clone())),
+            },
         }
     }
 
@@ -186,14 +189,20 @@ impl Speaker<'_> {
     }
 }
 
-pub(super) fn step_down(leader: ServerId, term: Term, reason: Reason, message: Option<MessageKind>) -> Words {
+pub(super) fn step_down(
+    leader: ServerId,
+    term: Term,
+    reason: Reason,
+    message: Option<MessageKind>,
+    origin: Option<(ServerId, Motive)>,
+) -> Words {
     match reason {
         Reason::HigherTerm { from, new, .. } if let Some(message) = message => Words::new(
-            tr!("{leader} saw a higher term, and stepped down."),
-            tr!(
-                "It was the leader in term {term}. Then it saw term {new} in the {} from {from}.",
-                message.name()
-            ),
+            tr!("{leader} stepped down, because {from} brought term {new}."),
+            joined([
+                origin.map(|(server, motive)| why_it_stood(server, motive)).unwrap_or_default(),
+                tr!("{leader} led term {term}, and saw term {new} in the {} from {from}.", message.name()),
+            ]),
         ),
         Reason::LostQuorum { .. } => Words::new(
             tr!("{leader} stepped down, because it couldn't hear a majority."),

@@ -73,8 +73,7 @@ fn reminder(subject: &Episode, run: &Experiment, voice: Voice) -> Option<String>
 
 fn unfinished_request(episode: &Episode, account: &Account, run: &Experiment) -> Option<String> {
     let receipt = &episode.request()?.receipt;
-    let speaker =
-        Speaker { episode, run, world: run.world(), outlook: episode.outlook(run), voice: Voice::Visitor };
+    let speaker = Speaker::new(episode, run, Voice::Visitor);
     let name = || speaker.name(receipt.operation);
     let hindrance =
         speaker.outlook.hindrances.first().map(|hindrance| (hindrance.server, hindrance.obstacle));

@@ -1,10 +1,8 @@
-//! The short names of episodes, for the list and the timeline. Both also show the episodes after the cursor.
+//! The short names of episodes, for the timeline, which also shows the episodes after the cursor.
 
-use experiment::Experiment;
 use language::tr;
 
-use super::{Voice, Words};
-use crate::account::{Account, ElectionOutcome, Episode, Kind};
+use crate::account::{ElectionOutcome, Episode, Kind};
 use crate::text::{capitalize, operation};
 
 impl Episode {
@@ -23,26 +21,5 @@ impl Episode {
             Kind::Message(_) => capitalize(&tr!("message")),
             Kind::StepDown { .. } | Kind::Action { .. } | Kind::Failure { .. } => String::new(),
         }
-    }
-
-    /// Its words in the list. It may be from the end of the branch, but an outlook and a verdict are only known up to the cursor.
-    pub fn listed_words(&self, run: &Experiment) -> Words {
-        let needs_cursor = self.is_open() || matches!(self.kind, Kind::Violation { .. });
-        let known = if needs_cursor {
-            Account::of(run).and_then(|account| account.episode(self.number))
-        } else {
-            Some(self)
-        };
-        let mut words = known.map_or_else(
-            || Words::new(self.name(), String::new()),
-            |episode| episode.words(run, Voice::Visitor),
-        );
-        // The list has the duration in a column of its own.
-        if let Some(ElectionOutcome::Won { leader, term, .. }) =
-            self.election().and_then(|election| election.outcome)
-        {
-            words.headline = tr!("{leader} won the election for term {term}.");
-        }
-        words
     }
 }

@@ -107,7 +107,7 @@ fn three_candidates_split_the_vote() {
 
 #[test]
 fn a_candidate_that_has_missed_a_write_cannot_win() {
-    check(Feat::CannotWin, "lacks entry 2, so its log is too old to win");
+    check(Feat::CannotWin, "but is shorter");
 }
 
 #[test]
@@ -424,7 +424,7 @@ fn the_figure_of_each_thing_to_try_has_its_point_in_a_step() {
             Feat::TwoLeaders => &["and still leads term"],
             Feat::Overwritten => &["appends x←8", "commits x←9", "so it was never committed"],
             Feat::SplitVote => &["is a tie"],
-            Feat::CannotWin => &["but is shorter", "its log lacked entry"],
+            Feat::CannotWin => &["but is shorter", "also asked for votes, but couldn't win"],
             Feat::CrashAll => &["erases memory, but not the disk", "won term"],
             Feat::Deposed => &["so it started a new term"],
             Feat::RunsTwice => &["sends x←8 again", "ran 2 times"],

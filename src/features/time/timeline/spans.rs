@@ -22,20 +22,28 @@ pub(crate) struct Span {
 
 /// The spans of the branch from a time on, the longest first, so that none hides a shorter one.
 pub(super) fn of(run: &Experiment, from: Time) -> Vec<Span> {
-    let takes_time = |episode: &Episode| {
-        matches!(episode.kind, Kind::Election(_) | Kind::Request(_) | Kind::Repair(_) | Kind::Membership(_))
-    };
     let episodes = Account::at_end_of(run).into_iter().flat_map(Account::episodes);
-    let shown: Vec<_> = episodes
-        .filter(|episode| takes_time(episode) && episode.end.is_none_or(|end| end.at >= from))
-        .collect();
+    let mut shown: Vec<(&Episode, Time, Option<Time>)> = Vec::new();
+    for episode in episodes {
+        match &episode.kind {
+            // A server can campaign for a long time beside a working leader, and that is no outage.
+            Kind::Election(election) => {
+                shown.extend(election.gaps.iter().map(|gap| (&**episode, gap.from, gap.until)))
+            }
+            Kind::Request(_) | Kind::Repair(_) | Kind::Membership(_) => {
+                shown.push((episode, episode.start.at, episode.end.map(|end| end.at)));
+            }
+            _ => {}
+        }
+    }
+    shown.retain(|(_, _, until)| until.is_none_or(|until| until >= from));
     let length =
-        |episode: &Episode| episode.end.map_or(u64::MAX, |end| end.at.since(episode.start.at).as_micros());
-    sim::sorted_places(shown.iter().map(|episode| u64::MAX - length(episode)))
+        |start: Time, until: Option<Time>| until.map_or(u64::MAX, |until| until.since(start).as_micros());
+    sim::sorted_places(shown.iter().map(|(_, start, until)| u64::MAX - length(*start, *until)))
         .map(|index| shown[index])
-        .map(|episode| Span {
-            from: episode.start.at.max(from),
-            until: episode.end.map(|end| end.at),
+        .map(|(episode, start, until)| Span {
+            from: start.max(from),
+            until,
             name: episode.name(),
             look: look_of(episode),
         })

@@ -25,7 +25,7 @@ const SCENES: [(&str, &[&str]); 14] = [
     ("one-way", &["S3 appends x←8", "doesn't get replies from a majority"]),
     ("overwritten", &["S3 deletes x←8", "commits x←11"]),
     ("sides", &["S2 won term 2", "Nobody can win an election until a link heals"]),
-    ("snapshot", &["S3 lacks entry 4"]),
+    ("snapshot", &["S3's log ends in term 1 like"]),
     ("stale", &["switches off a Raft rule", "but the write x←8 had already completed"]),
     ("step", &["S4 also asked for votes, but couldn't win", "S4 deletes x←8", "S1 commits x←11"]),
     ("tie", &["the votes are split: 2 for S1 and 2 for S2"]),
@@ -206,7 +206,7 @@ fn a_write_that_has_waited_for_a_majority_gets_a_step_while_it_waits() {
 fn a_leader_that_is_deposed_by_a_cut_off_follower_gets_a_step_and_idle_campaigns_get_none() {
     let mut page =
         figure_of("servers 5\nseed 1\nelect S1\nwait 100ms\npartition S2\nwait 1500ms\nheal\nwait 900ms");
-    step_with(&mut page, "S1 saw a higher term, and stepped down");
+    step_with(&mut page, "S1 stepped down, because");
     let all = captions(&mut page);
     assert!(all.iter().filter(|caption| caption.contains("S2 starts an election")).count() <= 2, "{all:#?}");
 }

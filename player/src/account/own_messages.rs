@@ -1,0 +1,142 @@
+//! The messages that belong to a write or to an election. Heartbeats belong to neither, and late replies still count.
+
+use std::sync::Arc;
+
+use experiment::ObservedStep;
+use raft::{AppendOutcome, Body, Command, LogIndex, Message, ServerId, ServerSet};
+use sim::{EventKind, Packet};
+
+use super::{Account, Episode, Kind};
+
+/// The messages with which leaders have copied a write: the first AppendEntries to each follower, and its reply (§5.3).
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct Copies {
+    sent_to: ServerSet,
+    /// The followers that have received the entry, and are yet to reply.
+    owe_reply: ServerSet,
+    replied: ServerSet,
+    /// The index of the entry in those messages.
+    index: LogIndex,
+    /// Whether one of those messages also carried another entry.
+    pub is_shared: bool,
+    /// The followers whose first copy was lost.
+    lost_to: ServerSet,
+    /// Whether a leader has sent the write again after such a loss. On a healthy network, a heartbeat can also repeat an entry
+    /// whose reply is still on its way, but that is no more than a heartbeat.
+    pub has_resends: bool,
+}
+
+impl Copies {
+    /// The number of messages between servers, without resends.
+    pub fn count(&self) -> u32 {
+        self.sent_to.len() + self.replied.len()
+    }
+
+    fn note_sent(&mut self, follower: ServerId, index: LogIndex, entries: usize) {
+        if self.sent_to.insert(follower) {
+            self.index = index;
+            self.is_shared |= entries > 1;
+        } else if self.lost_to.contains(follower) {
+            self.has_resends = true;
+        }
+    }
+
+    /// Whether this reply answers the entry. A reply to an earlier heartbeat can leave the follower after the entry has arrived.
+    fn is_answered_by(&self, follower: ServerId, outcome: AppendOutcome) -> bool {
+        self.owe_reply.contains(follower)
+            && match outcome {
+                AppendOutcome::Matches { match_index } => match_index >= self.index,
+                AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => true,
+            }
+    }
+}
+
+/// The index of the entry in an AppendEntries that belongs to this episode's write, if there is one.
+fn index_of_write(episode: &Episode, message: &Message) -> Option<LogIndex> {
+    let Body::AppendEntries(request) = &message.body else { return None };
+    let receipt = &episode.request()?.receipt;
+    let mut entries = request.entries.iter();
+    let own = entries.find(|entry| {
+        matches!(&entry.command, Command::Client(command) if command.client == receipt.client)
+            && receipt.entries.iter().any(|own| (own.index, own.term) == (entry.index, entry.term))
+    });
+    own.map(|entry| entry.index)
+}
+
+impl Account {
+    pub(super) fn note_own_messages(&mut self, step: &ObservedStep) {
+        for event in step.happened {
+            match &event.kind {
+                EventKind::Sent { packet: Packet::Raft(message), copy_of: None, .. } => {
+                    self.note_sent(message)
+                }
+                EventKind::Arrived { packet: Packet::Raft(message), .. } if has_entries(message) => {
+                    self.update_copies(&|episode, copies| {
+                        let is_unanswered = copies.sent_to.difference(copies.replied).contains(message.to);
+                        if is_unanswered && index_of_write(episode, message).is_some() {
+                            copies.owe_reply.insert(message.to);
+                        }
+                    });
+                }
+                EventKind::Lost { packet: Packet::Raft(message), .. } if has_entries(message) => {
+                    self.update_copies(&|episode, copies| {
+                        let has_arrived = copies.owe_reply.union(copies.replied).contains(message.to);
+                        if !has_arrived && index_of_write(episode, message).is_some() {
+                            copies.lost_to.insert(message.to);
+                        }
+                    });
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn note_sent(&mut self, message: &Message) {
+        match &message.body {
+            Body::RequestVote(_) => self.count_vote_message(message.from),
+            Body::RequestVoteReply(_) => self.count_vote_message(message.to),
+            Body::AppendEntries(request) if has_entries(message) => self.update_copies(&|episode, copies| {
+                if let Some(index) = index_of_write(episode, message) {
+                    copies.note_sent(message.to, index, request.entries.len());
+                }
+            }),
+            Body::AppendEntriesReply(reply) => self.update_copies(&|_, copies| {
+                if copies.is_answered_by(message.from, reply.outcome) {
+                    copies.owe_reply = copies.owe_reply.without(message.from);
+                    copies.replied.insert(message.from);
+                }
+            }),
+            _ => {}
+        }
+    }
+
+    /// Lets `change` update the copies of each write. Keyframes go on sharing the episodes that stay the same.
+    fn update_copies(&mut self, change: &dyn Fn(&Episode, &mut Copies)) {
+        for episode in &mut self.episodes {
+            let Some(before) = episode.request().map(|request| request.copies) else { continue };
+            let mut copies = before;
+            change(episode, &mut copies);
+            if copies != before
+                && let Kind::Request(request) = &mut Arc::make_mut(episode).kind
+            {
+                request.copies = copies;
+            }
+        }
+    }
+
+    /// Counts a request for a vote, or a reply to one, for the latest election in which this server has stood.
+    fn count_vote_message(&mut self, candidate: ServerId) {
+        let has_stood = |episode: &Episode| {
+            episode.election().is_some_and(|election| election.candidates.contains(candidate))
+        };
+        if let Some(episode) = self.episodes.iter_mut().rfind(|episode| has_stood(episode))
+            && let Kind::Election(election) = &mut Arc::make_mut(episode).kind
+        {
+            election.vote_messages += 1;
+        }
+    }
+}
+
+fn has_entries(message: &Message) -> bool {
+    matches!(&message.body, Body::AppendEntries(request) if !request.entries.is_empty())
+}

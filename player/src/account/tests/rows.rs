@@ -1,0 +1,157 @@
+//! The numbers and the order of *What happened*. The expected values are those of the paper: a round of RPCs to n − 1 servers takes
+//! 2(n − 1) messages.
+
+use super::played_by_hand;
+use crate::Player;
+use crate::account::words::rows::{When, rows};
+
+fn played(statements: &str) -> Player {
+    played_by_hand(&statements.replace("; ", "\n"), &mut |_| {})
+}
+
+fn headlines(player: &Player) -> Vec<String> {
+    rows(&player.run).into_iter().map(|row| row.headline).collect()
+}
+
+/// The numbers of each row whose headline has these words.
+fn numbers(player: &Player, words: &str) -> Vec<Vec<String>> {
+    rows(&player.run).into_iter().filter(|row| row.headline.contains(words)).map(|row| row.numbers).collect()
+}
+
+const SETTLED: &str = "until a leader; wait 200ms";
+
+#[test]
+fn a_healthy_write_and_an_election_with_one_candidate_each_take_one_round_of_messages() {
+    for (servers, messages) in [(3, 4), (5, 8), (7, 12)] {
+        for seed in 1..=10 {
+            let writes: String = (1..=4)
+                .map(|value| {
+                    format!("; request C11 set x {value}; until C11 answered; wait {}ms", 60 + 7 * value)
+                })
+                .collect();
+            let player = played(&format!("servers {servers}; seed {seed}; timeout S1; {SETTLED}{writes}"));
+            let counts = |words| {
+                numbers(&player, words).into_iter().map(|numbers| numbers[1].clone()).collect::<Vec<_>>()
+            };
+            assert_eq!(counts("won the election"), [format!("{messages} vote messages")], "seed {seed}");
+            assert_eq!(
+                counts("is committed"),
+                vec![format!("{messages} messages between servers"); 4],
+                "seed {seed}"
+            );
+        }
+    }
+}
+
+#[test]
+fn writes_that_travel_together_show_no_count() {
+    let requests = "request C11 set x 1; request C12 set x 2; request C13 set x 3";
+    let player = played(&format!("servers 5; {SETTLED}; {requests}; wait 300ms"));
+    assert_eq!(numbers(&player, "x←3")[0][1], "messages shared with other entries");
+}
+
+#[test]
+fn a_write_says_so_if_a_lost_copy_had_to_be_sent_again() {
+    let write = "wait 20ms; request C11 set x 1; until S1 log 1; cut S1 -> S5; wait 60ms; heal; wait 500ms";
+    let player = played(&format!("servers 5; timeout S1; {SETTLED}; {write}"));
+    assert_eq!(numbers(&player, "is committed")[0][1], "8 messages between servers plus resends");
+}
+
+#[test]
+fn an_election_gives_only_the_time_without_a_leader() {
+    let player = played(
+        "servers 5; timeout S3; until a leader; cut S1 <-> all; until S1 term 5; heal; until S3 is follower; until a leader",
+    );
+    let all = rows(&player.run);
+    let millis = |words: &str| match all.iter().rfind(|row| row.headline.contains(words)).unwrap().when {
+        When::Past(moment) => moment.at.as_micros() / 1_000,
+        other => panic!("{other:?}"),
+    };
+    // S3 loses its majority at the latest when it steps down, and at the earliest when the links heal.
+    let told: u64 = numbers(&player, "won the election")[1][0]
+        .strip_suffix(" ms without a leader")
+        .unwrap()
+        .parse()
+        .unwrap();
+    let won = millis("won the election");
+    assert!((won - millis("S3 stepped down")..=won - millis("You healed")).contains(&told), "{all:#?}");
+    let step_down = all.iter().find(|row| row.headline.contains("S3 stepped down")).unwrap();
+    assert!(step_down.detail.starts_with("S1 couldn't hear the leader"), "{}", step_down.detail);
+}
+
+#[test]
+fn a_commit_stands_before_the_crash_of_the_leader_that_made_it() {
+    let player = played(
+        "servers 5; timeout S4; until a leader; request C11 set x 8; until S4 commit 1; crash S4; wait 50ms",
+    );
+    assert_eq!(headlines(&player)[2..4], ["Your write x←8 is committed.", "You crashed S4."]);
+}
+
+#[test]
+fn a_retry_has_its_own_row_that_says_whether_it_ran() {
+    for (sessions, retry) in [("on", "The retry of x←1 was skipped"), ("off", "The retry of x←1 ran again")]
+    {
+        let player = played(&format!(
+            "servers 3; option sessions {sessions}; timeout S1; until a leader; request C11 set x 1; until S1 value x 1; \
+             drop S1->C11; request C12 set x 2; until C12 answered; request C11 set x 1; until C11 answered"
+        ));
+        let all = headlines(&player);
+        let writes: Vec<&String> = all.iter().filter(|headline| headline.contains("x←")).collect();
+        assert_eq!(writes[..2], ["Your write x←1 is committed.", "Your write x←2 is committed."]);
+        assert!(writes.len() == 3 && writes[2].starts_with(retry), "{all:#?}");
+    }
+}
+
+#[test]
+fn after_rewinding_now_is_the_cursor_and_the_rest_is_later() {
+    let mut player = played(
+        "servers 3; timeout S1; until a leader; crash S1; until a leader; request C11 set x 8; wait 5ms",
+    );
+    let crash = player.account().unwrap().episodes().nth(2).unwrap().start;
+    player.run.seek(crash);
+    let all = rows(&player.run);
+    let rest: Vec<(bool, &str)> =
+        all[3..].iter().map(|row| (row.when == When::Now, &*row.headline)).collect();
+    assert_eq!((all[2].when, &*all[2].headline), (When::Past(crash), "You crashed S1."));
+    assert_eq!((rest[0], rest[2]), ((true, "There is no leader."), (false, "The write x←8 is sent.")));
+    assert!(all[4..].iter().all(|row| matches!(row.when, When::Later(_))));
+}
+
+#[test]
+fn each_gesture_has_one_row_that_says_what_the_visitor_did() {
+    let player = played(
+        "servers 5; timeout S3; until a leader; cut S1 <-> S3; cut S1 <-> S2; heal S1 <-> S3; cut S4 -> S5; wait 1ms; \
+         disk S1 1ms..20ms; disk S2 1ms..20ms; disk S3 1ms..20ms; wait 1ms; disk S5 5ms; wait 1ms; option pre-vote on",
+    );
+    assert_eq!(
+        headlines(&player)[2..],
+        [
+            "You cut the link S1–S3.",
+            "You cut the link S1–S2.",
+            "You healed the link S1–S3.",
+            "You cut the link from S4 to S5.",
+            "You changed 3 settings.",
+            "You changed the speed of S5's disk.",
+            "You switched on the pre-vote option.",
+        ]
+    );
+}
+
+#[test]
+fn the_rows_of_random_runs_are_in_order_and_show_no_statement() {
+    for seed in 0..6 {
+        let player = super::random::play(seed, &mut |_| {});
+        let all = rows(&player.run);
+        let moment = |when| {
+            if let When::Past(moment) | When::Later(moment) = when { moment } else { player.run.moment() }
+        };
+        assert!(all.is_sorted_by_key(|row| moment(row.when).events), "seed {seed}");
+        for row in &all {
+            let sentence = row.headline.trim_start_matches("You did this: ");
+            assert!(
+                sentence.starts_with(|first: char| first.is_ascii_uppercase()),
+                "seed {seed}: {sentence}"
+            );
+        }
+    }
+}

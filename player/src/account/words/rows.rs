@@ -1,0 +1,242 @@
+//! The rows of *What happened*: one for each thing that happened, in that order, and on the clock of the run.
+//!
+//! Each number on a row says what it measures. A row counts only its own messages (`own_messages.rs`).
+
+use experiment::{Experiment, Fate};
+use language::tr;
+use sim::{Action, LinkAction, Moment};
+
+use super::{Speaker, Voice, Words, deeds, joined};
+use crate::account::episode::on_the_clock;
+use crate::account::{Account, Author, Copies, Election, ElectionOutcome, Episode, Kind, Request, Retry};
+use crate::text::{duration, operation, thousands};
+
+/// A preset changes at least this many settings at once.
+const MIN_PRESET: usize = 3;
+
+/// When the thing in a row happened.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum When {
+    /// At this moment, which is at or before the cursor.
+    Past(Moment),
+    /// It is going on at the cursor.
+    Now,
+    /// At this moment after the cursor. The visitor has rewound the run.
+    Later(Moment),
+}
+
+/// A row of the list.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Row<'a> {
+    /// Its episode.
+    pub episode: &'a Episode,
+    /// Its position among the rows of that episode. The first one has the key moments.
+    pub part: usize,
+    /// When it happened.
+    pub when: When,
+    /// What happened.
+    pub headline: String,
+    /// Why.
+    pub detail: String,
+    /// Its times and counts, each with its meaning.
+    pub numbers: Vec<String>,
+}
+
+/// The rows for the branch of a run: the past, what is going on at the cursor, and what happens after it.
+pub fn rows(run: &Experiment) -> Vec<Row<'_>> {
+    let Some((now, whole)) = Account::of(run).zip(Account::at_end_of(run)) else { return Vec::new() };
+    let mut rows = Vec::new();
+    for episode in whole.episodes() {
+        let first = rows.len();
+        rows.extend(dated_rows(episode, run));
+        let has_past = rows[first..].iter().any(|row: &Row| matches!(row.when, When::Past(_)));
+        if let Some(open) = now.episode(episode.number).filter(|open| open.is_open() && !has_past) {
+            rows.push(row_for_now(open, run));
+        } else if rows.len() == first && episode.start > run.moment() {
+            rows.push(row(
+                episode,
+                When::Later(episode.start),
+                Words::new(beginning_of(episode), String::new()),
+            ));
+        }
+        (0..).zip(&mut rows[first..]).for_each(|(part, row)| row.part = part);
+    }
+    let order = sim::sorted_places(rows.iter().map(|row| place_of(row, run.moment())));
+    merge_gestures(order.map(|index| rows[index].clone()))
+}
+
+/// Within one step, a cause comes before its effect: an action, a step-down, and then the rest.
+fn place_of(row: &Row, cursor: Moment) -> u64 {
+    let (moment, rank) = match (row.when, &row.episode.kind) {
+        (When::Now, _) => (cursor, 3),
+        (When::Past(moment) | When::Later(moment), Kind::Action { .. }) => (moment, 0),
+        (When::Past(moment) | When::Later(moment), Kind::StepDown { .. }) => (moment, 1),
+        (When::Past(moment) | When::Later(moment), _) => (moment, 2),
+    };
+    4 * moment.events + rank
+}
+
+fn row(episode: &Episode, when: When, words: Words) -> Row<'_> {
+    Row { episode, part: 0, when, headline: words.headline, detail: words.detail, numbers: Vec::new() }
+}
+
+/// The rows for what has happened in an episode by the end of the branch.
+fn dated_rows<'a>(episode: &'a Episode, run: &Experiment) -> Vec<Row<'a>> {
+    let when = |moment| if moment <= run.moment() { When::Past(moment) } else { When::Later(moment) };
+    if let Some(request) = episode.request().filter(|request| request.commit.is_some()) {
+        return rows_of_write(episode, request, run, &when);
+    }
+    let Some(end) = episode.end else { return Vec::new() };
+    let mut words = match &episode.kind {
+        // The judges know a violation only from its moment on.
+        Kind::Violation { .. } if end > run.moment() => Words::new(tr!("A guarantee breaks."), String::new()),
+        _ => episode.words(run, Voice::Visitor),
+    };
+    let mut numbers = Vec::new();
+    match &episode.kind {
+        Kind::Action { action, .. } if episode.author() == Some(Author::Visitor) => {
+            words.headline = deeds::you_did(action);
+        }
+        Kind::Election(election) => {
+            if let Some(ElectionOutcome::Won { leader, term, .. }) = election.outcome {
+                words.headline = tr!("{leader} won the election for term {term}.");
+            }
+            numbers = numbers_of_election(election, end);
+        }
+        Kind::Request(request) if request.receipt.answer.is_some() => {
+            numbers.push(tr!("{} from sending to answer", duration(episode.duration(end.at))));
+        }
+        _ => {}
+    }
+    vec![Row { numbers, ..row(episode, when(end), words) }]
+}
+
+/// A row for the commit, one for each retry, and one for a later loss.
+fn rows_of_write<'a>(
+    episode: &'a Episode,
+    request: &Request,
+    run: &Experiment,
+    when: &dyn Fn(Moment) -> When,
+) -> Vec<Row<'a>> {
+    let Some(commit) = request.commit else { return Vec::new() };
+    let speaker = Speaker::new(episode, run, Voice::Visitor);
+    let receipt = &request.receipt;
+    let tells_only_commit = receipt.runs() <= 1
+        && request.retries.is_empty()
+        && matches!(receipt.fate, Fate::Done | Fate::Untold);
+    let name = speaker.name(receipt.operation);
+    let words = if tells_only_commit {
+        speaker.words()
+    } else {
+        Words::new(tr!("{name} is committed."), speaker.majority_had_it(request))
+    };
+    let time = tr!("{} from sending to commit", duration(on_the_clock(episode.start.at, commit.moment.at)));
+    let messages = messages_of_write(request.copies);
+    let mut rows = vec![Row {
+        numbers: [time].into_iter().chain(messages).collect(),
+        ..row(episode, when(commit.moment), words)
+    }];
+    rows.extend(
+        request.retries.iter().map(|retry| row(episode, when(retry.moment), of_retry(request, *retry))),
+    );
+    if receipt.fate == Fate::Lost {
+        rows.push(row(episode, when(receipt.changed), speaker.words()));
+    }
+    rows
+}
+
+fn of_retry(request: &Request, retry: Retry) -> Words {
+    let write = operation(request.receipt.operation);
+    if retry.has_run {
+        let why = tr!("To a leader, a retry looks like a new request. Sessions prevent this (§8).");
+        Words::new(tr!("The retry of {write} ran again, as entry {}.", retry.index), why)
+    } else {
+        let why = tr!("The client's session shows that the write has already run (§8).");
+        Words::new(tr!("The retry of {write} was skipped, as entry {}.", retry.index), why)
+    }
+}
+
+fn messages_of_write(copies: Copies) -> Option<String> {
+    Some(match copies.count() {
+        0 => return None,
+        _ if copies.is_shared => tr!("messages shared with other entries"),
+        count if copies.has_resends => tr!("{} plus resends", between_servers(count.into())),
+        count => between_servers(count.into()),
+    })
+}
+
+fn between_servers(count: u64) -> String {
+    match count {
+        1 => tr!("1 message between servers"),
+        _ => tr!("{} messages between servers", thousands(count)),
+    }
+}
+
+fn numbers_of_election(election: &Election, until: Moment) -> Vec<String> {
+    let leaderless = duration(election.leaderless(until.at));
+    let time = (!election.gaps.is_empty()).then(|| tr!("{leaderless} without a leader"));
+    let messages = match election.vote_messages {
+        0 => None,
+        1 => Some(tr!("1 vote message")),
+        count => Some(tr!("{} vote messages", thousands(count))),
+    };
+    time.into_iter().chain(messages).collect()
+}
+
+fn row_for_now<'a>(episode: &'a Episode, run: &Experiment) -> Row<'a> {
+    let numbers = match &episode.kind {
+        Kind::Election(election) => numbers_of_election(election, run.moment()),
+        Kind::Request(_) => vec![tr!("{} since sending", duration(episode.duration(run.world().now())))],
+        _ => Vec::new(),
+    };
+    Row { numbers, ..row(episode, When::Now, episode.words(run, Voice::Visitor)) }
+}
+
+/// The words for a later episode that hasn't ended. How it stands is only known at the cursor.
+fn beginning_of(episode: &Episode) -> String {
+    match &episode.kind {
+        Kind::Request(request) if request.receipt.operation.is_read() => tr!("A read is sent."),
+        Kind::Request(request) => tr!("The write {} is sent.", operation(request.receipt.operation)),
+        Kind::Election(election) if election.candidates.is_empty() => tr!("The cluster loses its leader."),
+        Kind::Election(_) => tr!("An election begins."),
+        Kind::Repair(repair) => tr!("The repair of {}'s log begins.", repair.follower),
+        Kind::Membership(_) => tr!("A membership change begins."),
+        _ => tr!("A message is held or delayed."),
+    }
+}
+
+/// The visitor's action in a row, if it has one.
+fn deed_of<'a>(row: &Row<'a>) -> Option<&'a Action> {
+    let Kind::Action { action, .. } = &row.episode.kind else { return None };
+    Some(action).filter(|_| row.episode.author() == Some(Author::Visitor))
+}
+
+/// Gives one row to a button that takes several actions: a preset, or *Heal links*. The run doesn't record the button, but its
+/// actions follow each other in one instant.
+fn merge_gestures<'a>(rows: impl Iterator<Item = Row<'a>>) -> Vec<Row<'a>> {
+    let rows: Vec<Row> = rows.collect();
+    let is_setting = |row: &Row| deed_of(row).is_some_and(|action| deeds::setting_of(action).is_some());
+    let is_healing = |row: &Row| matches!(deed_of(row), Some(Action::Links(_, LinkAction::Heal)));
+    let belong_together = |one: &Row, next: &Row| {
+        let is_at_once = one.episode.start.at == next.episode.start.at
+            && one.episode.start.events + 1 == next.episode.start.events;
+        is_at_once && (is_setting(one) && is_setting(next) || is_healing(one) && is_healing(next))
+    };
+    let mut merged = Vec::new();
+    for gesture in rows.chunk_by(belong_together) {
+        let last = &gesture[gesture.len() - 1];
+        let all = || joined(gesture.iter().map(|row| row.headline.clone()));
+        if is_setting(last) && gesture.len() >= MIN_PRESET {
+            merged.push(Row {
+                headline: tr!("You changed {} settings.", gesture.len()),
+                detail: String::new(),
+                ..last.clone()
+            });
+        } else if is_healing(last) && gesture.len() > 1 {
+            merged.push(Row { headline: all(), ..last.clone() });
+        } else {
+            merged.extend_from_slice(gesture);
+        }
+    }
+    merged
+}
