@@ -67,6 +67,7 @@ mod runs {
     pub(crate) mod event_lines;
     pub(crate) mod groups;
     pub(crate) mod kept_lines;
+    pub(crate) mod left_out;
     pub(crate) mod servers;
 }
 

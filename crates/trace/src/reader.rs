@@ -9,6 +9,7 @@ use crate::input::lines::Lines;
 use crate::output::problem;
 use crate::runs::collect::Runs;
 use crate::runs::kept_lines::{self, LineProblem};
+use crate::runs::left_out::LEFT_OUT;
 use crate::{File, Names, Problem, Run, Source, Unclear};
 
 impl Run {
@@ -113,7 +114,7 @@ impl Reader {
         };
         self.runs.current.is_one_run = true;
         self.runs.lines = number.saturating_sub(1);
-        let unmarked = text.strip_suffix(kept_lines::LEFT_OUT);
+        let unmarked = text.strip_suffix(LEFT_OUT);
         self.runs.take(unmarked.unwrap_or(text), false);
         if unmarked.is_some() {
             self.runs.note_unread(Unclear::LeftOut);

@@ -2,13 +2,8 @@
 
 use sim::{LogLine, Trace};
 
-use crate::events::recognize::{self, LineContent};
 use crate::objects::json::{self, JsonError};
 use crate::runs::event_lines::EventLines;
-use crate::{Remark, Run, Unclear};
-
-/// Ends the first line of a run whose file had more than the kept lines. Other text after an event has always been allowed.
-pub(crate) const LEFT_OUT: &str = r#" {"leftOut":true}"#;
 
 /// The text of each event, by its ordinal, as long as a run may fit into a scenario.
 pub(crate) struct KeptLines {
@@ -75,31 +70,6 @@ impl KeptLines {
         let bytes: usize = lines.iter().map(|line| line.text.len() + KeptLines::VERB).sum();
         let fits = bytes <= KeptLines::MAX && lines.iter().all(|line| line.text.len() <= KeptLines::MAX_LINE);
         if self.dropped.is_none() && fits { trace.with_lines(lines) } else { trace }
-    }
-}
-
-impl Run {
-    /// Adds [`LEFT_OUT`] to the kept lines, if reading them again would lose a note beside the verdict.
-    pub(crate) fn mark_left_out(&mut self, has_skipped_lines: bool) {
-        let Some(lines @ [first, rest @ ..]) = self.trace.lines() else { return };
-        let is_external = |line: &LogLine| {
-            recognize::read(&line.text).is_some_and(|found| matches!(found.what, LineContent::External(_)))
-        };
-        let is_lost = |remark: &Remark| match remark.unclear {
-            Unclear::Damaged(_)
-            | Unclear::NoServer
-            | Unclear::LongLine
-            | Unclear::OtherName { .. }
-            | Unclear::Continued
-            | Unclear::LeftOut => true,
-            Unclear::Answers => !lines.iter().any(is_external),
-            _ => false,
-        };
-        if has_skipped_lines || self.remarks.iter().any(is_lost) {
-            let marked = LogLine { number: first.number, text: format!("{}{LEFT_OUT}", first.text).into() };
-            let lines = [&[marked], rest].concat();
-            self.trace = std::mem::take(&mut self.trace).with_lines(lines);
-        }
     }
 }
 
