@@ -25,7 +25,7 @@ const SCENES: [(&str, &[&str]); 14] = [
     ("one-way", &["S3 appends x←8", "doesn't get replies from a majority"]),
     ("overwritten", &["S3 deletes x←8", "commits x←11"]),
     ("sides", &["S2 won term 2", "Nobody can win an election until a link heals"]),
-    ("snapshot", &["S3's log ends in term 1 like"]),
+    ("snapshot", &["S3's log ends in term 1, and S1's in term 2"]),
     ("stale", &["switches off a Raft rule", "but the write x←8 had already completed"]),
     ("step", &["S4 also asked for votes, but couldn't win", "S4 deletes x←8", "S1 commits x←11"]),
     ("tie", &["the votes are split: 2 for S1 and 2 for S2"]),
