@@ -130,19 +130,19 @@ fn nth(lesson: &str, round: u64, naming: Option<Naming>, works: fn(&Outcome) -> 
     let seeds = (0..MAX_SEEDS).map(|attempt| round.wrapping_mul(MAX_SEEDS).wrapping_add(attempt) + 1);
     let drawn_shift = Dice::new(round).roll();
     let servers = Scenario::parse(lesson).map_or(0, |scenario| scenario.setup.servers.into());
-    // Some lessons work only with certain names, so each way of naming falls back on the next.
-    let namings: &[Option<Naming>] = match naming {
-        Some(Naming::Drawn) => &[Some(Naming::Drawn), Some(Naming::BySeed), None],
-        Some(Naming::BySeed) => &[Some(Naming::BySeed), None],
-        None => &[None],
+    let drawn = |text: &str| renamed(text, servers, drawn_shift);
+    let by_seed = |seed| renamed(lesson, servers_in_plain_line(lesson), seed);
+    // Some lessons work only with certain names, because servers are served in the order of their names. So each way of naming
+    // falls back on the next.
+    let ways: [&dyn Fn(u64) -> String; 4] =
+        [&|_| drawn(lesson), &|_| drawn(&mirrored(lesson, servers)), &by_seed, &|_| lesson.to_owned()];
+    let ways = match naming {
+        Some(Naming::Drawn) => &ways[..],
+        Some(Naming::BySeed) => &ways[2..],
+        None => &ways[3..],
     };
-    let mut texts = namings.iter().flat_map(|naming| {
-        seeds.clone().map(move |seed| match naming {
-            Some(Naming::Drawn) => with_seed(&renamed(lesson, servers, drawn_shift), seed),
-            Some(Naming::BySeed) => with_seed(&renamed(lesson, servers_in_plain_line(lesson), seed), seed),
-            None => with_seed(lesson, seed),
-        })
-    });
+    let mut texts =
+        ways.iter().flat_map(|named| seeds.clone().map(move |seed| with_seed(&named(seed), seed)));
     let found = texts.find_map(|text| outcome(&text).filter(works).map(|outcome| (text, outcome)));
     let (text, outcome) =
         found.map_or_else(|| (lesson.to_owned(), outcome(lesson)), |(text, outcome)| (text, Some(outcome)));
@@ -166,6 +166,16 @@ fn servers_in_plain_line(text: &str) -> u64 {
 /// Every server gets the name of another one, in statements and sentences alike. The names move around the ring, so neighbors
 /// stay neighbors in the picture.
 fn renamed(text: &str, servers: u64, by: u64) -> String {
+    // Never the same name again.
+    with_names(text, servers, |old| (old + by % (servers - 1).max(1)) % servers + 1)
+}
+
+/// S1 keeps its name, and the other names go around the ring in the opposite direction.
+fn mirrored(text: &str, servers: u64) -> String {
+    with_names(text, servers, |old| (servers + 1 - old) % servers + 1)
+}
+
+fn with_names(text: &str, servers: u64, new_name: impl Fn(u64) -> u64) -> String {
     let mut renamed = String::new();
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -173,8 +183,7 @@ fn renamed(text: &str, servers: u64, by: u64) -> String {
         let old = chars.peek().and_then(|digit| digit.to_digit(10)).map(u64::from);
         if let Some(old) = old.filter(|old| c == 'S' && (1..=servers).contains(old)) {
             chars.next();
-            // Never the same name again.
-            renamed.push_str(&((old + by % (servers - 1).max(1)) % servers + 1).to_string());
+            renamed.push_str(&new_name(old).to_string());
         }
     }
     renamed

@@ -158,10 +158,24 @@ fn homework_and_reviews_spread_the_names_evenly_in_lessons_with_three_four_and_f
 
 #[test]
 #[ignore = "slow"]
-fn sweep_every_lesson_spreads_the_names_evenly() {
+fn sweep_every_lesson_spreads_the_names_evenly_or_keeps_them_as_the_manual_says() {
+    // They wait for the shortest timer, which `timers spread` always gives to S1.
+    const ON_LEASES: [&str; 2] = ["read-lease-drift", "read-lease-transfer"];
     for lesson in renamed_lessons() {
-        assert_names_are_even(lesson, class_of(200).map(|number| Variant::of(lesson, &number)));
+        let mut variants = class_of(200).map(|number| Variant::of(lesson, &number));
+        if ON_LEASES.contains(&lesson.name) {
+            let name = first_name(lesson.text());
+            assert!(variants.all(|variant| first_name(&variant.text) == name), "{}", lesson.name);
+        } else {
+            assert_names_are_even(lesson, variants);
+        }
     }
+}
+
+#[test]
+fn a_lesson_whose_replies_come_in_the_order_of_the_names_has_both_other_leaders() {
+    let lesson = Lesson::named("log-replication").unwrap();
+    assert_names_are_even(lesson, class_of(12).map(|number| Variant::of(lesson, &number)));
 }
 
 #[test]
