@@ -92,7 +92,7 @@ fn new_tie(round: &Round, world: &World) -> Words {
     Words::new(
         tr!("Term {} will have no winner.", round.term),
         tr!(
-            "Each server votes only once. The votes are split ({}), and too few are left for a majority.",
+            "Each server votes only once, and the votes are split ({}), so too few are left for a majority.",
             election::shares(round)
         ),
     )

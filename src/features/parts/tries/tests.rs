@@ -423,7 +423,7 @@ fn the_figure_of_each_thing_to_try_has_its_point_in_a_step() {
             Feat::NewLeader => &["starts an election", "It had the votes of"],
             Feat::TwoLeaders => &["and still leads term"],
             Feat::Overwritten => &["appends x←8", "commits x←9", "so it was never committed"],
-            Feat::SplitVote => &["is a tie"],
+            Feat::SplitVote => &["no winner", "the votes are split"],
             Feat::CannotWin => &["but is shorter", "also asked for votes, but couldn't win"],
             Feat::CrashAll => &["erases memory, but not the disk", "won term"],
             Feat::Deposed => &["so it started a new term"],
