@@ -40,7 +40,9 @@ export function transferButtons(store, transfer, notice, reopen) {
   };
   // On an iPhone, a file input only works while it is in the document.
   const input = make("input", { type: "file", hidden: true, onchange: () => loadFile().catch(fail) });
-  const load = button(tr("Load progress"), () => input.click(), { title: tr("Add the progress, code and homework in a file to yours") });
+  const load = button(tr("Load progress"), () => input.click(), {
+    title: tr("Load progress, code and homework from a file, and keep what you already have"),
+  });
   const title = tr("Save your progress, code and homework as a file");
   return [button(tr("Save progress"), () => saveFile().catch(fail), { title }), load, input];
 }

@@ -23,7 +23,7 @@ pub fn narrate_gap(gap: &Gap) -> String {
         Gap::OldTerms => tr!("Only the latest {} elected leaders are still compared.", Judges::MAX_TERMS),
         Gap::OldCommands => {
             tr!(
-                "Only the latest {} commands of each client are still checked for repeats.",
+                "The check for commands that ran twice now covers only each client's latest {} commands.",
                 Judges::MAX_COMMANDS
             )
         }
@@ -31,7 +31,9 @@ pub fn narrate_gap(gap: &Gap) -> String {
             tr!("A command that took effect after a later one of the same client is not checked for repeats.")
         }
         Gap::UnknownEntries => {
-            tr!("Entries that were set by hand, or that all servers had compacted, are not checked.")
+            tr!(
+                "The checks skip entries that were set by hand, and entries that all servers had replaced with a snapshot."
+            )
         }
         Gap::LostData(server) => {
             tr!("Data was removed from {server}'s disk by hand, so its loss doesn't count as a violation.")
@@ -42,7 +44,7 @@ pub fn narrate_gap(gap: &Gap) -> String {
             )
         }
         Gap::Replay => tr!(
-            "In a replayed log, decisions and client answers are checked. The other guarantees are not, because a log doesn't show everything."
+            "In a replayed log, only the servers' decisions and their answers to clients are checked. A log doesn't show enough to check the other guarantees."
         ),
         _ => tr!("A part of this run was not checked."),
     }
@@ -69,7 +71,7 @@ fn because(why: Unjudged) -> &'static str {
             "a session has ended, so a command that was sent twice may take effect twice (thesis 6.3)"
         }
         Unjudged::StateSet => "the state of a server was changed by hand",
-        Unjudged::TooManyOpen => "too many operations have no answer and may still take effect",
+        Unjudged::TooManyOpen => "too many operations are unanswered, and any of them may still take effect",
         Unjudged::TooMuchPossible => "there are too many possible orders of the operations",
     })
 }

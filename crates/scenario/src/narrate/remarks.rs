@@ -33,7 +33,7 @@ impl Remark {
             }
             Remark::ConfigurationOnDisk(s, membership) => {
                 tr!(
-                    "{s} switches to the configuration {}, the latest on its disk.",
+                    "{s} switches to the configuration {}, which is the latest one on its disk.",
                     configuration(membership)
                 )
             }

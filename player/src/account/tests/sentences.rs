@@ -157,7 +157,10 @@ fn each_sentence_that_the_headline_can_say_is_said_in_some_run() {
 #[test]
 fn the_list_says_which_message_deposed_a_leader_and_that_a_crash_erased_a_vote() {
     for (statements, words) in [
-        ("timeout S1; until S3 is follower", "S3 led term 1, and saw term 2 in the RequestVote from S1."),
+        (
+            "timeout S1; until S3 is follower",
+            "S3 led term 1, but the RequestVote from S1 had the newer term 2.",
+        ),
         ("timeout S1; crash S1", "Its vote for S1 wasn't on its disk yet"),
     ] {
         let player = case(statements, &mut |_| {});

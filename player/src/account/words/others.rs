@@ -201,7 +201,10 @@ pub(super) fn step_down(
             tr!("{leader} stepped down, because {from} brought term {new}."),
             joined([
                 origin.map(|(server, motive)| why_it_stood(server, motive)).unwrap_or_default(),
-                tr!("{leader} led term {term}, and saw term {new} in the {} from {from}.", message.name()),
+                tr!(
+                    "{leader} led term {term}, but the {} from {from} had the newer term {new}.",
+                    message.name()
+                ),
             ]),
         ),
         Reason::LostQuorum { .. } => Words::new(

@@ -43,7 +43,7 @@ commands! {
         /// Save what the visitor has learned and written as a file.
         SaveProgress = button("save-progress", "Save progress", "Save your progress, code and homework as a file").always();
         /// Add such a file.
-        LoadProgress = button("load-progress", "Load progress", "Add the progress, code and homework in a file to yours").always();
+        LoadProgress = button("load-progress", "Load progress", "Load progress, code and homework from a file, and keep what you already have").always();
         /// Ask whether to forget what the visitor has learned.
         AskToReset = button("forget-progress", "Reset", "Reset your progress but keep your code and tests").always();
         /// Forget it.

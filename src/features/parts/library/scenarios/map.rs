@@ -146,7 +146,7 @@ fn progress_controls(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Comman
     let storage = if cx.screen.location.site.is_some() {
         translated("Your progress stays in this browser.")
     } else {
-        translated("This page doesn't store your progress. Save it to keep it.")
+        translated("This page doesn't store your progress. Save it to a file before you leave.")
     };
     html! {
         <div class="progress">
@@ -174,7 +174,7 @@ fn reset_question(on: &Callback<Command>) -> Html {
     html! {
         <div class="reset" role="group" aria-labelledby="reset-question">
             <p id="reset-question">
-                { translated("Delete your finished lessons, review questions and things to try? This can't be undone. Your code, tests and homework stay.") }
+                { translated("Delete your progress in lessons, review questions and Things to try? This can't be undone. You keep your code, tests and homework.") }
             </p>
             { button(scenarios::Command::CancelReset, None, on) }
             { button(scenarios::Command::ConfirmReset, None, on) }

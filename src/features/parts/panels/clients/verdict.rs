@@ -40,7 +40,7 @@ fn so_far(operations: u64, judged: usize, has_gaps: bool) -> String {
     match (operations, judged) {
         (0, _) => tr!("No client has sent a request yet."),
         (_, 0) => tr!("Client answers are no longer checked."),
-        _ if has_gaps => tr!("The checked answers about {keys} are linearizable so far."),
+        _ if has_gaps => tr!("So far, the answers about {keys} that could be checked are linearizable."),
         _ => {
             let operations = match operations {
                 1 => tr!("1 operation"),
