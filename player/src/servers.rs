@@ -47,7 +47,20 @@ pub fn membership_for(host: &Host, world: &World) -> Membership {
         .map(Host::id)
         .or(world.leader())
         .filter(|leader| !world.are_in_two_clusters(host.id(), *leader));
-    leader.and_then(|leader| world.host(leader)).unwrap_or(host).membership()
+    match leader.and_then(|leader| world.host(leader)) {
+        Some(leader) => leader.membership(),
+        None => missed_membership(host, world).unwrap_or_else(|| host.membership()),
+    }
+}
+
+/// The committed configuration, if it is newer than the one in a server's own log. So a removed server that has never heard of its
+/// removal doesn't become a member again when the leader steps down.
+fn missed_membership(host: &Host, world: &World) -> Option<Membership> {
+    let others = world.hosts().iter().filter(|other| !world.are_in_two_clusters(host.id(), other.id()));
+    let best =
+        others.filter_map(Host::server).map(raft::Server::state).max_by_key(|state| state.commit_index())?;
+    let is_behind = !has_entry(host, (best.log().term_at(best.commit_index())?, best.commit_index()));
+    is_behind.then(|| best.log().membership_at(best.commit_index()))
 }
 
 /// How many of the old and of the new voters are among these servers, and how many there are, if the configuration is joint (§6).

@@ -116,6 +116,10 @@ fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
         (false, true) if membership.is_joint() => notes.push(tr!("new")),
         (false, _) => {}
     }
+    // A follower says this in the place of its role.
+    if host.status() == Status::Candidate && !membership.all().contains(id) {
+        notes.push(Standing::NoMember.words());
+    }
     let is_apart = |other: &Host| other.server().is_some() && world.are_in_two_clusters(id, other.id());
     if Some(0) < host.cluster() && world.hosts().iter().any(is_apart) {
         notes.push(tr!("new cluster"));

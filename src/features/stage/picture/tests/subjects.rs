@@ -110,3 +110,11 @@ fn sweep_each_label_that_a_lesson_writes_is_drawn() {
     }
     assert_eq!(missing, [""; 0]);
 }
+
+#[test]
+fn a_removed_server_is_no_member_even_after_it_has_deposed_the_leader() {
+    let removed =
+        "servers 5; elect S3; request C1 S3 set x 1; until all commit 1; cut S3 -> S1; remove S1; wait 50ms";
+    let shown = at_end(&format!("{removed}; heal; timeout S1; until S3 is follower; say S1 asks for votes."));
+    assert!(shown.contains("candidate") && shown.contains("not a member"), "{shown}");
+}
