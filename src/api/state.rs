@@ -33,7 +33,7 @@ pub fn to_json(page: &Page) -> String {
         messages: list(world.flights().map(|(id, flight)| message(id, flight))),
         violations: list(page.player.run.judges().violations().iter().map(violation)),
         notices: list(page.player.notices.list().iter().map(|notice| notice.text.clone())),
-        // The caption above the stage.
+        // The latest event in words. The element adds the `headline` that the visitor sees.
         caption: page.player.headline().map(|sentence| sentence.headline.clone()),
         // The current branch.
         branch: u64::from(page.player.run.branch().id().0),

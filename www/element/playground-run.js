@@ -69,7 +69,10 @@ export class PlaygroundRun extends Run {
   }
 
   get state() {
-    return JSON.parse(this.playground?.state() || "null");
+    if (!this.playground) return null;
+    // The headline depends on the layout, so it is read from the page, which is drawn after every change.
+    const headline = this.context.root.querySelector("[data-caption]")?.textContent ?? null;
+    return { ...JSON.parse(this.playground.state()), headline };
   }
 
   /** Saves the session before an action, in case that leads to a panic. */

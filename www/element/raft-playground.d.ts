@@ -175,8 +175,10 @@ export interface RaftPlaygroundState {
   messages: RaftPlaygroundMessage[];
   violations: RaftPlaygroundViolation[];
   notices: string[];
-  /** The caption above the stage. */
+  /** The latest event in words, or the event that the visitor has chosen in the list of events. It isn't always on the screen. */
   caption: string | null;
+  /** The headline that the visitor sees above the cluster. Null in a lesson, and if the panel `caption` is hidden. */
+  headline: string | null;
   /** The current branch. */
   branch: number;
   branches: RaftPlaygroundBranch[];
