@@ -246,3 +246,19 @@ test("an element without a height fits the window down to 420 pixels, and a cont
   }
   assert.deepEqual([await control(page, "again").isVisible(), await control(page, "things-to-try").isVisible()], [true, false]);
 });
+
+test("the state has the headline that is on the screen", async () => {
+  const page = await play(LAPTOP);
+  await control(page, "crash").click();
+  await says(page, "There is no leader.");
+  assert.equal((await state(page)).headline, "There is no leader.");
+});
+
+test("with two leaders, the card for typed requests names the one that gets the request", async () => {
+  const page = await play(LAPTOP);
+  await control(page, "part").click();
+  await until(page, () => document.querySelector("raft-playground").state.servers.filter(({ role }) => role === "leader").length === 2);
+  const target = (await control(page, "send").innerText()).match(/S\d/)[0];
+  await control(page, "you").click();
+  await appears(page, page.locator(".requests .hint", { hasText: `Your next request goes to ${target}.` }));
+});

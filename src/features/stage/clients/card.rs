@@ -1,6 +1,7 @@
 //! The card of *You*: a field for a request of one's own, and all receipts, the newest first.
 
 use experiment::Receipt;
+use player::account::words::joined;
 use player::harm::Harm;
 use sim::OperationError;
 
@@ -42,11 +43,20 @@ pub(crate) fn requests_card(cx: &FeatureContext<State>, on: &Callback<Command>) 
                     { offer(stage::Command::Read, translatable("Read")) }
                     { button(look::Command::Close, None, on) }
                 </div>
-                <p class="hint">{ translated("Type a value such as 42, y=5 or x+1. To choose a server, tap it.") }</p>
+                <p class="hint">{ hint(cx.player) }</p>
                 <ul>{ for cx.player.receipts().into_iter().rev().map(row) }</ul>
             </div>
         </div>
     })
+}
+
+/// How to fill in the field. While several servers think that they lead, it begins with the one that gets the request.
+fn hint(player: &Player) -> String {
+    let target = player.choice_of_leader().map(|server| tr!("Your next request goes to {server}."));
+    joined([
+        target.unwrap_or_default(),
+        tr!("Type a value such as 42, y=5 or x+1. To choose a server, tap it."),
+    ])
 }
 
 /// Why the field can't be sent, in the notation of its hint.
