@@ -109,7 +109,7 @@ pub enum Milestone {
     Acted(Action),
     /// A server has decided something.
     Decided { server: ServerId, reason: Reason },
-    /// The votes of this term have split.
+    /// The votes of this term have split. This key moment moves on with each further vote or refusal in that term.
     Tie { term: Term },
     /// The episode has ended.
     Outcome,
@@ -186,6 +186,9 @@ impl Episode {
     }
 
     pub(super) fn mark(&mut self, moment: Moment, milestone: Milestone) {
+        if let Milestone::Tie { .. } = milestone {
+            self.key_moments.retain(|key| key.milestone != milestone);
+        }
         if self.key_moments.len() == MAX_KEY_MOMENTS {
             self.key_moments.remove(MAX_KEY_MOMENTS / 2);
         }

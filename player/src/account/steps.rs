@@ -3,7 +3,7 @@
 use raft::{Duration, Reason};
 use sim::{Action, LinkAction, Moment, ServerAction};
 
-use super::{Account, Cause, Effect, ElectionOutcome, Episode, KeyMoment, Kind, Milestone};
+use super::{Account, Cause, Commit, Effect, ElectionOutcome, Episode, KeyMoment, Kind, Milestone};
 
 /// Details only fill up a short figure, to this many steps after the first.
 const SHORT: usize = 5;
@@ -21,7 +21,7 @@ enum Need {
     /// A figure must not break off before its last outcome.
     Ending,
     ChangeOfLeader,
-    /// The decision that explains harm or a surprising winner.
+    /// The decision that explains harm or a surprising winner, or a stage of a snapshot or of a change of members.
     Turn,
     /// Any other outcome, or a commit.
     Outcome,
@@ -50,6 +50,24 @@ impl Episode {
         };
         let pair = self.key_moments.windows(2).find(|pair| is_remedy(&pair[1]))?;
         (pair[1].moment.at.since(self.start.at) >= MIN_STALL).then_some(&pair[0])
+    }
+
+    /// Its commit, if it is a write that was committed without any trouble.
+    fn routine_commit(&self) -> Option<Commit> {
+        let request = self.request()?;
+        let has_trouble = request.is_harmed()
+            || !request.retries.is_empty()
+            || self.stall().is_some()
+            || self.key_moments.iter().any(|key| {
+                matches!(key.milestone, Milestone::Decided { reason: Reason::WithheldCommit { .. }, .. })
+            });
+        request.commit.filter(|_| !has_trouble)
+    }
+
+    /// Whether both are routine writes of one author at one leader, which a figure shows in one step.
+    fn is_similar_write(&self, other: &Episode) -> bool {
+        let leader = |episode: &Episode| Some(episode.routine_commit()?.leader);
+        leader(self).is_some() && leader(self) == leader(other) && self.author() == other.author()
     }
 
     /// Whether a server only stands again in vain, and will stand once more.
@@ -101,13 +119,15 @@ impl Episode {
                 _ if self.is_idle_campaign(key) => Need::None,
                 _ => Need::Detail,
             },
+            (Kind::Membership(_), _) => Need::Turn,
             (Kind::Repair(repair), Milestone::Outcome) if !repair.is_complete => Need::None,
             (Kind::Repair(repair), Milestone::Outcome) if repair.deleted.is_some() => Need::Turn,
             (Kind::Repair(_), Milestone::Outcome | Milestone::Acted(_)) if is_caused_by_action => {
                 Need::Outcome
             }
-            (Kind::Repair(_), Milestone::Decided { reason: Reason::InstalledSnapshot { .. }, .. }) => {
-                Need::Outcome
+            (Kind::Repair(_), Milestone::Decided { reason: Reason::InstalledSnapshot { .. }, .. })
+            | (Kind::Action { effect: Effect::Decided { reason: Reason::TookSnapshot { .. }, .. }, .. }, _) => {
+                Need::Turn
             }
             (Kind::Action { effect: Effect::AllCrashed, .. }, _) => Need::Turn,
             (Kind::Repair(_) | Kind::Action { .. }, _) => Need::Detail,
@@ -119,15 +139,33 @@ impl Episode {
 }
 
 impl Account {
+    /// How many similar writes directly follow each other, up to and including this episode.
+    pub(super) fn writes_in_a_row(&self, last: &Episode) -> usize {
+        let earlier = self.episodes().rev().skip_while(|episode| episode.number != last.number);
+        earlier.take_while(|episode| episode.is_similar_write(last)).count()
+    }
+
     /// The key moments after a moment, each with its episode and how much a figure needs it.
     fn needs_after(&self, moment: Moment) -> Vec<(Need, &Episode, &KeyMoment)> {
         let mut all = Vec::new();
         // The leaders that a write has been stuck at. Further writes there show nothing new.
         let mut stuck = Vec::new();
-        for episode in self.episodes() {
+        for (index, episode) in self.episodes.iter().enumerate() {
+            let is_like = |index: Option<usize>| {
+                index.and_then(|index| self.episodes.get(index)).is_some_and(|other| {
+                    other.start > moment && episode.start > moment && episode.is_similar_write(other)
+                })
+            };
+            let follows_similar = is_like(index.checked_sub(1));
+            let precedes_similar = is_like(Some(index + 1));
             let mut has_refusal = false;
             let mut has_tie = false;
             for key in episode.key_moments.iter().filter(|key| key.moment > moment) {
+                // Of several similar writes, a figure shows how the first one travels, and the commit of the last one.
+                let is_commit = episode.routine_commit().is_some_and(|commit| commit.moment <= key.moment);
+                if is_commit && precedes_similar || !is_commit && follows_similar {
+                    continue;
+                }
                 // A second tie or refusal in one episode shows nothing new.
                 let need = episode.need_of(key);
                 let is_repetition = match &key.milestone {
@@ -166,8 +204,11 @@ impl Account {
             episode.is_side_effect()
                 || matches!(episode.kind, Kind::Repair(_)) && episode.cause == Cause::Timer
         };
+        // The answer to a routine write only repeats its commit.
+        let outcome =
+            |episode: &Episode| episode.routine_commit().map(|commit| commit.moment).or(episode.end);
         let outcomes =
-            self.episodes().filter(|episode| !is_aftermath(episode)).filter_map(|episode| episode.end);
+            self.episodes().filter(|episode| !is_aftermath(episode)).filter_map(|episode| outcome(episode));
         let is_unfinished = self.open_episodes().any(|episode| episode.start > first);
         let ending = outcomes.chain(is_unfinished.then_some(last_change)).max();
         candidates.extend(ending.map(|moment| (Need::Ending, moment)));

@@ -5,7 +5,7 @@
 //! | the selected server | `sight` |
 //! | an episode of the account | `episode` |
 //! | a step of a lesson or a figure | `step` and `sentence`, and the author's own from `callouts` |
-//! | a key moment of an election, in the picture of a recorded run | `still` |
+//! | a key moment, in the picture of a recorded run | `still` |
 //!
 //! `facts` chooses the durations and options below the cluster.
 
@@ -23,7 +23,7 @@ pub(super) mod still;
 use sim::MessageId;
 
 use super::inputs::{StageInputs, visible};
-use super::label::{Anchor, Label};
+use super::label::{Anchor, Label, Reliance};
 use crate::features::prelude::*;
 
 pub(super) use step::link_sentences;
@@ -39,8 +39,7 @@ pub(super) struct StageFocus {
     pub(super) labels: Vec<Label>,
     /// Whether the subject is who can reach whom, so that the working links stand out.
     pub(super) is_about_reach: bool,
-    /// Whether a written sentence relies on its labels. The headline says everything by itself.
-    pub(super) is_written: bool,
+    pub(super) reliance: Reliance,
 }
 
 player::linked! {

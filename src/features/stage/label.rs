@@ -201,10 +201,27 @@ enum Fit {
     OnRim,
 }
 
-/// Places the first labels that find room. Those of a sentence that `must_show` its subject move closer in a cramped picture.
-pub(crate) fn place(labels: &[Label], must_show: bool, space: &mut Space) -> Placed {
+/// How much the sentence above a picture relies on its labels.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(crate) enum Reliance {
+    /// A headline says everything by itself.
+    #[default]
+    None,
+    /// A written sentence needs the first few, which move closer in a cramped picture.
+    First,
+    /// They only make sense together, like the counts of a split vote.
+    All,
+}
+
+/// Places the first labels that find room.
+pub(crate) fn place(labels: &[Label], reliance: Reliance, space: &mut Space) -> Placed {
     let layout = space.layout;
-    let max = if layout.is_phone { MAX_ON_A_PHONE } else { MAX_LABELS };
+    let must_show = reliance != Reliance::None;
+    let (max, max_different) = match reliance {
+        Reliance::All => (labels.len(), labels.len()),
+        _ if layout.is_phone => (MAX_ON_A_PHONE, MAX_DIFFERENT),
+        _ => (MAX_LABELS, MAX_DIFFERENT),
+    };
     let fits = match (must_show, layout.shape) {
         (false, _) => &[Fit::Clear][..],
         (true, Shape::Ring) => &[Fit::Clear, Fit::Tight],
@@ -221,7 +238,7 @@ pub(crate) fn place(labels: &[Label], must_show: bool, space: &mut Space) -> Pla
             different.iter().find(|(words, _)| **words == label.forms[0]).map(|(_, plate)| plate.clone());
         let is_new = twin.is_none();
         let is_full = placed.labels.len() + placed.flights.len() == max;
-        if is_new && (is_full || different.len() == MAX_DIFFERENT) {
+        if is_new && (is_full || different.len() == max_different) {
             continue;
         }
         // One label explains all arrows that have the same words.

@@ -9,7 +9,7 @@ use super::facts;
 use super::focus::{self, StageFocus};
 use super::geometry::{Layout, Needs, Space, rectangle};
 use super::inputs::{Contents, StageInputs};
-use super::label::{self, Placed};
+use super::label::{self, Placed, Reliance};
 use super::messages::arrow::arrow;
 use super::messages::causes;
 use super::messages::flights::{self, Placement};
@@ -223,10 +223,10 @@ pub(super) fn background_in(
     offers.extend(you.as_ref().and_then(|you| clients::ask_again(you, &mut space, inputs.player)));
     let (cuts, faults) = links::labels(&links, &mut space, inputs);
     // Even a label on its own arrow keeps off a tear, unless an author's sentence needs it.
-    for corner in partition.tears.into_iter().filter(|_| !focus.is_written) {
+    for corner in partition.tears.into_iter().filter(|_| focus.reliance == Reliance::None) {
         space.reserve(Rect::new(corner, vector(1.0, 1.0)));
     }
-    let placed = label::place(&focus.labels, focus.is_written, &mut space);
+    let placed = label::place(&focus.labels, focus.reliance, &mut space);
     let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs));
     Rc::new(Background {
         layout,

@@ -4,6 +4,7 @@ use player::Highlight;
 use player::servers::{all_servers, sides};
 use player::sight::Sight;
 use scenario::Symbol;
+use sim::Status;
 
 use super::focus::{self, StageFocus};
 use super::geometry::{Layout, Needs, figure_of};
@@ -115,6 +116,11 @@ fn is_told(player: &Player) -> bool {
     !player.has_taught_terms() || player.lesson().is_some() || player.names().are_given()
 }
 
+/// Whether nothing but a timer can bring the next leader.
+fn waits_for_timer(world: &World) -> bool {
+    world.hosts().iter().all(|host| matches!(host.status(), Status::Follower | Status::Crashed))
+}
+
 fn height(player: &Player) -> u32 {
     match (is_told(player), all_servers(player.world()).len()) {
         (false, ..=3) => 215,
@@ -144,7 +150,7 @@ fn inputs<'a>(player: &'a Player, step: Option<&'a StillStep>, highlight: &'a Hi
         routine: Routine::WithoutReplies,
         has_clients,
         labels_sides: is_told && !is_plain,
-        has_timers: player.shows(Symbol::Timers),
+        has_timers: player.shows(Symbol::Timers) || step.is_some() && waits_for_timer(player.world()),
         has_delays: player.shows(Symbol::Delays),
         min_zoom: 1.0,
         ..usual
@@ -162,8 +168,8 @@ pub(crate) fn still_cluster(
     let inputs = StageInputs { size: Some(size), ..inputs(player, step, &highlight) };
     let layout = places.layout(inputs);
     let is_of_run = step.is_some_and(|step| step.sight.is_none());
-    let of_election = if is_of_run { focus::still::of_election(inputs) } else { None };
-    let focus = of_election.unwrap_or_else(|| StageFocus::of(inputs));
+    let of_key_moment = if is_of_run { focus::still::of_key_moment(inputs) } else { None };
+    let focus = of_key_moment.unwrap_or_else(|| StageFocus::of(inputs));
     let background = background_in(layout, facts_panel(inputs, layout), focus, inputs);
     let view = view(background, inputs).without_noise(is_told(player));
     (picture(&(view, false, Callback::noop())), size, tears::separate(&sides(player.world()), layout))

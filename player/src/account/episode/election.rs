@@ -243,6 +243,16 @@ fn is_open_election(episode: &Episode) -> bool {
     episode.is_open() && episode.election().is_some()
 }
 
+/// Whether a server has stood, voted or refused to vote in this term.
+fn has_vote_in(voting_term: Term, step: &ObservedStep) -> bool {
+    reasons(step).any(|(_, reason)| match reason {
+        Reason::StartedElection { term, .. }
+        | Reason::GrantedVote { term, pre_vote: false, .. }
+        | Reason::RefusedVote { term, pre_vote: false, .. } => term == voting_term,
+        _ => false,
+    })
+}
+
 /// Whether an event can change who leads, or which servers count.
 fn may_change_leader(event: &EventKind) -> bool {
     use Reason::*;
@@ -295,7 +305,9 @@ impl Account {
         let now = self.now;
         self.update_election(&mut |election, marks| {
             election.set_leaderless(heard.is_none(), now.at);
-            marks.extend(election.find_tie(world).map(|term| Milestone::Tie { term }));
+            let longer_tie =
+                election.standing_tie().map(|round| round.term).filter(|term| has_vote_in(*term, step));
+            marks.extend(election.find_tie(world).or(longer_tie).map(|term| Milestone::Tie { term }));
             let has_prevailed =
                 |leader: &&Host| !world.hosts().iter().any(|host| is_challenger(host, leader));
             election.outcome = heard

@@ -1,6 +1,6 @@
 //! What the caption of a figure's step says about its picture.
 
-use experiment::Experiment;
+use experiment::{Experiment, Fate};
 use language::{tr, translated};
 use raft::Reason;
 use scenario::flaw_does;
@@ -8,10 +8,10 @@ use sim::World;
 
 use super::present::old_leader;
 use super::{Speaker, Voice, Words, election};
-use crate::account::{Account, Episode, Kind, Milestone, Round};
+use crate::account::{Account, Episode, Kind, MembershipChange, Milestone, Round};
 use crate::decision::Decision;
 use crate::servers::all_servers;
-use crate::text::servers;
+use crate::text::{operation, servers};
 use crate::{Remark, Situation};
 
 /// Texts about the cursor of a run, the most important first. `decision` is the one that is made at this very moment, if any.
@@ -55,12 +55,26 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
             let Words { headline, detail, .. } = new_tie(round, run.world());
             vec![headline, detail]
         }
+        (milestone, Kind::Membership(change)) => {
+            about_members(change, milestone, Words::new(headline, detail), run)
+        }
+        (Milestone::Outcome, Kind::Request(request))
+            if request.commit.is_some() && request.receipt.fate == Fate::Done && !episode.is_harm() =>
+        {
+            let write = operation(request.receipt.operation);
+            vec![tr!("The client hears that {write} is committed."), detail]
+        }
         (&Milestone::Decided { reason, .. }, kind) if !episode.is_harm() => {
             let decided = here().filter(|key| matches!(key.milestone, Milestone::Decided { .. }));
             let mut texts: Vec<String> =
                 decided.map(|key| episode.key_moment_in_words(key, run, Voice::Reader)).collect();
             texts.push(match (reason, kind) {
-                (Reason::Committed { .. }, Kind::Request(request)) => speaker.majority_had_it(request),
+                (Reason::Committed { .. }, Kind::Request(request)) => {
+                    match Account::of(run).map_or(0, |account| account.writes_in_a_row(episode)) {
+                        ..=1 => speaker.majority_had_it(request),
+                        count => tr!("That makes {count} committed writes in a row."),
+                    }
+                }
                 (
                     Reason::AppendedCommand { .. }
                     | Reason::SentEntries { .. }
@@ -83,7 +97,38 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
     }
 }
 
-/// A tie at the moment when it becomes certain. That can be before all servers have voted.
+/// The stages of a change of members: the joint configuration, the new one, and its commit (§6).
+fn about_members(
+    change: &MembershipChange,
+    milestone: &Milestone,
+    words: Words,
+    run: &Experiment,
+) -> Vec<String> {
+    let MembershipChange { leader, membership, .. } = *change;
+    let voters = servers(membership.voters);
+    match milestone {
+        Milestone::Decided { .. } if membership.is_joint() => {
+            vec![
+                tr!("{leader} appends a joint configuration, which has both the old and the new members."),
+                words.detail,
+            ]
+        }
+        Milestone::Decided { reason: Reason::ChangedMembership { leaves_joint: true, .. }, .. } => vec![
+            tr!("The joint configuration is committed."),
+            tr!("So {leader} appends the new configuration, which has only {voters}."),
+        ],
+        Milestone::Outcome
+            if change.is_committed
+                && run.world().leader() != Some(leader)
+                && !membership.is_voter(leader) =>
+        {
+            vec![words.headline, tr!("{leader} is no longer a voter, so it steps down."), words.detail]
+        }
+        _ => vec![words.headline, words.detail],
+    }
+}
+
+/// A tie from the moment when it is certain. That can be before all servers have voted.
 fn new_tie(round: &Round, world: &World) -> Words {
     let cast: u32 = round.campaigns.iter().map(|campaign| campaign.granted.len()).sum();
     if cast >= world.servers_where(&|host| host.server().is_some()).len() {

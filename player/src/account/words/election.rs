@@ -294,7 +294,9 @@ pub(super) fn in_vain(candidates: ServerSet) -> String {
 /// The votes of a term, as in *2 for S1 and 2 for S2*.
 pub(super) fn shares(round: &Round) -> String {
     let share = |campaign: &Campaign| tr!("{} for {}", campaign.granted.len(), campaign.candidate);
-    language::list(&round.campaigns.iter().map(share).collect::<Vec<_>>())
+    let candidates: ServerSet = round.campaigns.iter().map(|campaign| campaign.candidate).collect();
+    let campaign_of = |candidate| round.campaigns.iter().find(|campaign| campaign.candidate == candidate);
+    language::list(&candidates.iter().filter_map(campaign_of).map(share).collect::<Vec<_>>())
 }
 
 pub(super) fn tie(round: &Round) -> Words {

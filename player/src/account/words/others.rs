@@ -27,7 +27,15 @@ impl Speaker<'_> {
             self.episode.start == self.run.moment() && refusals == 0 && repair.deleted.is_none();
         if self.episode.is_open() && self.voice == Voice::Reader && is_before_messages {
             let headline = tr!("{follower} is missing entries from the leader {leader}.");
-            return Words::new(headline, tr!("{leader} can reach it now, and will send them."));
+            let log = |server| self.world.host(server).map(sim::Host::log);
+            let is_compacted = log(follower)
+                .zip(log(leader))
+                .is_some_and(|(own, leaders)| own.last_index() < leaders.base_index());
+            let next = match is_compacted {
+                true => tr!("{leader} has compacted its log, so it will send a snapshot."),
+                false => tr!("{leader} can reach it now, and will send them."),
+            };
+            return Words::new(headline, next);
         }
         if self.episode.is_open() {
             let rule = tr!("{leader} finds the last entry they share and sends everything after it.");

@@ -88,6 +88,12 @@ impl Told {
             Action::Cluster(ClusterAction::Partition(_)) if sides.len() > 2 => {
                 tr!("The network splits into {} sides.", sides.len())
             }
+            Action::Cluster(ClusterAction::ChangeMembership {
+                change: raft::Change::Replace(voters),
+                ..
+            }) => {
+                tr!("An operator wants {} as the new members.", text::servers(voters))
+            }
             Action::Links(_, LinkAction::Heal) if !is_any_cut(run.world()) => tr!("The network heals."),
             _ => tr!("{}.", scenario::narrate(run.happened().first()?)?.headline),
         };
@@ -215,10 +221,18 @@ pub(super) fn title(run: &Experiment, actions: &[Action]) -> String {
     let has_cut = actions.iter().any(|action| {
         matches!(action, Action::Cluster(ClusterAction::Partition(_)) | Action::Links(_, LinkAction::Cut))
     });
+    let changes_members = actions
+        .iter()
+        .any(|action| matches!(action, Action::Cluster(ClusterAction::ChangeMembership { .. })));
+    let compacts = actions.iter().any(|action| matches!(action, Action::Server(_, ServerAction::Compact)));
     let is_request = |action: &Action| matches!(action, Action::Cluster(ClusterAction::Request { .. }));
     let has_any = |feats: &[Feat]| feats.iter().any(|feat| run.chronicle().feats().contains(*feat));
     if has_any(&[Feat::Overwritten, Feat::RunsTwice, Feat::FigureEight, Feat::LostWrite]) {
         tr!("The fate of a write")
+    } else if changes_members {
+        tr!("A change of members")
+    } else if compacts {
+        tr!("A snapshot")
     } else if has_any(&[Feat::NewLeader, Feat::SplitVote]) && !has_any(&[Feat::Commit]) {
         tr!("An election")
     } else if has_crash && !has_cut {

@@ -11,7 +11,7 @@ use super::{StageFocus, counters, messages, replies};
 use crate::features::prelude::*;
 use crate::features::stage::clients;
 use crate::features::stage::inputs::{StageInputs, is_singled_out, visible};
-use crate::features::stage::label::{Anchor, Label, Tone};
+use crate::features::stage::label::{Anchor, Label, Reliance, Tone};
 use crate::features::stage::messages::{losses, wording};
 use crate::features::stage::servers::news;
 
@@ -26,7 +26,11 @@ player::linked! {
 }
 
 pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
-    let named = inputs.player.named();
+    focus_on(inputs.player.named(), inputs)
+}
+
+/// The focus of a step that names these things.
+pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     let mut flights = flights_in_focus(&named, inputs);
     if inputs.player.scene == Scene::Welcome {
         // A newcomer would take a red refusal for a failure of Raft.
@@ -64,7 +68,7 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
         messages: flights.iter().map(|(id, _)| *id).collect(),
         labels,
         is_about_reach: false,
-        is_written: inputs.player.scene != Scene::Welcome,
+        reliance: if inputs.player.scene == Scene::Welcome { Reliance::None } else { Reliance::First },
     }
 }
 

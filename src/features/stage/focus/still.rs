@@ -1,23 +1,29 @@
-//! The focus of a figure's step that is a key moment of an election.
+//! The focus of a figure's step that is a key moment.
 //!
-//! The usual focus has all votes since the step before, also those of earlier terms and those that weren't counted. These would contradict
-//! the caption.
+//! The usual focus has everything since the step before, such as the votes of an election that is over. That would contradict the caption.
 
-use player::account::{Account, ElectionOutcome, Kind, Milestone};
+use player::account::{Account, Campaign, ElectionOutcome, Kind, Milestone};
 use player::servers::all_servers;
+use player::{Mention, Named};
 use raft::Reason;
 
-use super::{StageFocus, counters, replies};
+use super::{StageFocus, counters, replies, step};
 use crate::features::prelude::*;
 use crate::features::stage::inputs::StageInputs;
-use crate::features::stage::label::{Anchor, Label, Tone};
+use crate::features::stage::label::{Anchor, Label, Reliance, Tone};
+use crate::features::stage::servers::description;
 
 /// `None` at any other moment.
-pub(in crate::features::stage) fn of_election(inputs: StageInputs<'_>) -> Option<StageFocus> {
+pub(in crate::features::stage) fn of_key_moment(inputs: StageInputs<'_>) -> Option<StageFocus> {
     let run = inputs.run;
     let world = run.world();
     let episode = Account::of(run)?.episode_at(run.moment())?;
     let key = episode.key_moments.iter().rfind(|key| key.moment == run.moment())?;
+    let about = |mentions: &[Mention]| {
+        let mut named = Named::default();
+        named.mentions = mentions.to_vec();
+        Some(step::focus_on(named, inputs))
+    };
     let labels = match (&key.milestone, &episode.kind) {
         (_, Kind::StepDown { leader, .. }) => {
             let label = Label::at(*leader, Tone::Neutral, text::capitalize(&tr!("stepped down")));
@@ -34,15 +40,20 @@ pub(in crate::features::stage) fn of_election(inputs: StageInputs<'_>) -> Option
         }
         (Milestone::Tie { .. }, Kind::Election(election)) => {
             let campaigns = election.standing_tie()?.campaigns.iter();
-            let labels = campaigns.filter_map(|campaign| {
-                let host = world.host(campaign.candidate)?;
-                let label =
-                    counters::votes(host, campaign.granted.len(), host.membership().voters.len(), false);
-                Some(Label { counter: None, ..label })
-            });
-            labels.collect()
+            let count = |campaign: &Campaign| {
+                Label::at(
+                    campaign.candidate,
+                    Tone::Neutral,
+                    description::votes(campaign.granted.len(), false),
+                )
+            };
+            let labels = campaigns.map(count).collect();
+            return Some(StageFocus { labels, reliance: Reliance::All, ..StageFocus::default() });
         }
+        (_, Kind::Request(_)) => return about(&[Mention::Entry, Mention::Answer, Mention::Loss]),
+        (_, Kind::Repair(_)) => return about(&[Mention::Entry, Mention::Snapshot]),
+        (_, Kind::Membership(_)) => return about(&[Mention::Entry, Mention::StepDown]),
         _ => return None,
     };
-    Some(StageFocus { labels, is_written: true, ..StageFocus::default() })
+    Some(StageFocus { labels, reliance: Reliance::First, ..StageFocus::default() })
 }

@@ -149,12 +149,12 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
     let Pace::Snapshot { offset, .. } = progress.pace else {
         return None;
     };
-    // The leader is yet to hear that it has arrived.
-    if from.log().base_index() <= to.log().base_index() {
+    // The leader is yet to hear that it has arrived, or no part of it has.
+    if from.log().base_index() <= to.log().base_index() || offset == 0 {
         return None;
     }
     let all = from.snapshot().map_or(1, |snapshot| snapshot.data.len() as u64).max(1);
-    Some(tr!("snapshot {} %", (offset * 100 / all).min(100)))
+    Some(tr!("{} % of snapshot sent", (offset * 100 / all).min(100)))
 }
 
 impl LinkView {

@@ -49,12 +49,20 @@ fn played(query: &str, statements: &str) -> Page {
             "restart" => page.act(Action::Server(server(), ServerAction::Restart)),
             "timeout" => page.act(Action::Server(server(), ServerAction::TimeOut)),
             "compact" => page.act(Action::Server(server(), ServerAction::Compact)),
+            "align" => page.act(Action::Cluster(sim::ClusterAction::LineUpTimers)),
+            "replace" => page.act(replacement(leader, server())),
             "send" => _ = update(&mut page, stage::Command::Send),
             millis => wait(&mut page, millis.parse().unwrap()),
         }
     }
     update(&mut page, Do::Open);
     page
+}
+
+/// In a cluster of seven, S8 takes the place of the leader and a follower.
+fn replacement(leader: ServerId, follower: ServerId) -> Action {
+    let voters = ServerSet::first(8).without(leader).without(follower);
+    Action::Cluster(sim::ClusterAction::ChangeMembership { via: None, change: raft::Change::Replace(voters) })
 }
 
 #[track_caller]
@@ -209,4 +217,54 @@ fn a_leader_that_is_deposed_by_a_cut_off_follower_gets_a_step_and_idle_campaigns
     step_with(&mut page, "S1 stepped down, because");
     let all = captions(&mut page);
     assert!(all.iter().filter(|caption| caption.contains("S2 starts an election")).count() <= 2, "{all:#?}");
+}
+
+/// The steps that have these words, which must be different steps in this order.
+#[track_caller]
+fn steps_in_order<const N: usize>(page: &mut Page, points: [&str; N]) -> [usize; N] {
+    let steps = points.map(|words| step_with(page, words));
+    assert!(steps.is_sorted_by(|one, next| one < next), "{:#?}", captions(page));
+    steps
+}
+
+#[test]
+fn a_change_of_members_is_told_as_joint_new_step_down_and_election() {
+    let mut page = played("servers=7&seed=7", "send; 200; replace S1; 300; send; 70");
+    let points = [
+        "appends a joint configuration",
+        "appends the new configuration",
+        "so it steps down",
+        " won term",
+        "commits x←9",
+    ];
+    let [_, _, changed, _, committed] = steps_in_order(&mut page, points);
+    assert_eq!(committed, captions(&mut page).len() - 1, "one commit is one step");
+    assert!(!picture(&mut page, changed).contains("S8, not a member"));
+    assert!(!picture(&mut page, committed).contains(">✓ Voted"));
+    let editor = editor(&mut page);
+    assert_eq!(editor.figure.title(&editor.facts), "A change of members");
+}
+
+#[test]
+fn routine_writes_share_a_step_and_leave_room_for_a_snapshot() {
+    let writes = "send; 100; ".repeat(4);
+    let mut page =
+        played("servers=3&seed=7", &format!("crash S1; {writes}compact; 50; send; 100; restart S1; 400"));
+    steps_in_order(
+        &mut page,
+        ["4 committed writes in a row", "compact", "will send a snapshot", "S1 installs"],
+    );
+    let all = captions(&mut page);
+    assert_eq!(all.iter().filter(|caption| caption.contains(" commits ")).count(), 2, "{all:#?}");
+    assert!((0..all.len()).all(|step| !picture(&mut page, step).contains("0 %")));
+}
+
+#[test]
+fn a_split_vote_is_shown_after_its_refusals_with_a_count_for_each_candidate() {
+    let mut page = played("seed=7", "crash; align; 900");
+    let [aligned, split] = steps_in_order(&mut page, ["expire at the same time", "is a tie"]);
+    assert_eq!(captions(&mut page)[split].matches("1 for S").count(), 4);
+    let drawn = picture(&mut page, split);
+    assert_eq!((drawn.matches(">candidate<").count(), drawn.matches(">1 vote<").count()), (4, 4));
+    assert_eq!(picture(&mut page, aligned).matches("deadline").count(), 4);
 }
