@@ -94,8 +94,8 @@ mod tests {
             assert_eq!(configuration(Membership { voters, outgoing, learners }), expected);
         };
         check(&[1, 2, 3, 4, 5], &[], &[], "S1–S5");
-        check(&[1, 2, 4], &[], &[5], "S1, S2, S4; S5 learns");
-        check(&[1, 2], &[], &[3, 4], "S1, S2; S3, S4 learn");
+        check(&[1, 2, 4], &[], &[5], "S1, S2, S4 and the learner S5");
+        check(&[1, 2], &[], &[3, 4], "S1, S2 and the learners S3, S4");
         check(&[3, 4, 5], &[1, 2, 3], &[], "S1–S3 → S3–S5 (joint)");
         check(&[], &[], &[], "no voters");
     }

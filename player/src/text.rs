@@ -266,7 +266,7 @@ pub(crate) fn names(set: ServerSet) -> String {
     names.join(", ")
 }
 
-/// A configuration: *S1–S5*, *S1–S3 → S3–S5 (joint)*, *S1–S3; S4 learns*.
+/// A configuration: *S1–S5*, *S1–S3 → S3–S5 (joint)*, *S1–S3 and the learner S4*.
 pub fn configuration(membership: Membership) -> String {
     let Membership { voters, outgoing, learners } = membership;
     let mut text = if voters.is_empty() { tr!("no voters") } else { range(voters) };
@@ -275,8 +275,8 @@ pub fn configuration(membership: Membership) -> String {
     }
     match learners.len() {
         0 => text,
-        1 => tr!("{text}; {} learns", range(learners)),
-        _ => tr!("{text}; {} learn", range(learners)),
+        1 => tr!("{text} and the learner {}", range(learners)),
+        _ => tr!("{text} and the learners {}", range(learners)),
     }
 }
 
