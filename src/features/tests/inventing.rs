@@ -101,9 +101,9 @@ fn the_readers_own_moves_fail_with_the_rule_on() {
 #[test]
 fn a_failed_try_says_what_happened_and_one_tap_starts_again() {
     let mut page = at_task("safety-lost-ticket");
-    let dead_end = words_of("safety-lost-ticket", "never S2 leads:", 0);
+    let dead_end = words_of("safety-lost-ticket", "never S2 leads and S3 entry 2 term 1:", 0);
     assert!(!has_sentence(&page, dead_end));
-    press(&mut page, &["S2 asks for votes"]);
+    press(&mut page, &["Power outage", "S2 asks for votes"]);
     assert!(has_sentence(&page, dead_end));
     tap(&mut page, StartOver);
     assert!(page.player.is_at_task() && !page.player.has_diverged());

@@ -112,7 +112,7 @@ fn a_hint_names_only_buttons_that_its_task_has() {
     for lesson in LESSONS.iter().filter(|lesson| lesson.is_task()) {
         let page = at_task(lesson.name);
         let ids = page.view_context().controls_of_task().expect(lesson.name);
-        let mut known = vec!["Ana Ben Raft Pre-Vote T-shirt".to_owned()];
+        let mut known = vec!["Ana Ben Raft Pre-Vote T-shirt".to_owned(), "Start over".to_owned()];
         known.extend(page.player.task_buttons().into_iter().map(|(_, label)| label));
         let offered = controls.iter().filter(|control| ids.contains(&control.id));
         known.extend(offered.map(|control| control.label.to_owned()));
