@@ -11,12 +11,14 @@
 //! | `random_walk`, `properties` | random inputs, compared with simple models |
 //! | `reasons`, `sentences`, `why_not` | real servers give every reason and reach every `Corner`; sentences are true |
 //! | `scenarios`, `answers`, `recaps` | the lessons with their questions and recaps, and regression tests for fixed bugs |
+//! | `dead_ends` | a task says so when it can no longer be solved, and only then |
 //! | `language`, `session` | the scenario language, and saved sessions |
 #![cfg(not(target_arch = "wasm32"))]
 
 mod answers;
 mod candidate_server;
 mod common;
+mod dead_ends;
 mod experiment;
 mod faults;
 mod flaws;

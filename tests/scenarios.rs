@@ -173,7 +173,7 @@ const LESSONS: &[&str] = &[
 const MAX_LINES: usize = 60;
 
 /// The names and texts of all scenarios in a folder, by name.
-fn scenarios(folder: &str) -> Vec<(String, String)> {
+pub(crate) fn scenarios(folder: &str) -> Vec<(String, String)> {
     let path = PathBuf::from("..").join(folder);
     let files = fs::read_dir(path).expect("the folder is there");
     let mut scenarios: Vec<(String, String)> = files

@@ -166,26 +166,6 @@ fn a_request_without_an_answer_takes_effect() {
 }
 
 #[test]
-#[ignore = "slow"]
-fn in_any_order_and_at_any_pace_the_buttons_lead_to_the_goal_or_to_start_over() {
-    for (lesson, reader) in story().flat_map(|lesson| (0..12).map(move |reader| (lesson, reader))) {
-        let mut page = at_task(lesson.name);
-        let is_over = |page: &Page| page.player.has_reached_goals() || page.player.has_diverged();
-        for turn in 0..100 {
-            if is_over(&page) {
-                break;
-            }
-            let (buttons, dice) = (enabled(&page), lessons::hash(&format!("{turn} {reader} dice")) >> 20);
-            if let Some(command) = buttons.get(dice as usize % buttons.len().max(1)) {
-                update(&mut page, command);
-            }
-            wait(&mut page, dice / 7 % 4);
-        }
-        assert!(is_over(&page), "{}, reader {reader}", lesson.name);
-    }
-}
-
-#[test]
 fn a_student_who_presses_the_first_button_that_works_gets_a_completion_code() {
     for lesson in story() {
         let mut page = at_task(&format!("{}&for=4711", lesson.name));
