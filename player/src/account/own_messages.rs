@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use experiment::ObservedStep;
-use raft::{AppendOutcome, Body, Command, LogIndex, Message, ServerId, ServerSet};
-use sim::{EventKind, Packet};
+use raft::{AppendOutcome, Body, Command, LogIndex, Message, Reason, ServerId, ServerSet};
+use sim::{EventKind, Packet, Setup, World};
 
 use super::{Account, Episode, Kind};
 
@@ -24,6 +24,8 @@ pub struct Copies {
     /// Whether a leader has sent the write again after such a loss. On a healthy network, a heartbeat can also repeat an entry
     /// whose reply is still on its way, but that is no more than a heartbeat.
     pub has_resends: bool,
+    /// The servers that the leader has failed to reach at some time since the commit. What they get later is a repair of their logs.
+    left_out: ServerSet,
 }
 
 impl Copies {
@@ -33,6 +35,9 @@ impl Copies {
     }
 
     fn note_sent(&mut self, follower: ServerId, index: LogIndex, entries: usize) {
+        if self.left_out.contains(follower) {
+            return;
+        }
         if self.sent_to.insert(follower) {
             self.index = index;
             self.is_shared |= entries > 1;
@@ -67,13 +72,19 @@ impl Account {
     pub(super) fn note_own_messages(&mut self, step: &ObservedStep) {
         for event in step.happened {
             match &event.kind {
+                EventKind::Acted(_) | EventKind::Explained { reason: Reason::Committed { .. }, .. } => {
+                    self.note_left_out(step.world)
+                }
                 EventKind::Sent { packet: Packet::Raft(message), copy_of: None, .. } => {
                     self.note_sent(message)
                 }
                 EventKind::Arrived { packet: Packet::Raft(message), .. } if has_entries(message) => {
                     self.update_copies(&|episode, copies| {
-                        let is_unanswered = copies.sent_to.difference(copies.replied).contains(message.to);
-                        if is_unanswered && index_of_write(episode, message).is_some() {
+                        let is_answered = copies.replied.union(copies.left_out).contains(message.to);
+                        if copies.sent_to.contains(message.to)
+                            && !is_answered
+                            && index_of_write(episode, message).is_some()
+                        {
                             copies.owe_reply.insert(message.to);
                         }
                     });
@@ -89,6 +100,15 @@ impl Account {
                 _ => {}
             }
         }
+    }
+
+    fn note_left_out(&mut self, world: &World) {
+        self.update_copies(&|episode, copies| {
+            let Some(commit) = episode.request().and_then(|request| request.commit) else { return };
+            let members = world.host(commit.leader).map(|leader| leader.membership().all());
+            let reached = world.peers(commit.leader).intersection(members.unwrap_or_default());
+            copies.left_out = copies.left_out.union(ServerSet::first(Setup::MAX_SERVERS).difference(reached));
+        });
     }
 
     fn note_sent(&mut self, message: &Message) {

@@ -60,9 +60,13 @@ impl EpisodeList<'_> {
     pub(crate) fn draw(&self) -> Html {
         let Some(account) = Account::at_end_of(&self.cx.player.run) else { return Html::default() };
         let subject = self.cx.player.subject().map(|episode| episode.number);
-        let rows = rows::rows(&self.cx.player.run).into_iter().map(|row| {
+        let rows = rows::rows(&self.cx.player.run);
+        let is_here = |row: &&rows::Row| row.when == When::Past(self.cx.player.run.moment());
+        let mut of_subject = rows.iter().filter(|row| subject == Some(row.episode.number));
+        let open_part = of_subject.rfind(is_here).map_or(0, |row| row.part);
+        let rows = rows.into_iter().map(|row| {
             let key = format!("{} {}", row.episode.number, row.part);
-            let is_open = subject == Some(row.episode.number) && row.part == 0;
+            let is_open = subject == Some(row.episode.number) && row.part == open_part;
             keyed(key, draw_row, self.row(row, account, is_open))
         });
         html! { <ol class="episode-list" onclick={keep_choice_in_sight} aria-label={translated("What happened, oldest first")}>{ for rows }</ol> }
@@ -78,6 +82,7 @@ impl EpisodeList<'_> {
             When::Past(moment) | When::Later(moment) => Some(moment),
             When::Now => None,
         };
+        let inside = is_open.then(|| self.inside(&row, account));
         Row {
             look: look_of(episode),
             time: moment.map(|moment| moment.at),
@@ -86,18 +91,19 @@ impl EpisodeList<'_> {
             numbers: row.numbers.join(" · "),
             is_later: matches!(row.when, When::Later(_)),
             visit: self.allowed((self.visit)(episode.number, moment.unwrap_or(self.cx.player.run.moment()))),
-            inside: is_open.then(|| self.inside(episode, account)),
+            inside,
             on: self.on.clone(),
         }
     }
 
-    fn inside(&self, episode: &Episode, account: &Account) -> Html {
+    fn inside(&self, row: &rows::Row, account: &Account) -> Html {
+        let episode = row.episode;
         let run = &self.cx.player.run;
         // An action has a row of its own, and the outcome is the headline of this one.
         let is_listed = |key: &&KeyMoment| {
             !self.is_brief || matches!(key.milestone, Milestone::Decided { .. } | Milestone::Tie { .. })
         };
-        let keys: Vec<&KeyMoment> = episode.key_moments.iter().filter(is_listed).collect();
+        let keys: Vec<&KeyMoment> = row.key_moments().filter(is_listed).collect();
         let first = if self.is_brief { keys.len().saturating_sub(MAX_BRIEF) } else { 0 };
         let key_moment = |key: &&KeyMoment| {
             let words = html! {

@@ -3,7 +3,8 @@
 
 use super::played_by_hand;
 use crate::Player;
-use crate::account::words::rows::{When, rows};
+use crate::account::words::Voice;
+use crate::account::words::rows::{Row, When, rows};
 
 fn played(statements: &str) -> Player {
     played_by_hand(&statements.replace("; ", "\n"), &mut |_| {})
@@ -52,7 +53,7 @@ fn writes_that_travel_together_show_no_count() {
 
 #[test]
 fn a_write_says_so_if_a_lost_copy_had_to_be_sent_again() {
-    let write = "wait 20ms; request C11 set x 1; until S1 log 1; cut S1 -> S5; wait 60ms; heal; wait 500ms";
+    let write = "wait 20ms; intercept drop S1->S5 Entries; request C11 set x 1; until S1 log 1; wait 25ms; intercept off; wait 500ms";
     let player = played(&format!("servers 5; timeout S1; {SETTLED}; {write}"));
     assert_eq!(numbers(&player, "is committed")[0][1], "8 messages between servers plus resends");
 }
@@ -154,4 +155,51 @@ fn the_rows_of_random_runs_are_in_order_and_show_no_statement() {
             );
         }
     }
+}
+
+#[test]
+fn a_later_repair_of_a_log_adds_nothing_to_a_write() {
+    let write = "request C11 S1 set x 1; wait 100ms";
+    for (before, after, count) in
+        [("partition S4 S5", "heal", 4), ("crash S5", "restart S5", 6), ("wait 1ms", "add S6", 8)]
+    {
+        let player = played(&format!(
+            "servers 5; timeout S1; {SETTLED}; {before}; wait 60ms; {write}; {after}; wait 100ms"
+        ));
+        assert_eq!(numbers(&player, "x←1 is committed")[0][1], format!("{count} messages between servers"));
+    }
+}
+
+#[test]
+fn a_write_and_its_retry_each_have_the_key_moments_of_their_own_entry() {
+    let request = "request C11 add x 1";
+    let player = played(&format!(
+        "servers 3; option sessions off; timeout S1; until a leader; {request}; until S1 value x 1; drop S1->C11; {request}; until C11 answered"
+    ));
+    let appended = |row: &Row| {
+        let words =
+            row.key_moments().map(|key| row.episode.key_moment_in_words(key, &player.run, Voice::Visitor));
+        words.filter_map(|words| Some(words.split_once("as entry ")?.1.to_owned())).collect::<Vec<_>>()
+    };
+    let all = rows(&player.run);
+    let of_write = all.iter().filter(|row| row.headline.contains("x+1"));
+    assert_eq!(of_write.map(appended).collect::<Vec<_>>(), [["1."], ["2."]]);
+}
+
+#[test]
+fn a_leader_that_removes_itself_steps_down_after_the_change() {
+    let player = played(
+        "servers 3; timeout S1; until a leader; request C11 set x 1; wait 100ms; remove S1; wait 100ms",
+    );
+    assert_eq!(
+        headlines(&player)[3..5],
+        ["The members have changed to S2, S3.", "S1 steps down as leader of term 1."]
+    );
+}
+
+#[test]
+fn a_leader_that_gets_its_majority_back_was_never_missing() {
+    let player =
+        played(&format!("servers 3; timeout S1; {SETTLED}; crash S2 S3; wait 400ms; restart S2; wait 100ms"));
+    assert_eq!(numbers(&player, "majority again"), [["400 ms without a majority"]]);
 }

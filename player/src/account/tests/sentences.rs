@@ -48,7 +48,7 @@ const CASES: &[(&str, &str)] = &[
         "partition S3 S4 S5 | S1 S2; replace S1 S2 S3 via S3; wait 50ms",
         "needs a majority of both the old and the new members",
     ),
-    ("request C12 S3 get x; until C12 answered", "confirmed that it still leads."),
+    ("request C12 S3 get x; until C12 answered", "confirmed that S3 is still the leader."),
     (
         "cut S1 <-> all; until S1 term 2; timeout S2; until S2 leads",
         "S2 was forced to time out, so it started a new term.",

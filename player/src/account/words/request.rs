@@ -190,7 +190,11 @@ impl Speaker<'_> {
 fn how_confirmed(request: &Request) -> String {
     match request.confirmation {
         Some(Confirmation::Replies(followers)) if !followers.is_empty() => {
-            tr!("First, {} confirmed that it still leads.", servers(followers))
+            tr!(
+                "First, {} confirmed that {} is still the leader.",
+                servers(followers),
+                request.receipt.server
+            )
         }
         Some(Confirmation::Lease) => {
             tr!("Its lease was still valid, so it didn't have to check with the followers.")

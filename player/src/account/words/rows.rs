@@ -4,11 +4,14 @@
 
 use experiment::{Experiment, Fate};
 use language::tr;
+use raft::{LogIndex, Reason};
 use sim::{Action, LinkAction, Moment};
 
 use super::{Speaker, Voice, Words, deeds, joined};
 use crate::account::episode::on_the_clock;
-use crate::account::{Account, Author, Copies, Election, ElectionOutcome, Episode, Kind, Request, Retry};
+use crate::account::{
+    Account, Author, Copies, Election, ElectionOutcome, Episode, KeyMoment, Kind, Milestone, Request, Retry,
+};
 use crate::text::{duration, operation, thousands};
 
 /// A preset changes at least this many settings at once.
@@ -30,8 +33,10 @@ pub enum When {
 pub struct Row<'a> {
     /// Its episode.
     pub episode: &'a Episode,
-    /// Its position among the rows of that episode. The first one has the key moments.
+    /// Its position among the rows of that episode.
     pub part: usize,
+    /// The index of the entry, if the row is about a retry.
+    retry: Option<LogIndex>,
     /// When it happened.
     pub when: When,
     /// What happened.
@@ -40,6 +45,21 @@ pub struct Row<'a> {
     pub detail: String,
     /// Its times and counts, each with its meaning.
     pub numbers: Vec<String>,
+}
+
+impl Row<'_> {
+    /// The key moments of its episode that belong to this row. A retry has those of its own entry.
+    pub fn key_moments(&self) -> impl Iterator<Item = &KeyMoment> {
+        let retries = self.episode.request().map_or(&[][..], |request| &request.retries);
+        let retry_of = move |key: &KeyMoment| match key.milestone {
+            Milestone::Decided {
+                reason: Reason::AppendedCommand { index, .. } | Reason::SkippedDuplicate { index, .. },
+                ..
+            } => retries.iter().map(|retry| retry.index).find(|retry| *retry == index),
+            _ => None,
+        };
+        self.episode.key_moments.iter().filter(move |key| retry_of(key) == self.retry)
+    }
 }
 
 /// The rows for the branch of a run: the past, what is going on at the cursor, and what happens after it.
@@ -65,19 +85,28 @@ pub fn rows(run: &Experiment) -> Vec<Row<'_>> {
     merge_gestures(order.map(|index| rows[index].clone()))
 }
 
-/// Within one step, a cause comes before its effect: an action, a step-down, and then the rest.
+/// Within one step, a cause comes before its effect: an action, a change of members, a step-down, and then the rest.
 fn place_of(row: &Row, cursor: Moment) -> u64 {
     let (moment, rank) = match (row.when, &row.episode.kind) {
-        (When::Now, _) => (cursor, 3),
+        (When::Now, _) => (cursor, 4),
         (When::Past(moment) | When::Later(moment), Kind::Action { .. }) => (moment, 0),
-        (When::Past(moment) | When::Later(moment), Kind::StepDown { .. }) => (moment, 1),
-        (When::Past(moment) | When::Later(moment), _) => (moment, 2),
+        (When::Past(moment) | When::Later(moment), Kind::Membership(_)) => (moment, 1),
+        (When::Past(moment) | When::Later(moment), Kind::StepDown { .. }) => (moment, 2),
+        (When::Past(moment) | When::Later(moment), _) => (moment, 3),
     };
-    4 * moment.events + rank
+    5 * moment.events + rank
 }
 
 fn row(episode: &Episode, when: When, words: Words) -> Row<'_> {
-    Row { episode, part: 0, when, headline: words.headline, detail: words.detail, numbers: Vec::new() }
+    Row {
+        episode,
+        part: 0,
+        retry: None,
+        when,
+        headline: words.headline,
+        detail: words.detail,
+        numbers: Vec::new(),
+    }
 }
 
 /// The rows for what has happened in an episode by the end of the branch.
@@ -136,9 +165,10 @@ fn rows_of_write<'a>(
         numbers: [time].into_iter().chain(messages).collect(),
         ..row(episode, when(commit.moment), words)
     }];
-    rows.extend(
-        request.retries.iter().map(|retry| row(episode, when(retry.moment), of_retry(request, *retry))),
-    );
+    rows.extend(request.retries.iter().map(|retry| Row {
+        retry: Some(retry.index),
+        ..row(episode, when(retry.moment), of_retry(request, *retry))
+    }));
     if receipt.fate == Fate::Lost {
         rows.push(row(episode, when(receipt.changed), speaker.words()));
     }
@@ -174,7 +204,10 @@ fn between_servers(count: u64) -> String {
 
 fn numbers_of_election(election: &Election, until: Moment) -> Vec<String> {
     let leaderless = duration(election.leaderless(until.at));
-    let time = (!election.gaps.is_empty()).then(|| tr!("{leaderless} without a leader"));
+    let time = (!election.gaps.is_empty()).then(|| match election.outcome {
+        Some(ElectionOutcome::Prevailed { .. }) => tr!("{leaderless} without a majority"),
+        _ => tr!("{leaderless} without a leader"),
+    });
     let messages = match election.vote_messages {
         0 => None,
         1 => Some(tr!("1 vote message")),
