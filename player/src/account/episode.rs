@@ -179,6 +179,13 @@ impl Episode {
         self.request().is_some() && self.author() == Some(Author::Page)
     }
 
+    /// Whether it is a repair that ended before the follower had compared or stored any entry. That isn't worth telling.
+    pub(super) fn has_come_to_nothing(&self) -> bool {
+        let Kind::Repair(repair) = &self.kind else { return false };
+        let has_begun = repair.refusals > 0 || repair.stored.is_some() || repair.snapshot.is_some();
+        !self.is_open() && !repair.is_complete && !has_begun
+    }
+
     /// Whether it is only a part of an election: the step-down of the old leader, or a repair by the new one.
     pub fn is_side_effect(&self) -> bool {
         matches!(self.kind, Kind::StepDown { .. } | Kind::Repair(_))

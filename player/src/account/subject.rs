@@ -46,7 +46,7 @@ impl Account {
             // The write with which free play begins is told until the visitor acts.
             let is_told =
                 |episode: &&Episode| !episode.is_side_effect() && (!episode.is_by_page() || action.is_none());
-            self.episodes().map(Arc::as_ref).filter(is_told)
+            self.episodes().map(Arc::as_ref).filter(is_told).filter(|episode| !episode.has_come_to_nothing())
         };
 
         // A client's harm says more than the name of the property that it violates.

@@ -203,3 +203,13 @@ fn a_leader_that_gets_its_majority_back_was_never_missing() {
         played(&format!("servers 3; timeout S1; {SETTLED}; crash S2 S3; wait 400ms; restart S2; wait 100ms"));
     assert_eq!(numbers(&player, "majority again"), [["400 ms without a majority"]]);
 }
+
+#[test]
+fn a_repair_that_never_began_has_no_row() {
+    let player = played(
+        "servers 5; timeout S5; until a leader; partition S1 S2; wait 700ms; request C11 S5 set x 1; wait 150ms; heal; wait 900ms",
+    );
+    let all = headlines(&player);
+    assert!(all.iter().any(|headline| headline.starts_with("S5 stepped down")), "{all:#?}");
+    assert!(all.iter().all(|headline| !headline.contains("interrupted")), "{all:#?}");
+}

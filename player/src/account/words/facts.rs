@@ -95,6 +95,10 @@ impl Episode {
                 tr!("A client sends {} to {server}.", name)
             }
             Milestone::Acted(ref action) => deeds::what_happened(action),
+            Milestone::Decided { server, reason: reason @ Reason::RefusedVote { .. } } if voice == Voice::Visitor => {
+                let Words { headline, detail, .. } = Words::of_sentence(text::reason(server, reason));
+                joined([headline, detail])
+            }
             Milestone::Decided { server, reason } => {
                 let of_request = self.request().and_then(|request| about_request(request, server, reason));
                 of_request.unwrap_or_else(|| tr!("{}.", text::reason(server, reason).headline))

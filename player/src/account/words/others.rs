@@ -206,7 +206,12 @@ pub(super) fn step_down(
 ) -> Words {
     match reason {
         Reason::HigherTerm { from, new, .. } if let Some(message) = message => Words::new(
-            tr!("{leader} stepped down, because {from} brought term {new}."),
+            match origin {
+                Some((removed, Motive::Removed)) if removed == from => {
+                    tr!("{leader} stepped down, because the removed server {from} brought term {new}.")
+                }
+                _ => tr!("{leader} stepped down, because {from} brought term {new}."),
+            },
             joined([
                 origin.map(|(server, motive)| why_it_stood(server, motive)).unwrap_or_default(),
                 tr!(

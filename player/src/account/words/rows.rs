@@ -66,7 +66,7 @@ impl Row<'_> {
 pub fn rows(run: &Experiment) -> Vec<Row<'_>> {
     let Some((now, whole)) = Account::of(run).zip(Account::at_end_of(run)) else { return Vec::new() };
     let mut rows = Vec::new();
-    for episode in whole.episodes() {
+    for episode in whole.episodes().filter(|episode| !episode.has_come_to_nothing()) {
         let first = rows.len();
         rows.extend(dated_rows(episode, run));
         let has_past = rows[first..].iter().any(|row: &Row| matches!(row.when, When::Past(_)));
