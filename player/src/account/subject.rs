@@ -68,6 +68,10 @@ impl Account {
                 }
                 // The visitor handles a message to see what then becomes of the request.
                 Kind::Request(_) if self.actions.is_about_message() => is_since_action(episode.latest()),
+                // An earlier action may have let it through, as when two servers are restarted together.
+                Kind::Request(_) if episode.last_action > Some(episode.start) => {
+                    is_since_action(episode.latest())
+                }
                 _ => is_since_action(episode.start),
             };
             told()

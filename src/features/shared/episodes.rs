@@ -61,12 +61,12 @@ impl EpisodeList<'_> {
         let Some(account) = Account::at_end_of(&self.cx.player.run) else { return Html::default() };
         let subject = self.cx.player.subject().map(|episode| episode.number);
         let rows = rows::rows(&self.cx.player.run);
-        let is_here = |row: &&rows::Row| row.when == When::Past(self.cx.player.run.moment());
-        let mut of_subject = rows.iter().filter(|row| subject == Some(row.episode.number));
-        let open_part = of_subject.rfind(is_here).map_or(0, |row| row.part);
+        let is_here = |row: &rows::Row| row.when == When::Past(self.cx.player.run.moment());
+        let is_subject = |row: &rows::Row| subject == Some(row.episode.number);
+        let has_row_here = rows.iter().any(|row| is_subject(row) && is_here(row));
         let rows = rows.into_iter().map(|row| {
             let key = format!("{} {}", row.episode.number, row.part);
-            let is_open = subject == Some(row.episode.number) && row.part == open_part;
+            let is_open = is_subject(&row) && if has_row_here { is_here(&row) } else { row.part == 0 };
             keyed(key, draw_row, self.row(row, account, is_open))
         });
         html! { <ol class="episode-list" onclick={keep_choice_in_sight} aria-label={translated("What happened, oldest first")}>{ for rows }</ol> }

@@ -107,7 +107,10 @@ impl Account {
         let Some((leader, leader_term)) = self.leaders.heard else { return };
         let Some((source, host)) = world.host(leader).zip(world.host(follower)) else { return };
         let target = source.log().end();
-        let is_served = self.leaders.peers.contains(follower) && source.membership().all().contains(follower);
+        // A server with a higher term accepts nothing from this leader (§5.1).
+        let is_served = self.leaders.peers.contains(follower)
+            && source.membership().all().contains(follower)
+            && host.term() <= leader_term;
         let has_repair = self
             .episodes()
             .filter_map(|episode| open_repair(episode))

@@ -213,3 +213,15 @@ fn a_repair_that_never_began_has_no_row() {
     assert!(all.iter().any(|headline| headline.starts_with("S5 stepped down")), "{all:#?}");
     assert!(all.iter().all(|headline| !headline.contains("interrupted")), "{all:#?}");
 }
+
+#[test]
+fn the_headline_says_no_repair_of_a_server_with_a_higher_term_and_ends_on_the_latest_commit() {
+    let headline = |statements: &str| {
+        played(&format!("servers 3; timeout S1; {SETTLED}; {statements}")).narration(Voice::Visitor).headline
+    };
+    let deposing = headline("cut S2 <-> all; request C11 S1 set x 1; until S2 term 3; heal; wait 1ms");
+    assert!(!deposing.contains("catching up"), "{deposing}");
+    let unblocked =
+        headline("crash S2 S3; request C11 S1 set x 1; wait 100ms; restart S2 S3; until C11 answered");
+    assert_eq!(unblocked, "Your write x←1 is committed.");
+}

@@ -95,7 +95,9 @@ impl Episode {
                 tr!("A client sends {} to {server}.", name)
             }
             Milestone::Acted(ref action) => deeds::what_happened(action),
-            Milestone::Decided { server, reason: reason @ Reason::RefusedVote { .. } } if voice == Voice::Visitor => {
+            Milestone::Decided { server, reason: reason @ Reason::RefusedVote { .. } }
+                if voice == Voice::Visitor =>
+            {
                 let Words { headline, detail, .. } = Words::of_sentence(text::reason(server, reason));
                 joined([headline, detail])
             }
@@ -103,7 +105,9 @@ impl Episode {
                 let of_request = self.request().and_then(|request| about_request(request, server, reason));
                 of_request.unwrap_or_else(|| tr!("{}.", text::reason(server, reason).headline))
             }
-            Milestone::Tie { term } => tr!("The vote in term {term} is split, so nobody can win."),
+            Milestone::Tie { term } => {
+                tr!("The latest vote or refusal leaves term {term} split, so nobody can win.")
+            }
             Milestone::Outcome => self.words(run, voice).headline,
         }
     }
