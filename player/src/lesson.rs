@@ -8,6 +8,7 @@ mod aside;
 pub(crate) mod free_play;
 mod open;
 mod practice;
+mod rehearsal;
 mod review;
 mod scenes;
 mod stepping;

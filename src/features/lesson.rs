@@ -6,6 +6,7 @@ mod completion_code;
 pub(crate) mod desk;
 pub(crate) mod question;
 pub(crate) mod review;
+mod room;
 pub(crate) mod step;
 pub(crate) mod task;
 
@@ -13,6 +14,7 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 pub(crate) use completion_code::code;
+pub(crate) use room::text_plan;
 
 /// Begins the line of the preferences that has the unfinished lesson.
 const LEFT: &str = player::LearningProgress::LEFT;

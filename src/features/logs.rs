@@ -8,6 +8,7 @@ mod deleted;
 mod foot;
 mod matches;
 pub(crate) mod panel;
+mod plan;
 mod pointers;
 mod reasons;
 mod roster;
@@ -25,6 +26,7 @@ use table::Table;
 pub use command::Command;
 pub(crate) use deleted::deleted_rows;
 pub(crate) use foot::foot_lines;
+pub(crate) use plan::{choose_widths, include};
 pub(crate) use steps::link_steps;
 
 /// The state of this feature.

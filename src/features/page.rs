@@ -2,6 +2,7 @@
 
 mod homework;
 mod keys;
+pub(super) mod plan;
 mod sequel;
 mod waiting;
 
@@ -13,7 +14,7 @@ use super::loading::{self, Sender};
 use super::prelude::*;
 use super::shared::allowed::locked;
 use super::shared::options::Options;
-use super::{Features, Page, exam, files, look, plan, scenarios, time};
+use super::{Features, Page, exam, files, look, scenarios, time};
 use crate::features::shared::availability::CheckedCommand;
 use crate::features::shared::screen::Redraw;
 use sequel::Sequel;
@@ -37,7 +38,7 @@ impl Page {
             page.begin_at(route, options);
         }
         if let Some(form) = &options.plan {
-            page.screen.then(plan::Command::Open(form.clone()));
+            page.screen.then(super::plan::Command::Open(form.clone()));
         }
         if let Some(logs) = &options.logs {
             page.screen.then(exam::Command::Open(logs.clone()));
@@ -185,6 +186,7 @@ impl Page {
         }
         let Page { player, screen, features } = self;
         player.attach_account();
+        plan::sync(player, screen);
         features.each_mut().for_each(|feature| feature.sync(player, screen));
         screen.tick_off(player);
         let is_decorative =

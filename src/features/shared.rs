@@ -8,6 +8,7 @@
 //! | commands, their controls and keys | [`command`], [`availability`], [`controls`], [`keys`] |
 //! | the host page's options and locks | [`options`], [`panels`], [`allowed`], `lists`, `session` |
 //! | loading on first use | [`part`], [`need`], [`views`] |
+//! | the room that a lesson needs | `plan` |
 //! | when to redraw | `pane`, `pace` |
 //! | views and inputs | `draw`, `art`, `timer_arc`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
 //! | settings of the simulated world | [`dial`], [`quantity`], `typed` |
@@ -39,6 +40,7 @@ pub(crate) mod pace;
 pub(crate) mod pane;
 pub mod panels;
 pub mod part;
+pub(crate) mod plan;
 pub mod quantity;
 pub(crate) mod refusal;
 pub(crate) mod request;

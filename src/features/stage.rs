@@ -18,7 +18,9 @@ mod legend;
 mod messages;
 mod network;
 mod picture;
+mod planned;
 mod servers;
+mod shop;
 pub(crate) mod still;
 
 use player::Dropped;
@@ -33,17 +35,19 @@ pub(crate) use beside::{beside, name_of_shown};
 pub(crate) use clients::{people, requests_card};
 pub use command::Command;
 pub(crate) use focus::link_episodes;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use geometry::height_of_rows;
 pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
 pub(crate) use picture::PANE;
+pub(crate) use planned::include;
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};
 
 /// Lets the picture follow the steps of a scenario.
 pub(crate) fn link_steps() {
     focus::link_sentences();
-    picture::link_facts();
-    clients::link_active();
+    picture::link_planned();
 }
 
 /// The state of the stage: the tool, the chosen link and the recent traffic.
@@ -58,6 +62,8 @@ pub struct State {
     traffic: Traffic,
     /// The size in pixels that the picture is laid out for.
     size: Option<(u32, u32)>,
+    /// Whether the style sheet has put each server at the head of its log.
+    is_in_rows: bool,
     /// The scene of the prerendered picture and whether it is presented, while `size` is its size and the browser is yet to measure.
     prerendered: Option<(Scene, bool)>,
     /// The real size. It is larger than `size` while the picture keeps the shape of the first one.

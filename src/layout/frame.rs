@@ -1,15 +1,15 @@
 //! The one frame for the start page, lessons, free play, presenting and embedding. Its children are the areas of one grid, which
 //! `www/styles/playground/frame.css` arranges by the room that it has.
 
-use player::{Callout, Target};
-use scenario::Symbol;
+use player::servers::all_servers;
 
 use super::drawings::{Drawings, PaneSlot, has_account};
 use super::requests;
 use super::{screens, spoken};
 use crate::features::lesson::desk::{self, deciding};
-use crate::features::lesson::step::{live, mentions};
+use crate::features::lesson::step::live;
 use crate::features::prelude::*;
+use crate::features::shared::plan::{Desk, Plan};
 use crate::features::{logs, look, server, stage};
 use crate::ui::style;
 
@@ -37,12 +37,17 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     };
     // A server doesn't see the other logs, and they would give its decision away.
     let has_logs = shows_logs(cx) && deciding(player).is_none();
-    let deleted_rows = if has_logs { logs::deleted_rows(cx).len() } else { 0 };
-    let size = format!(
-        "--rows:{};--foot-lines:{}",
-        player.world().hosts().len() + deleted_rows,
-        logs::foot_lines(cx)
-    );
+    let size = match cx.screen.plan_of_frame(player) {
+        Some(plan) => lengths_of(plan, player),
+        None => {
+            let deleted_rows = if has_logs { logs::deleted_rows(player).len() } else { 0 };
+            format!(
+                "--rows:{};--foot-lines:{}",
+                player.world().hosts().len() + deleted_rows,
+                logs::foot_lines(cx)
+            )
+        }
+    };
     // A prerendered frame has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     let wrong = player.mistaken_guest().map(|(server, _)| server.number().to_string());
@@ -80,6 +85,19 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     }
 }
 
+/// The numbers from which `www/styles/panels/planned.css` works out the one layout of a lesson.
+fn lengths_of(Plan { stage, logs, text, .. }: &Plan, player: &Player) -> String {
+    format!(
+        "--rows:{};--foot-lines:{};--pointer-rows:{};--below-rows:{}px;--needed-lines:{};--wanted-lines:{}",
+        stage.servers.union(all_servers(player.world())).len(),
+        logs.foot_lines,
+        logs.pointed.len(),
+        stage.below_rows_px(),
+        text.needed,
+        text.wanted
+    )
+}
+
 /// The kind of screen, and the areas that it has.
 fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     let player = cx.player;
@@ -95,16 +113,20 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         Detail::Tools => Some("with-tools"),
     };
     let has_inspector = cx.screen.has_inspector(player);
-    let question =
-        player.waits_for_answer().then(|| if has_desk { Subject::Logs } else { subject_of_question(player) });
+    let plan = cx.screen.plan_of_frame(player);
+    let desk = plan.and_then(|plan| plan.desk);
+    let has_logs = plan.is_some_and(Plan::has_logs) && shows_logs(cx);
     let states = [
         (player.is_presenting, "present"),
         (player.has_guests(), "guests"),
-        (has_desk || shows_logs(cx), "with-board"),
+        (has_desk || desk.is_some() || shows_logs(cx), "with-board"),
         (has_desk, "with-desk"),
-        (!has_desk && has_only_foot(cx), "only-foot"),
-        (question == Some(Subject::Logs), "about-logs"),
-        (question == Some(Subject::Both), "about-both"),
+        (plan.is_some(), "planned"),
+        (has_logs, "with-logs"),
+        (plan.is_some_and(|plan| !has_logs && plan.logs.foot_lines > 0 && !player.has_entry()), "only-foot"),
+        (desk == Some(Desk::WithLog), "plans-desk"),
+        (desk == Some(Desk::Brief), "plans-brief-desk"),
+        (plan.is_some() && (player.has_previous_step() || player.is_playing()), "under-way"),
         (has_account(cx), "with-account"),
         (has_drawer && cx.screen.has_sheet(player), "with-sheet"),
         (has_drawer && matches!(cx.screen.open_panel(), Tab::World | Tab::Cluster), "with-cluster-tools"),
@@ -122,72 +144,18 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }
 
-/// What a question needs on a screen that has no room for a full ring above the logs.
-#[derive(Clone, Copy, PartialEq)]
-enum Subject {
-    Cluster,
-    Logs,
-    /// A row of servers above the logs, or else only the cluster.
-    Both,
-}
-
-fn subject_of_question(player: &Player) -> Subject {
-    let named = player.named();
-    let is_on_ring = |callout: &Callout| matches!(callout.target, Target::One(_) | Target::Message { .. });
-    let names_cell = !named.entries.is_empty() || !named.variables.is_empty();
-    let names_logs = has_table(player) || names_cell || named.says("log,entr,index,snapshot");
-    let hosts = player.world().hosts();
-    // Logs that differ decide elections and repairs, even if the question doesn't say so.
-    let logs_differ = hosts.windows(2).any(|pair| pair[0].log().end() != pair[1].log().end());
-    if names_logs && !named.callouts.iter().any(is_on_ring) {
-        Subject::Logs
-    } else if names_logs || logs_differ {
-        Subject::Both
-    } else {
-        Subject::Cluster
-    }
-}
-
-/// Whether a `show` line has put a table below the logs.
-fn has_table(player: &Player) -> bool {
-    [Symbol::Disks, Symbol::Majorities, Symbol::Serials].into_iter().any(|table| player.shows(table))
-}
-
-/// Whether the current step of a lesson has a use for the rows of logs without an entry.
-fn needs_empty_rows(player: &Player) -> bool {
-    let names_logs = mentions(player, &[" log", "index", "lastapplied"]);
-    // In a task, the picture must not move when the reader adds the first entry.
-    let has_use = names_logs || player.is_hands_on_task();
-    has_use && player.expects_entries() || names_logs && mentions(player, &["empty"])
-}
-
-/// Whether the step has a table or a list of members, whose place is below the logs.
-fn has_foot(cx: &ViewContext) -> bool {
-    has_table(cx.player) || 1 < logs::foot_lines(cx) && cx.player.expects_entries()
-}
-
-/// Whether the place of the logs has only that table, because the logs are empty.
-fn has_only_foot(cx: &ViewContext) -> bool {
-    let player = cx.player;
-    let is_lesson =
-        matches!(cx.screen.mode(player), Mode::Lesson(_)) && cx.screen.detail(player) != Detail::Tools;
-    let is_empty = !player.has_entry() && logs::deleted_rows(cx).is_empty();
-    is_lesson && is_empty && !needs_empty_rows(player) && has_foot(cx)
-}
-
-/// Empty logs are hidden in most steps of a lesson, in a learner's election, and in free play before its first request.
+/// Logs that stay empty are hidden in a lesson. Empty ones are also hidden in a learner's election, and in free play before its first request.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
     let player = cx.player;
     let waits_for_entry = player.has_guests()
         || cx.screen.plays_by_hand(player)
             && !player.shows.host_panels
             && player.run.chronicle().receipts().next().is_none();
-    let has_use = match cx.screen.mode(player) {
-        _ if !player.has_scenario() || cx.screen.detail(player) == Detail::Tools => true,
-        Mode::Lesson(_) if !player.shows.host_panels => {
-            player.has_entry() || needs_empty_rows(player) || has_foot(cx)
+    let has_use = match cx.screen.plan_of_frame(player) {
+        Some(plan) => plan.has_logs() || plan.logs.foot_lines > 0 || player.has_entry(),
+        None => {
+            !player.has_scenario() || cx.screen.detail(player) == Detail::Tools || player.expects_entries()
         }
-        _ => player.expects_entries(),
     };
     has_use
         && (!waits_for_entry || player.has_entry())

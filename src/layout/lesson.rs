@@ -14,9 +14,8 @@ use crate::features::shared::draw::labeled_button;
 pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     html! {
         <>
-            { caption::caption(cx, phase, on) }
+            <div class="text">{ caption::caption(cx, phase, on) }{ turn::turn(cx, phase, on) }</div>
             { lesson::desk::desk(cx.player).unwrap_or_default() }
-            { turn::turn(cx, phase, on) }
             { way::way(cx, phase, on) }
         </>
     }
@@ -31,10 +30,9 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
     html! {
         <>
-            { caption::of_trial(cx) }
-            // The place of the desk, so that the turn stays the same element and keeps the focus.
+            <div class="text">{ caption::of_trial(cx) }{ turn::group(player, told.unwrap_or_default(), actions) }</div>
+            // The place of the desk, so that the way stays the same element and keeps the focus.
             <></>
-            { turn::group(player, told.unwrap_or_default(), actions) }
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }
         </>
     }

@@ -43,8 +43,9 @@ pub fn start_page() -> String {
     // These links work in every copy of the page, also before the program is there.
     page.screen.location.site = Some("?at=".to_owned());
     page.welcome();
-    let template =
-        |Shape { width, height, html }| format!("<template data-size=\"{width} {height}\">{html}</template>");
+    let template = |Shape { width, height, html, .. }| {
+        format!("<template data-size=\"{width} {height}\">{html}</template>")
+    };
     let picture = first_picture(&page, Some(SEED));
     shapes_for(&mut page, &[(600, 500), (470, 400), (354, 340), (326, 250)])
         .into_iter()
@@ -78,24 +79,46 @@ fn drawings(page: &Page, slots: &[PaneSlot]) -> Drawings {
 pub struct Shape {
     width: u32,
     height: u32,
+    /// Whether each server stands at the head of its log.
+    rows: bool,
     html: String,
 }
 
 /// The layout depends on the size of the stage, which only the browser knows. So the page has some shapes to choose from, and
 /// the program keeps the chosen one until the size changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
-    let wide = [(900, 770), (670, 530), (640, 425), (475, 500), (640, 320), (560, 250)];
-    let on_phone = [470, 420, 365, 315, 270, 225, 180, 120, 48].map(|height| (PHONE_WIDTH, height));
-    shapes_for(page, &[&wide[..], &on_phone].concat())
+    let Some(plan) = page.screen.plan.clone() else {
+        let wide = [(900, 770), (670, 530), (640, 425), (475, 500), (640, 320), (560, 250)];
+        let on_phone = [470, 420, 365, 315, 270, 225, 180, 120, 48].map(|height| (PHONE_WIDTH, height));
+        return shapes_for(page, &[&wide[..], &on_phone].concat());
+    };
+    let wide =
+        [(1200, 800), (860, 540), (860, 400), (860, 320), (700, 460), (700, 260), (520, 340), (520, 200)];
+    let mut shapes = shapes_for(page, &wide);
+    if plan.has_logs() {
+        // These are all the distances between two rows that the style sheet can choose.
+        for pitch in (7..=21).rev().map(|step| 4 * step) {
+            let height = stage::height_of_rows(plan.stage.servers.len(), pitch) + plan.stage.below_rows_px();
+            shapes.push(shape(page, PHONE_WIDTH, height, true));
+        }
+    } else {
+        shapes.extend(shapes_for(
+            page,
+            &[420, 360, 315, 270, 225, 180, 120].map(|height| (PHONE_WIDTH, height)),
+        ));
+    }
+    shapes
 }
 
 fn shapes_for(page: &mut Page, sizes: &[(u32, u32)]) -> Vec<Shape> {
-    let shape = |&(width, height)| {
-        page.update(stage::Command::Resize(width, height), &mut Vec::new());
-        let stage = drawings(page, &[PaneSlot::Stage]).show(PaneSlot::Stage, &page.view_context());
-        Shape { width, height, html: render(stage) }
-    };
-    sizes.iter().map(shape).collect()
+    sizes.iter().map(|&(width, height)| shape(page, width, height, false)).collect()
+}
+
+fn shape(page: &mut Page, width: u32, height: u32, rows: bool) -> Shape {
+    let resize = if rows { stage::Command::ResizeRows } else { stage::Command::Resize };
+    page.update(resize(width, height), &mut Vec::new());
+    let stage = drawings(page, &[PaneSlot::Stage]).show(PaneSlot::Stage, &page.view_context());
+    Shape { width, height, rows, html: render(stage) }
 }
 
 /// The cluster and the logs at this moment. They have a shadow root, which keeps the playground's style away from the text.

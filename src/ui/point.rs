@@ -121,6 +121,13 @@ impl Rect {
         Rect::new(self.center, self.size + vector(margin, margin) * 2.0)
     }
 
+    /// The smallest rectangle around both.
+    pub(crate) fn joined(self, other: Rect) -> Rect {
+        let min = vector(self.min().x.min(other.min().x), self.min().y.min(other.min().y));
+        let max = vector(self.max().x.max(other.max().x), self.max().y.max(other.max().y));
+        Rect::new(min.towards(max, 0.5), max - min)
+    }
+
     pub(crate) fn contains(self, other: Rect) -> bool {
         let (away, slack) = (other.center - self.center, (self.size - other.size) / 2.0);
         away.x.abs() <= slack.x + EPSILON && away.y.abs() <= slack.y + EPSILON
@@ -172,6 +179,11 @@ pub(crate) fn points(corners: &[Vector]) -> String {
 /// Moves a drawing from the origin to a point.
 pub(crate) fn translate(point: Vector) -> String {
     format!("translate({point})")
+}
+
+/// The `transform` attribute that enlarges a drawing, to three decimals.
+pub(crate) fn scale(factor: f64) -> String {
+    format!("scale({}e-3)", (factor * 1_000.0) as u32)
 }
 
 /// A number with one decimal, for SVG.

@@ -94,7 +94,7 @@ export class PlaygroundRun extends Run {
     const held = holdEvents(root, this.container, this.signal);
     this.#held = held;
     const playground = this.#mount(program, attempt);
-    if (picture?.size) playground.keep_shape(picture.size[0], picture.size[1]);
+    if (picture?.size) playground.keep_shape(picture.size[0], picture.size[1], picture.size[2] === 1);
     await this.#hideUntil(this.#options.restore?.(playground));
     const app = await this.#firstRendering();
     this.#label(app);

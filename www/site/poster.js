@@ -127,12 +127,14 @@
    * @param {DocumentFragment} content has a template for each size of the cluster, the largest first
    */
   const fitCluster = (picture, content) => {
-    const [stage, shapes] = [/** @type {Element} */ (picture.querySelector(".picture")), [...content.querySelectorAll("template")]];
+    const stage = /** @type {Element} */ (picture.querySelector(".picture"));
+    /** The width, the height, and 1 for a shape in rows. @param {HTMLElement} shape */
+    const sizeOf = (shape) => /** @type {string} */ (shape.dataset.size).split(" ").map(Number);
+    const isInRows = Boolean(stage?.querySelector(".rows-probe")?.clientWidth);
+    const shapes = [...content.querySelectorAll("template")].filter((shape) => (sizeOf(shape)[2] === 1) === isInRows);
     if (!shapes.length) return;
     // Otherwise the browser would lay out the default cluster, only to measure the stage.
     stage.replaceChildren();
-    /** @param {HTMLElement} shape */
-    const sizeOf = (shape) => /** @type {string} */ (shape.dataset.size).split(" ").map(Number);
     /** The shapes for phones are the narrowest. @param {number[]} size */
     const fits = ([width, height]) => height <= stage.clientHeight && width <= Math.max(stage.clientWidth, 344);
     const shape = shapes.find((shape) => fits(sizeOf(shape))) ?? /** @type {HTMLTemplateElement} */ (shapes.at(-1));

@@ -12,7 +12,7 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
  * @property {string} glossary
  * @property {{ path: string, title: string, description: string, picture: string, shapes: Shape[], text: string }[]} places
  */
-/** @typedef {{ width: number, height: number, html: string }} Shape the cluster of a picture, for a stage of this size */
+/** @typedef {{ width: number, height: number, rows: boolean, html: string }} Shape the cluster of a picture, for a stage of this size */
 
 /** The pages of www/ that fill the template's blocks, by their addresses. */
 export const FOR_TEACHERS = {
@@ -56,7 +56,9 @@ export function addPlaces(dist, site, language, drawn) {
   /** @param {Drawn["places"][number]} place */
   const pictureOf = ({ picture, shapes }) =>
     `${picture}<style>${shapes.length ? rulesFor(picture) : tools}</style>` +
-    shapes.map(({ width, height, html }) => `<template data-size="${width} ${height}">${html}</template>`).join("");
+    shapes
+      .map(({ width, height, rows, html }) => `<template data-size="${width} ${height}${rows ? " 1" : ""}">${html}</template>`)
+      .join("");
   const start = language.folder ? startPage(language, drawn?.start ?? "<div></div>") : startPage();
   write(join(top, "index.html"), render(site, start));
   for (const [, path, name] of read("www/site/routes.txt").matchAll(/^(\S+) (.*) · Raft Playground$/gm)) {

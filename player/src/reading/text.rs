@@ -91,6 +91,12 @@ impl Player {
                 || has_result())
     }
 
+    /// Whether the scenario asks for the ticket shop, with the comment `# focus shop`, and has named the values of its seat.
+    pub fn has_shop(&self) -> bool {
+        let is_request = |line: &str| line.trim().strip_prefix(lessons::FOCUS) == Some("shop");
+        self.names().key().is_some() && self.reading.text().is_some_and(|text| text.lines().any(is_request))
+    }
+
     /// Whether the scenario says what is to happen.
     pub fn has_expectations(&self) -> bool {
         use Statement::{Expect, ExpectRefused, Goal, Never};

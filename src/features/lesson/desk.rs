@@ -8,6 +8,7 @@ use sim::{Endpoint, Packet};
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
+use crate::features::shared::plan::Desk;
 
 /// A phone has room for this many entries. Those before them are left out.
 const MAX_COLUMNS: u64 = 4;
@@ -33,6 +34,11 @@ struct Quote {
 /// The server that the reader is, while a question waits for its decision.
 pub(crate) fn deciding(player: &Player) -> Option<&Host> {
     player.world().host(player.you().filter(|_| player.waits_for_answer())?)
+}
+
+/// The desk of the open scenario, if the reader is a server in any of its steps.
+pub(crate) fn kind(player: &Player) -> Option<Desk> {
+    player.has_decisions().then(|| if player.has_taught_entries() { Desk::WithLog } else { Desk::Brief })
 }
 
 /// Whether the desk has the place of the logs.

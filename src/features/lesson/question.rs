@@ -157,7 +157,7 @@ pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
 }
 
 /// Whether the answers are sentences, which get a line each.
-fn has_long_choices(question: &QuizQuestion) -> bool {
+pub(super) fn has_long_choices(question: &QuizQuestion) -> bool {
     const MAX_SHORT: usize = 16;
     question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
 }
@@ -217,7 +217,7 @@ pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
         };
         html! { <b class="graded"><span {class}>{ grade }</span>{ unmarked(&answer) }</b> }
     });
-    html! { <p class="said-reply" aria-atomic="true">{ opening }{ unmarked(&(given(quiz) + &why)) }</p> }
+    html! { <p class="said-reply" aria-atomic="true">{ opening }{ unmarked(&given(quiz)) }<span class="because">{ unmarked(&why) }</span></p> }
 }
 
 /// The answers to choose from, each with its votes.

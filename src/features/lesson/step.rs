@@ -77,13 +77,6 @@ pub(crate) fn premise(player: &Player) -> Option<&str> {
     Some(line_before(player).filter(|_| player.is_at_question() && is_current)?.statement.prose()?.as_str())
 }
 
-/// Whether the current step, or the premise of its question, contains one of these English words in lowercase.
-pub(crate) fn mentions(player: &Player, words: &[&str]) -> bool {
-    let step = player.sentence().and_then(|index| player.sentences().nth(index));
-    let has = |text: &str| words.iter().any(|word| text.to_ascii_lowercase().contains(word));
-    step.is_some_and(|(_, text)| has(text.as_str())) || premise(player).is_some_and(has)
-}
-
 /// Covers the main button for a moment whenever there is something new to read, so that a quick second tap skips nothing.
 /// The first step of a visit has none, because the program takes over from the prerendered picture at any moment.
 pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {

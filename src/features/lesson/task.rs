@@ -28,6 +28,7 @@ pub(crate) fn broken_rule(player: &Player) -> String {
 /// A line of progress for each goal and each rule. Beginners learn of a rule only at the dead end that it marks.
 pub(crate) fn progress(player: &Player) -> Html {
     let line = |TaskLine { words, state }| {
+        let is_count = matches!(state, TaskState::Open(Some(_)));
         let (class, state) = match state {
             TaskState::Open(Some((some, all))) => ("is-open", tr!("{} of {}", some, all)),
             TaskState::Open(None) => ("is-open", tr!("to do")),
@@ -35,7 +36,8 @@ pub(crate) fn progress(player: &Player) -> Html {
             TaskState::Kept => ("is-met", tr!("so far")),
             TaskState::Broken => ("broken", tr!("broken")),
         };
-        html! { <li {class}><span>{ words }</span>{ " " }<b>{ state }</b></li> }
+        // The mark says the rest to the eye.
+        html! { <li {class}><span>{ words }</span>{ " " }<b class={(!is_count).then_some("unseen")}>{ state }</b></li> }
     };
     let is_shown = |line: &TaskLine| {
         !player.is_for_beginners() || matches!(line.state, TaskState::Open(_) | TaskState::Reached)

@@ -42,7 +42,10 @@ pub(super) fn indexes(
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
         let frame = first.and_then(|row| frame(row, column));
-        let words = if column.is_fold() {
+        let is_spare = first.is_some_and(|row| row.shown < from);
+        let words = if is_spare {
+            String::new()
+        } else if column.is_fold() {
             format!("{from}–{index}")
         } else if is_wide && has_room && (tight_has_room || !is_tight) && index < 1_000 {
             tr!("entry {index}")
@@ -50,7 +53,7 @@ pub(super) fn indexes(
             index.to_string()
         };
         html! {
-            <th scope="col" key={from} class={classes!(column.class(), frame.is_some().then_some("framed"))} aria-colindex={(from + 1).to_string()}>
+            <th scope="col" key={from} class={classes!(column.class(), frame.is_some().then_some("framed"), is_spare.then_some("spare"))} aria-colindex={(from + 1).to_string()}>
                 <span>{ words }</span>{ frame }
             </th>
         }
@@ -153,6 +156,7 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         is("harmed", row.harmed.is_some_and(|index| column.has(index))),
         is("named", row.named.iter().any(|named| column.has(*named))),
         is("framed", frame.is_some()),
+        is("spare", row.shown < column.from),
         is("unknown", unknown_to.is_some()),
         is("weighed", known.is_some_and(|known| known.compared_at(index).is_some())),
         is("was-next", known.is_some_and(|known| known.earlier_next == Some(column.from))),

@@ -24,8 +24,7 @@ pub(crate) struct Deletion {
 }
 
 /// The rows below the current logs, those of the servers that a step names first. No server knows what another one has lost.
-pub(crate) fn deleted_rows(cx: &ViewContext) -> Vec<Deletion> {
-    let player = cx.player;
+pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
     let is_known = |host: &&Host| {
         player
             .sight

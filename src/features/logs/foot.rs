@@ -14,7 +14,7 @@ pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
             && steps::reason(player).is_none()
             && copies(player, cx.screen).is_none()
     };
-    match (lines_below(cx), pointers::height(&steps::pointers(cx))) {
+    match (lines_below(player, cx.screen), pointers::height(&steps::pointers(cx))) {
         // Pointers take the line of a tally that isn't there.
         (1, height @ 1..) if is_foot_empty() => height,
         (below, height) => below + height,
@@ -22,10 +22,9 @@ pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
 }
 
 /// How many lines to keep free below the logs: for the lesson's table, or else for the tally.
-fn lines_below(cx: &ViewContext) -> usize {
-    let player = cx.player;
+pub(super) fn lines_below(player: &Player, screen: &Screen) -> usize {
     match () {
-        () if cx.screen.detail(player) == Detail::Values || player.has_guests() => 0,
+        () if screen.detail(player) == Detail::Values || player.has_guests() => 0,
         () if player.shows(Symbol::Disks) => 4,
         () if player.shows(Symbol::Majorities) => 3,
         () if player.shows(Symbol::Serials) => 2,

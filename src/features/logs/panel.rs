@@ -14,7 +14,7 @@ use super::pointers;
 use super::reasons::Reason;
 use super::roster::Roster;
 use super::steps;
-use super::table::{Row, Table};
+use super::table::{Reserved, Row, Table};
 use crate::features::prelude::*;
 use crate::features::{logs, look};
 use crate::ui::{keyed, style, use_width};
@@ -80,14 +80,14 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     let known = table.known();
     let title = known.map_or_else(|| tr!("Logs"), |known| tr!("Logs, as {} sees them", known.seen_by));
     let key = known.filter(|known| known.has_indexes).map(|_| html! { <p class="index-key"><span>{ translated("known up to matchIndex") }</span>{ "▲ nextIndex" }</p> });
-    let size = format!(
-        "--pointer-lines:{};--pointer-height:{}",
-        pointers::lines(&table.pointers),
-        pointers::height(&table.pointers)
-    );
-    let prerendered = (!cfg!(target_arch = "wasm32") && !table.pointers.is_empty()).then(|| size.clone());
+    let (lines, height) = match table.reserved {
+        Some(reserved) => (reserved.pointed.len() as usize, 0),
+        None => (pointers::lines(&table.pointers), pointers::height(&table.pointers)),
+    };
+    let size = format!("--pointer-lines:{lines};--pointer-height:{height}");
+    let prerendered = (!cfg!(target_arch = "wasm32") && lines > 0).then(|| size.clone());
     html! {
-        <div role="group" class={classes!("logs", known.map(|_| "as-known"), table.is_crowded.then_some("crowded"))} ~style={style(size)} data-style={prerendered} aria-label={translated("Logs")}>
+        <div role="group" class={classes!("logs", known.map(|_| "as-known"))} ~style={style(size)} data-style={prerendered} aria-label={translated("Logs")}>
             <div class="heading">
                 <h2>{ title }</h2>
                 if view.is_scrolled_back {
@@ -98,10 +98,12 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
             <div class={classes!("scroller", ringed)} ref={node} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
                 { grid(table, on) }
             </div>
-            <div>{ for table.deleted.iter().map(|deletion| deletion.draw(table.rows.iter().all(|row| !row.is_plain))) }</div>
-            if table.matches.is_none() {
-                <div class="logs-foot">{ key }{ foot }{ table.rival.as_ref().filter(|_| table.roster.is_none()).map(Copies::draw) }</div>
-            }
+            <div class="below-logs">
+                <div>{ for table.deleted.iter().map(|deletion| deletion.draw(table.rows.iter().all(|row| !row.is_plain))) }</div>
+                if table.matches.is_none() {
+                    <div class="logs-foot">{ key }{ foot }{ table.rival.as_ref().filter(|_| table.roster.is_none()).map(Copies::draw) }</div>
+                }
+            </div>
         </div>
     }
 }
@@ -155,18 +157,28 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     // The style sheet leaves out what has no room.
     let letters =
         table.rows.iter().filter_map(|row| Some(language::width(row.machine.as_ref()?))).max().unwrap_or(0);
+    let letters =
+        table.reserved.filter(|_| table.known().is_none()).map_or(letters, |reserved| reserved.state_letters);
+    let rows = table.reserved.map_or(table.rows.len(), |reserved| reserved.rows as usize);
+    let has_values = table.reserved.map_or(table.is_about_values, |reserved| reserved.has_values);
 
     let class = classes!(
         table.matches.is_some().then_some("with-matches"),
         (12 < width).then_some("many"),
+        has_values.then_some("with-values"),
         table.is_about_values.then_some("about-values"),
-        (letters == 0).then_some("stateless")
+        (letters == 0 && !has_values).then_some("stateless")
     );
     let lines = |row: &Rc<Row>| {
         let log = keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone()));
-        [Some(log), steps::line_of_pointers(&table.pointers, row.server, &table.columns)]
+        let gap = |reserved: Reserved| {
+            let class = classes!("gap", reserved.pointed.contains(row.server).then_some("for-pointers"));
+            html! { <tr key={format!("gap-{}", row.server)} {class} aria-hidden="true"><td /></tr> }
+        };
+        let pointers = steps::line_of_pointers(&table.pointers, row.server, &table.columns);
+        [Some(log), pointers.or_else(|| table.reserved.map(gap))]
     };
-    let size = format!("--columns:{width};--rows:{};--letters:{letters}", table.rows.len());
+    let size = format!("--columns:{width};--rows:{rows};--letters:{letters}");
     // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     html! {

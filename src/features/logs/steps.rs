@@ -4,13 +4,15 @@ use player::Pointer;
 
 use super::columns::Column;
 use super::matches::{self, Matches};
-use super::pointers;
 use super::reasons::{self, Reason};
+use super::{plan, pointers};
 use crate::features::prelude::*;
+use crate::features::shared::plan::LogsPlan;
 
 struct Parts {
     pointers: fn(&Player) -> Vec<Pointer>,
     line_of_pointers: fn(&[Pointer], ServerId, &[Column]) -> Option<Html>,
+    columns: fn(&LogsPlan, u64) -> Option<Vec<Column>>,
     reason: fn(&Player) -> Option<Reason>,
     matches: fn(&Player, &[Column]) -> Option<Matches>,
 }
@@ -19,6 +21,7 @@ player::linked! {
     static PARTS: &'static Parts = &Parts {
         pointers: Player::pointers,
         line_of_pointers: pointers::line,
+        columns: plan::columns,
         reason: reasons::reason,
         matches: matches::matches,
     };
@@ -35,6 +38,10 @@ pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
 
 pub(super) fn line_of_pointers(pointers: &[Pointer], server: ServerId, columns: &[Column]) -> Option<Html> {
     (parts()?.line_of_pointers)(pointers, server, columns)
+}
+
+pub(super) fn columns(plan: &LogsPlan, last: u64) -> Option<Vec<Column>> {
+    (parts()?.columns)(plan, last)
 }
 
 pub(super) fn reason(player: &Player) -> Option<Reason> {

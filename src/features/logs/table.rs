@@ -12,12 +12,11 @@ use sim::Status;
 use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
 use super::copies::{Copies, copies, rival};
 use super::deleted::{Deletion, deleted_rows};
-use super::foot::foot_lines;
 use super::matches::Matches;
 use super::reasons::Reason;
 use super::roster::Roster;
 use super::sight::KnownLog;
-use super::steps::{matches, pointers, reason};
+use super::steps::{self, matches, pointers, reason};
 use super::{LogView, State, subject};
 use crate::features::prelude::*;
 
@@ -42,8 +41,8 @@ pub(crate) struct Table {
     pub(crate) matches: Option<Matches>,
     /// Whether the reader knows what a commit is, so that a legend helps.
     pub(crate) explains_commits: bool,
-    /// Whether a story has so many rows that its cluster needs the room of the heading on a phone.
-    pub(crate) is_crowded: bool,
+    /// In a lesson, the room that all its steps share.
+    pub(crate) reserved: Option<Reserved>,
     pub(crate) is_paused: bool,
     /// Whether a wide column has room for *entry 3*.
     pub(crate) has_long_headers: bool,
@@ -54,6 +53,17 @@ pub(crate) struct Table {
     pub(crate) pointers: Vec<Pointer>,
     /// Whether the step speaks of the values in the state machines.
     pub(crate) is_about_values: bool,
+}
+
+/// What the table keeps room for in all steps of a lesson.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Reserved {
+    pub(crate) rows: u32,
+    /// The servers that have a line of pointers in some step.
+    pub(crate) pointed: ServerSet,
+    pub(crate) state_letters: usize,
+    /// Whether some step speaks of the values in the state machines.
+    pub(crate) has_values: bool,
 }
 
 /// The log and the state machine of a server.
@@ -86,6 +96,8 @@ pub(crate) struct Row {
     pub(crate) named: Vec<u64>,
     /// The indexes in focus, in any log. Each has a frame.
     pub(crate) framed: Vec<u64>,
+    /// The last index whose column can be seen. A lesson keeps room for more, but empty cells would say that entries are to come.
+    pub(crate) shown: u64,
     /// Whether beginners see it, who don't know terms yet.
     pub(crate) is_plain: bool,
     /// Whether a cell without room for *term 1* says *t1*. In a lesson whose entries all have that term, it says nothing.
@@ -126,7 +138,7 @@ pub(super) const MAX_UNFOLDED: u64 = 14;
 
 /// Up to this width in narrow columns, a phone has room for tight columns with so many letters.
 const MAX_TIGHT: u64 = 12;
-const MAX_TIGHT_LETTERS: usize = 5;
+pub(super) const MAX_TIGHT_LETTERS: usize = 5;
 
 /// The narrow columns that fit beside the cluster on a phone, while the drawer is open.
 pub(super) const HALF_A_PHONE: u64 = 6;
@@ -179,7 +191,13 @@ impl Table {
             .max()
             .filter(|_| !has_tools || sight.is_some())
             .max(pointed().max());
-        let columns: Rc<[Column]> = columns(&logs, &wanted(&logs, &in_focus, reach, cx)).into();
+        let plan = cx.screen.plan_of_frame(player);
+        let wanted = wanted(&logs, &in_focus, reach, cx);
+        let used = logs.iter().map(|log| log.host.log().last_index().0).fold(reach.unwrap_or(0), u64::max);
+        let planned = plan.filter(|_| sight.is_none()).and_then(|plan| steps::columns(&plan.logs, used));
+        let columns: Rc<[Column]> = planned.unwrap_or_else(|| columns(&logs, &wanted)).into();
+        let shown = if plan.is_some() { used.max(MIN_COLUMNS) } else { u64::MAX };
+        let by_command = subject::by_command(&named, player);
         let framed: Vec<u64> =
             framed.into_iter().filter(|index| columns.iter().any(|column| column.has(*index))).collect();
 
@@ -203,7 +221,8 @@ impl Table {
                 needs_terms,
                 progress: progress(host),
                 is_named: named.servers.contains(host.id()),
-                named: own.map(|(_, index)| *index).collect(),
+                named: own.map(|(_, index)| *index).chain(by_command.iter().copied()).collect(),
+                shown,
                 framed: framed.clone(),
                 is_selected: player.selected_server() == Some(host.id()),
                 chosen: player.cell.filter(|cell| cell.server == host.id()),
@@ -219,7 +238,7 @@ impl Table {
         Table {
             rows: logs.iter().map(row).collect(),
             has_long_headers: cx.state.room >= HALF_A_PHONE,
-            deleted: deleted_rows(&cx.view),
+            deleted: deleted_rows(player),
             matches: if reason.is_none() && sight.is_none() { matches(player, &columns) } else { None },
             columns,
             pointers,
@@ -233,9 +252,12 @@ impl Table {
             count: sight.and_then(|sight| sight.count.clone()),
             reason,
             explains_commits: !hides_commits(player) && !is_plain && cx.screen.draws(Symbol::Commits, player),
-            is_crowded: 4 < logs.len() + foot_lines(&cx.view)
-                && detail == Detail::Logs
-                && player.names().are_given(),
+            reserved: plan.map(|plan| Reserved {
+                rows: plan.stage.servers.len().max(logs.len() as u32),
+                pointed: plan.logs.pointed,
+                state_letters: plan.logs.state_letters,
+                has_values: plan.logs.is_about_values,
+            }),
             is_paused: !player.is_moving(),
         }
     }
@@ -335,6 +357,7 @@ impl Row {
             is_named: false,
             named: Vec::new(),
             framed: Vec::new(),
+            shown: u64::MAX,
             is_plain: false,
             needs_terms: true,
             is_selected: false,
@@ -462,7 +485,7 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
 }
 
 /// Whether the cell of an entry has whole words in a scenario. They may be short in one language, but the columns are the same in all.
-fn has_long_words(entry: &raft::Entry) -> bool {
+pub(super) fn has_long_words(entry: &raft::Entry) -> bool {
     matches!(entry.command, raft::Command::Configure(_) | raft::Command::OpenSession(_))
 }
 

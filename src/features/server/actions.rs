@@ -1,6 +1,6 @@
 //! The actions on a server, for its menu and its card.
 
-use player::servers::membership_for;
+use player::servers::{all_servers, membership_for};
 use sim::ServerAction::{self, *};
 use web_sys::Element;
 
@@ -10,7 +10,7 @@ use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{field, icon};
 use crate::features::shared::request;
-use crate::features::{cluster, look, server};
+use crate::features::{cluster, look, server, stage};
 
 /// The groups behind *More*.
 const GROUPS: [&str; 5] =
@@ -44,10 +44,29 @@ pub(crate) fn common_actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <>
             { cx.buttons(commands, on) }
             { requests.into_iter().collect::<Html>() }
+            { for cuttable(cx, host.id()).iter().map(|other| link_button(cx, host.id(), other, on)) }
             if has_field {
                 { request::form(cx, Request, on.reform(|text| TypeRequest(text).into()), on) }
             }
         </>
+    }
+}
+
+/// In a task that needs a cut, the servers whose links a server's card can cut. Beside the logs on a phone, no link can be tapped.
+fn cuttable(cx: &ViewContext, id: ServerId) -> ServerSet {
+    let is_needed = cx.is_task_with(stage::Command::Cut) && !cx.player.has_own_buttons();
+    let is_offered =
+        is_needed && cx.screen.detail(cx.player) == Detail::Logs && !cx.is_locked(stage::Command::Cut);
+    if is_offered { all_servers(cx.player.world()).without(id) } else { ServerSet::EMPTY }
+}
+
+fn link_button(cx: &ViewContext, id: ServerId, other: ServerId, on: &Callback<Command>) -> Html {
+    let world = cx.player.world();
+    let (one, another) = (id.min(other), id.max(other));
+    let is_cut = world.link(id, other).cut || world.link(other, id).cut;
+    let label = if is_cut { tr!("Heal {one}–{another}") } else { tr!("Cut {one}–{another}") };
+    html! {
+        <button type="button" data-link-to={other.number().to_string()} onclick={click(stage::Command::ToggleLink(one, another), on)}>{ label }</button>
     }
 }
 
@@ -57,7 +76,8 @@ pub(crate) fn has_short_menu(cx: &ViewContext, id: ServerId) -> bool {
     let Some(host) = cx.player.world().host(id) else { return true };
     let requests = offers::buttons(cx, Some(id), &Callback::noop()).len();
     let (commands, has_field) = common_commands(cx, host, requests != 0);
-    cx.controls_of_task().is_none() || !has_field && commands.len() + requests <= MAX_BUTTONS
+    cx.controls_of_task().is_none()
+        || !has_field && commands.len() + requests + cuttable(cx, id).len() as usize <= MAX_BUTTONS
 }
 
 /// The common commands, and whether there is a field for a request. Beginners only crash and restart, and a task has what its

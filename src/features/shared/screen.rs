@@ -1,6 +1,7 @@
 //! The UI state that features share, and their queues of side effects and follow-up commands.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use experiment::{Feats, SessionError};
 use player::{Notice, Origin, Player, PlayerEvent, Scene};
@@ -8,9 +9,11 @@ use scenario::Symbol;
 
 use super::allowed::Allowed;
 use super::filter::Filter;
+use super::mode::Mode;
 use super::need::Need;
 use super::pace::SteadyPace;
 use super::panels::{Panel, Panels, ScenarioTab};
+use super::plan::Plan;
 use super::route::Route;
 use super::views::Views;
 use crate::effect::{Focus, SideEffect};
@@ -41,6 +44,8 @@ pub struct Screen {
     /// Which events are listed.
     pub(crate) filter: Filter,
 
+    /// The plan of the open scenario.
+    pub(crate) plan: Option<Rc<Plan>>,
     /// Steady playback, which the browser can continue by itself.
     pub(crate) pace: Option<SteadyPace>,
     /// The name of the open dialog, and the number of notices before it.
@@ -213,6 +218,12 @@ impl Screen {
         } else {
             Detail::Logs
         }
+    }
+
+    /// The plan of a lesson that has the frame to itself. The tools have a layout of their own.
+    pub(crate) fn plan_of_frame(&self, player: &Player) -> Option<&Plan> {
+        let is_led = matches!(self.mode(player), Mode::Lesson(_) | Mode::Trying);
+        self.plan.as_deref().filter(|_| is_led && self.detail(player) != Detail::Tools)
     }
 
     /// Whether the cluster is shown without terms.

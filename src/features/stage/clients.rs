@@ -13,17 +13,17 @@ use scenario::Subject;
 use sim::{Answer, Endpoint, Operation};
 
 use super::focus::StageFocus;
-use super::geometry::{ClientStyle, Layout, Plate, Trajectory, figure_of, fitted_line, usual_width};
+use super::geometry::{ClientStyle, Layout, Plate, TICKET, Trajectory, figure_of, fitted_line, usual_width};
 use super::inputs::StageInputs;
 use super::label::Anchor;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::{px, translate, vector};
+use crate::ui::point::{Vector, px, scale, translate, vector};
 
 pub(crate) use card::requests_card;
 pub(super) use harm::harm_labels;
-pub(super) use present::{announces_request, link_active, upcoming, with_clients};
+pub(super) use present::{announces_request, of_step, upcoming, with_clients};
 pub(super) use receipts::{YouButton, ask_again};
 
 /// The longest request that fits below a figure, in letters.
@@ -39,8 +39,6 @@ enum Outcome {
     Served,
     /// It was served, and the story has a name for what it got.
     Ticket,
-    /// Its entry is gone, or another client has since got the same.
-    VoidTicket,
     /// It was served, and the run has proven that wrong.
     Harmed,
 }
@@ -54,7 +52,6 @@ impl Outcome {
             Outcome::Refused => "refused",
             Outcome::Served => "served",
             Outcome::Ticket => "ticket",
-            Outcome::VoidTicket => "ticket void",
             Outcome::Harmed => "harmed",
         }
     }
@@ -65,7 +62,7 @@ impl Outcome {
             Outcome::Idle => "",
             Outcome::Waiting => " …",
             Outcome::Served | Outcome::Ticket => " ✓",
-            Outcome::Unanswered | Outcome::Refused | Outcome::Harmed | Outcome::VoidTicket => " ✕",
+            Outcome::Unanswered | Outcome::Refused | Outcome::Harmed => " ✕",
         }
     }
 }
@@ -75,6 +72,18 @@ fn named(names: Names<'_>) -> impl Iterator<Item = ClientId> {
         .0
         .names()
         .filter_map(|(subject, _)| if let Subject::Client(client) = subject { Some(client) } else { None })
+}
+
+/// The server that has sold a client its ticket. A client has one from an answer that the scenario has named, until another write of
+/// that client succeeds.
+pub(super) fn seller(client: ClientId, run: &Experiment) -> Option<ServerId> {
+    let success = |receipt: &Receipt| {
+        let (_, answer) =
+            receipt.answer.filter(|_| receipt.client == client && !receipt.operation.is_read())?;
+        (!is_refused(receipt.operation, answer)).then_some((receipt.server, answer))
+    };
+    let (server, answer) = run.chronicle().receipts().rev().find_map(success)?;
+    Names(run.scenario()).answer(answer).map(|_| server)
 }
 
 /// The clients with names, for screen readers. `live` says whether their results are announced.
@@ -164,7 +173,7 @@ pub(super) fn wires(
         if !waits
             || has_answer
             || is_aside
-            || !layout.has(Endpoint::Client(client))
+            || !layout.has_way(Endpoint::Client(client), Endpoint::Server(host.id()))
             || ends.contains(&(figure_of(client), host.id()))
         {
             return None;
@@ -253,7 +262,6 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     let is_harmed = harm::of(client, inputs.run).is_some();
     match outcome {
         Outcome::Idle if was_stood_in_for(client, inputs) => (outcome, String::new()),
-        Outcome::Ticket if is_harmed || has_lost_seat(client, inputs.player) => (Outcome::VoidTicket, words),
         Outcome::Served if is_harmed => (Outcome::Harmed, words.trim_end_matches(" ✓").to_owned() + " ✕"),
         Outcome::Served if asked.is_some_and(|asked| is_old_read(asked, inputs)) => {
             (Outcome::Idle, String::new())
@@ -290,16 +298,13 @@ fn is_old_read(asked: &Asked, inputs: StageInputs<'_>) -> bool {
 
 /// As much of a client as its place has room for.
 pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) -> Html {
-    /// The middles of the two lines below the portrait, in em.
-    const NAME: f64 = 0.75;
-    const STATUS: f64 = 2.15;
     /// The radius of a portrait that only has room beside the name, in em.
     const SMALL_FACE: f64 = 0.72;
     const MARGIN: f64 = 6.0;
     let names = inputs.player.names();
-    let style = layout.client_style;
+    let (style, place) = (layout.client_style, layout.client(client));
     let name = name(client, inputs);
-    let (outcome, words) = shown_status(client, layout.is_large(), inputs);
+    let (outcome, words) = shown_status(client, layout.is_large() || style == ClientStyle::Strip, inputs);
     // Those with names are in the list of `people`.
     let (_, spoken) = match write_of_start_page(inputs) {
         Some(_) => shown_status(client, true, inputs),
@@ -310,18 +315,25 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
         .then(|| tr!("{name}: {}", spoken) + &harm::in_words(client, inputs.run));
     let (role, hidden) = if label.is_some() { (Some("img"), None) } else { (None, Some("true")) };
 
-    let (room, below) = (layout.column.size.x - MARGIN, |em: f64| style.face() + em * layout.font_size);
-    let line = |class, words, em| fitted_line(class, words, below(em), layout.font_size, room);
+    let room = place.words.size.x - MARGIN;
+    let at = |point: Vector, part: Html| html! { <g transform={translate(point - place.face)}>{ part }</g> };
+    let line = |class, words, room| fitted_line(class, words, 0.0, layout.font_size, room);
     let (name, result) = match (style, outcome) {
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
-        (_, Outcome::Ticket | Outcome::VoidTicket) => (name, ticket(words, below(STATUS), room, layout)),
-        _ => (name, line("outcome", words, STATUS)),
+        // The shop draws the ticket, and has room for a status unless that is the ticket's place.
+        (ClientStyle::Shop(shop), _) if shop.is_tight && seller(client, inputs.run).is_some() => {
+            (name, Html::default())
+        }
+        (ClientStyle::Shop(_), Outcome::Ticket | Outcome::Idle) => (name, Html::default()),
+        (ClientStyle::Shop(shop), _) => (name, line("outcome", words, room.max(TICKET.x * shop.unit))),
+        (_, Outcome::Ticket) => (name, ticket(words, room, layout)),
+        _ => (name, line("outcome", words, room)),
     };
     let (index, small) = (named(names).position(|other| other == client), SMALL_FACE * layout.font_size);
     let width = usual_width(&name, layout.font_size) + small;
-    let name = line("name", name, NAME);
-    let person = if style.has_portrait() {
-        html! { <>{ portrait(index, style.face()) }{ name }</> }
+    let name = at(place.name, line("name", name, room));
+    let person = if place.radius > 0.0 {
+        html! { <>{ portrait(index, place.radius) }{ name }</> }
     } else if index.is_some() && width + 2.0 * small <= room {
         html! {
             <>
@@ -333,27 +345,18 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
         name
     };
     html! {
-        <g class={classes!("client", outcome.class())} transform={translate(layout.client(client))}
+        <g class={classes!("client", outcome.class())} transform={translate(place.face)}
             data-client={client.0.to_string()} {role} aria-hidden={hidden} aria-label={label}>
             { person }
-            { result }
+            { at(place.status, result) }
         </g>
     }
 }
 
-/// Whether the leader has given away what a client's ticket is for: its value is the name of another client.
-fn has_lost_seat(client: ClientId, player: &Player) -> bool {
-    let (world, names) = (player.world(), player.names());
-    let owner = || {
-        let key = names.key()?;
-        names.0.name_of(Subject::Value(key, world.host(world.leader()?)?.key_value().get(key)?))
-    };
-    let is_owner = |other| other != client && names.0.name_of(Subject::Client(other)) == owner();
-    !player.is_for_beginners() && named(names).any(is_owner)
-}
-
 /// A head and shoulders. The first two clients with names can be told apart by their heads.
 fn portrait(index: Option<usize>, radius: f64) -> Html {
+    /// The radius that the paths are drawn for.
+    const RADIUS: f64 = 29.0;
     const SHOULDERS: &str = "M-14.5 17a14.5 12 0 0 1 29 0z";
     let (behind, front) = match index {
         Some(0) => (
@@ -366,7 +369,7 @@ fn portrait(index: Option<usize>, radius: f64) -> Html {
     html! {
         <>
             <circle class="face" r={px(radius)} />
-            <g transform={format!("scale({})", px(radius / ClientStyle::Figure.face()))}>
+            <g transform={scale(radius / RADIUS)}>
                 <path d={format!("{SHOULDERS}{behind}")} />
                 <circle class="head" cy="-6" r="7" />
                 <path d={front} />
@@ -376,7 +379,7 @@ fn portrait(index: Option<usize>, radius: f64) -> Html {
 }
 
 /// A ticket with a notch on either side.
-fn ticket(words: String, y: f64, room: f64, layout: Layout) -> Html {
+fn ticket(words: String, room: f64, layout: Layout) -> Html {
     /// In em.
     const HEIGHT: f64 = 1.4;
     const NOTCH: f64 = 0.2;
@@ -387,5 +390,5 @@ fn ticket(words: String, y: f64, room: f64, layout: Layout) -> Html {
     let outline = format!(
         "M-{x} -{top}H{x}V-{notch}A1 1 0 0 0 {x} {notch}V{top}H-{x}V{notch}A1 1 0 0 0 -{x} -{notch}z"
     );
-    html! { <g transform={translate(vector(0.0, y))}><g class="stub"><path d={outline} />{ words }</g></g> }
+    html! { <g class="stub"><path d={outline} />{ words }</g> }
 }

@@ -49,8 +49,10 @@ commands! {
         Pick(ServerId);
         /// The picture has this width and height, in pixels.
         Resize(u32, u32) = IDLE;
-        /// The prerendered picture was drawn for this size. The cluster keeps that shape until its size changes, so that it doesn't jump.
-        KeepShape(u32, u32) = IDLE;
+        /// The same for a picture that has each server at the head of its log.
+        ResizeRows(u32, u32) = IDLE;
+        /// The prerendered picture was drawn for this size, and in rows or not. The cluster keeps that shape until its size changes, so that it doesn't jump.
+        KeepShape(u32, u32, bool) = IDLE;
         /// The inspector covers so many pixels at the left of the picture.
         Cover(u32) = IDLE;
         /// Cancel the tool and deselect the link.
@@ -140,7 +142,9 @@ impl CommandHandler<State> for Command {
             Command::Send => player.send(player.selected_server()),
             Command::Choose => state.tool = Some(Tool::Partition(ServerSet::EMPTY)),
             Command::Cut => state.tool = Some(Tool::Cut(None)),
-            Command::Resize(width, height) => {
+            Command::Resize(width, height) | Command::ResizeRows(width, height) => {
+                let was_in_rows =
+                    std::mem::replace(&mut state.is_in_rows, matches!(self, Command::ResizeRows(..)));
                 // A tap on the prerendered picture may have opened the drawer before the first measurement.
                 let fits = state.size.is_some_and(|kept| kept.0 <= width && kept.1 <= height);
                 // Enlarged to twice its size, a shape would have huge words and no room for them.
@@ -149,11 +153,15 @@ impl CommandHandler<State> for Command {
                 state.glides = false;
                 // Such a tap may also have led to another screen, which has nothing of the prerendered picture.
                 let is_same_screen = state.prerendered.take() == Some((player.scene, player.is_presenting));
-                if !(is_same_screen && fits && is_close) {
+                // The rows of the logs leave no choice of height.
+                let is_aligned = was_in_rows == state.is_in_rows
+                    && (!was_in_rows || state.size.is_some_and(|kept| kept.1 == height));
+                if !(is_same_screen && fits && is_close && is_aligned) {
                     state.size = state.measured;
                 }
             }
-            Command::KeepShape(width, height) => {
+            Command::KeepShape(width, height, is_in_rows) => {
+                state.is_in_rows = is_in_rows;
                 state.size = Some((width, height));
                 state.prerendered = Some((player.scene, player.is_presenting));
             }

@@ -31,8 +31,8 @@ impl Fact {
 }
 
 /// The height of the panel with its margin, in em.
-pub(super) fn height(facts: &[Fact]) -> f64 {
-    facts.len() as f64 * ROW + 2.5 * PADDING
+pub(super) fn height(rows: usize) -> f64 {
+    rows as f64 * ROW + 2.5 * PADDING
 }
 
 /// Where the panel is: at the bottom of the picture.
@@ -41,7 +41,7 @@ pub(super) fn area(facts: &[Fact], layout: Layout) -> Rect {
     let bars = if facts.iter().any(|fact| fact.span.is_some()) { MAX_BAR * em } else { 0.0 };
     let words = facts.iter().map(|fact| usual_width(&fact.words, em)).fold(0.0, f64::max);
     let width = (words + bars + 4.0 * PADDING * em).min(layout.view.size.x - 2.0);
-    let size = vector(width, (height(facts) - PADDING / 2.0) * em - 1.0);
+    let size = vector(width, (height(facts.len()) - PADDING / 2.0) * em - 1.0);
     Rect::new(vector(layout.view.center.x, layout.view.max().y - 1.0 - size.y / 2.0), size)
 }
 

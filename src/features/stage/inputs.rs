@@ -13,6 +13,7 @@ use super::messages::traffic::Traffic;
 use super::{State, Tool};
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
+use crate::features::shared::plan::{LogsPlan, StagePlan};
 use crate::platform::keyboard;
 
 /// How far a message travels that will be lost, in thousandths of its path.
@@ -82,6 +83,10 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) has_delays: bool,
     /// The region of each server, in a run of a plan.
     pub(crate) sites: &'a [String],
+    /// What all steps of the scenario need room for.
+    pub(crate) plan: Option<&'a StagePlan>,
+    /// The logs, if each server stands at the head of its own.
+    pub(crate) rows: Option<&'a LogsPlan>,
     /// The size of the picture in pixels, once the browser has measured it.
     pub(crate) size: Option<(u32, u32)>,
     /// How much the picture is enlarged at least, with its words.
@@ -174,6 +179,8 @@ impl<'a> StageInputs<'a> {
             has_timers: true,
             has_delays: true,
             sites: &[],
+            plan: None,
+            rows: None,
             size: None,
             min_zoom: if player.is_presenting { PRESENTED_ZOOM } else { 1.0 },
         }
@@ -207,7 +214,11 @@ impl<'a> StageInputs<'a> {
         let has_inspector = screen.has_inspector(player);
         let is_at_shown_solution = player.shows_solution() && player.is_at_step();
         let is_by_hand = player.is_hands_on_task() && !is_at_shown_solution;
-        let links = if matches!(state.tool, Some(Tool::Cut(_)))
+        let rows = screen.plan_of_frame(player).filter(|plan| state.is_in_rows && plan.has_logs());
+        let links = if rows.is_some() {
+            // The arcs lie too close together for a finger, so a server's card cuts its links.
+            LinkUse::None
+        } else if matches!(state.tool, Some(Tool::Cut(_)))
             || cx.view.is_task_with(super::Command::Cut) && !player.has_own_buttons()
         {
             LinkUse::Offered
@@ -252,6 +263,8 @@ impl<'a> StageInputs<'a> {
             has_timers: has_timers(player, screen) || sight.is_some(),
             has_delays: screen.draws(Symbol::Delays, player),
             sites: player.origin.regions(),
+            plan: screen.plan.as_ref().map(|plan| &plan.stage),
+            rows: rows.map(|plan| &plan.logs),
             size: state.size,
             ..base
         }

@@ -151,18 +151,17 @@ impl Label {
         plates
     }
 
-    fn draw(&self, plate: &Plate, at: Vector, rim_of: Option<ServerId>, em: f64) -> Html {
+    fn draw(&self, plate: &Plate, at: Vector, em: f64) -> Html {
         let class = classes!(
             "plate",
             "tag",
             self.tone.class(),
-            rim_of.map(|_| "on-rim"),
             self.counter.map(|counter| classes!("tally", term_class(counter.term)))
         );
         let dots =
             self.counter.filter(|_| plate.indent > 0.0).map(|counter| counter.draw(-plate.size.x / 2.0, em));
         // Screen readers get the same facts from the headline, the servers and the links.
-        html! { <g {class} data-rim-of={rim_of.map(|server| server.number().to_string())} transform={translate(at)} aria-hidden="true">{ plate.draw() }{ dots }</g> }
+        html! { <g {class} transform={translate(at)} aria-hidden="true">{ plate.draw() }{ dots }</g> }
     }
 }
 
@@ -197,8 +196,6 @@ enum Fit {
     Clear,
     /// It only covers no server and no other label.
     Tight,
-    /// It reaches over the rim of its own server, because the picture has no other room.
-    OnRim,
 }
 
 /// How much the sentence above a picture relies on its labels.
@@ -223,9 +220,10 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, space: &mut Space) -> 
         _ => (MAX_LABELS, MAX_DIFFERENT),
     };
     let fits = match (must_show, layout.shape) {
-        (false, _) => &[Fit::Clear][..],
-        (true, Shape::Ring) => &[Fit::Clear, Fit::Tight],
-        (true, _) => &[Fit::Clear, Fit::Tight, Fit::OnRim],
+        // The gaps between the logs are as high as a label.
+        (_, Shape::Column) => &[Fit::Tight][..],
+        (true, _) => &[Fit::Clear, Fit::Tight],
+        (false, _) => &[Fit::Clear],
     };
 
     let mut placed = Placed::default();
@@ -242,44 +240,60 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, space: &mut Space) -> 
             continue;
         }
         // One label explains all arrows that have the same words.
-        if let Anchor::Arrow { from, to } = label.anchor {
+        let way = label.anchor.way().filter(|[from, to]| layout.has_way(*from, *to));
+        if let (Anchor::Arrow { .. }, Some([from, to])) = (label.anchor, way) {
             placed.lines.push(arrow(label.tone.class(), layout.arrow(from, to)));
         }
-        if let Some([from, to]) = label.anchor.way().filter(|_| !must_show) {
+        if let Some([from, to]) = way.filter(|_| !must_show) {
             let head = Rect::new(layout.arrow(from, to).end, ARROWHEAD);
             crowded.reserve(head);
             space.reserve(head);
         }
         let plates =
             if is_full { Vec::new() } else { twin.map_or_else(|| label.plates(layout), |plate| vec![plate]) };
+        // An arc has no room for words. A request stands in the row of its receiver, and an answer in that of its sender.
+        let anchor = match way {
+            Some([_, Endpoint::Server(receiver)])
+                if layout.shape == Shape::Column && label.tone == Tone::Neutral =>
+            {
+                Anchor::Server(receiver)
+            }
+            _ => label.anchor,
+        };
         let found = fits.iter().find_map(|fit| {
-            plates.iter().find_map(|plate| {
-                Some((plate, *fit, find_room(label.anchor, plate.size, *fit, &mut crowded)?))
-            })
+            plates.iter().find_map(|plate| Some((plate, find_room(anchor, plate.size, *fit, &mut crowded)?)))
         });
-        let Some((plate, fit, (at, server))) = found else { continue };
+        let Some((plate, (at, server))) = found else { continue };
         different.extend(is_new.then(|| (&label.forms[0], plate.clone())));
-        if let (Anchor::Flight { id, .. }, None) = (label.anchor, server) {
+        if let (Anchor::Flight { id, .. }, None, Some(_)) = (label.anchor, server, way) {
             placed.flights.push((id, plate.clone()));
             continue;
         }
         let area = Rect::new(at, plate.size);
         space.reserve(area);
-        placed.labels.push(label.draw(plate, at, server.filter(|_| fit == Fit::OnRim), layout.font_size));
+        placed.labels.push(label.draw(plate, at, layout.font_size));
         // The label of a message that has no room on its link still points at the link, and not at the sender.
-        let link = label.anchor.way().map(|[from, to]| layout.arrow(from, to));
+        let link = way.map(|[from, to]| layout.arrow(from, to));
         if let (Anchor::Flight { .. }, Some(link)) = (label.anchor, link) {
             placed.lines.push(arrow(label.tone.class(), link));
         }
-        if let Some(server) = server {
-            let center = link.map_or_else(|| layout.position(server), |link| link.at(350));
-            let end = area.inflated(-layout.clearance()).nearest(center);
-            placed
-                .lines
-                .push(html! { <path class="pointer" d={Trajectory::between(center, end, 0.0).path()} /> });
-        }
+        placed.lines.extend(server.and_then(|server| pointer(server, link, area, layout)));
     }
     placed
+}
+
+/// The short line to a label from its server, or from its link. A label in the row of its server's log needs none.
+fn pointer(server: ServerId, link: Option<Trajectory>, area: Rect, layout: Layout) -> Option<Html> {
+    let position = layout.position(server);
+    let start = link.filter(|_| layout.shape != Shape::Column).map_or(position, |link| link.at(350));
+    let end = area.inflated(-layout.clearance()).nearest(start);
+    if layout.shape != Shape::Column {
+        return Some(html! { <path class="pointer" d={Trajectory::between(start, end, 0.0).path()} /> });
+    }
+    // It goes along the gap between two logs.
+    let corner = vector(layout.shape.clearance(), area.center.y);
+    let path = format!("M{start}L{corner}H{}", px(end.x));
+    (area.center.y != position.y).then(|| html! { <path class="pointer" d={path} /> })
 }
 
 /// Takes a place for a label. Returns its center, and the server that it stands beside.
@@ -293,7 +307,6 @@ fn find_room(
     let size = if fit == Fit::Clear { layout.with_clearance(size) } else { size };
     let at_server = |server, space: &mut Space| {
         let at = match fit {
-            Fit::OnRim => space.on_rim(server, size),
             Fit::Tight => space.beside(server, size),
             Fit::Clear => space.outside(server, size),
         };
@@ -304,20 +317,32 @@ fn find_room(
             anchor.servers().iter().find_map(|server| at_server(server, space))
         }
         Anchor::Client(client) => Some((space.beside_client(client, size)?, None)),
-        Anchor::Flight { from, to, .. } => {
+        Anchor::Flight { from, to, .. } if layout.has_way(from, to) => {
             space.on(layout.way(from, to), size).map(|at| (at, None)).or_else(|| match from {
                 // Its link is too short for words.
                 Endpoint::Server(sender) if fit != Fit::Clear => at_server(sender, space),
                 _ => None,
             })
         }
-        Anchor::Arrow { from, to } => {
-            space.on(layout.arrow(from, to), size).map(|at| (at, None)).or_else(|| match (from, to) {
+        Anchor::Arrow { from, to } | Anchor::Flight { from, to, .. } => {
+            let on_arrow = layout.has_way(from, to).then(|| space.on(layout.arrow(from, to), size)).flatten();
+            let at_client = |space: &mut Space| match (from, to) {
                 (Endpoint::Client(client), _) | (_, Endpoint::Client(client)) => {
-                    Some((space.beside_client(client, size)?, None))
+                    space.beside_client(client, size)
                 }
-                (Endpoint::Server(sender), _) => at_server(sender, space),
-            })
+                _ => None,
+            };
+            match on_arrow.or_else(|| at_client(space)) {
+                Some(at) => Some((at, None)),
+                None => {
+                    let server = if let Endpoint::Server(sender) = from {
+                        sender
+                    } else {
+                        anchor.servers().iter().next()?
+                    };
+                    at_server(server, space)
+                }
+            }
         }
     }
 }

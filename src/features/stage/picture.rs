@@ -5,9 +5,8 @@ use player::servers::all_servers;
 use player::sight::Sight;
 
 use super::clients;
-use super::facts;
-use super::focus::{self, StageFocus};
-use super::geometry::{Layout, Needs, Space, rectangle};
+use super::focus::StageFocus;
+use super::geometry::{Layout, Needs, Shape, Space, rectangle};
 use super::inputs::{Contents, StageInputs};
 use super::label::{self, Placed, Reliance};
 use super::messages::arrow::arrow;
@@ -18,13 +17,15 @@ use super::messages::message::{Look, MessageView, draw_message};
 use super::network::links::{self, LinksView};
 use super::network::pad::Pad;
 use super::network::{islands, sides};
+use super::planned;
 use super::servers::offers::{self, Offer};
 use super::servers::server::{self, ServerView};
-use super::servers::{plain, timers};
+use super::servers::timers;
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::pane::{Backdrop, Drawing};
+use crate::features::shared::plan::StagePlan;
 use crate::features::shared::timer_arc::{Left, Remaining, arc, lease};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 use crate::ui::{keyed, memo, moving, use_size};
@@ -46,9 +47,9 @@ pub(crate) struct Background {
     seen_by: Option<ServerId>,
     focus: StageFocus,
     placed: Placed,
-    /// The clients, the notes on links, and the facts below the cluster.
+    /// The clients, and the notes on links.
     notes: Html,
-    /// The wires of the clients, and the arrows of one-way cuts.
+    /// The shop and the facts of a lesson, the wires of the clients, and the arrows of one-way cuts.
     wires: Html,
     offers: Vec<Offer>,
     you: Option<clients::YouButton>,
@@ -94,86 +95,46 @@ const MAX_GRAY_DOTS: usize = 8;
 /// How far inside its leader's rim the arc of a lease runs.
 const LEASE_INSET: f64 = 3.0;
 
-/// The layout for the size of the picture, and for the sides of a split.
+/// The layout for the size of the picture. A scenario has one for all its steps. In free play, it follows the sides of a split.
 pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
-    layout_with_facts(inputs).0
-}
-
-/// The layout, and the panel of facts below the cluster with its area.
-fn layout_with_facts(inputs: StageInputs<'_>) -> (Layout, Option<FactsPanel>) {
     let (width, height) = inputs.size.unwrap_or(UNMEASURED);
     let pixels = vector(width.into(), height.into());
-    let with_facts = facts_code().and_then(|code| (code.fit)(inputs, pixels));
-    let (layout, facts) =
-        with_facts.map_or_else(|| (fitted(inputs, pixels), None), |(layout, facts)| (layout, Some(facts)));
+    if let Some((plan, code)) = inputs.plan.zip(planned_code()) {
+        return (code.layout)(plan, inputs, pixels);
+    }
     let sides =
         inputs.seated_by.map_or_else(|| player::servers::sides(inputs.run.world()), <[ServerSet]>::to_vec);
-    let is_lesson = inputs.player.lesson().is_some() && !inputs.player.is_free();
-    let layout = if is_lesson { layout.grouped_by(&sides) } else { layout.seated_by(&sides) };
-    (layout, facts)
+    fitted(inputs, pixels).seated_by(&sides)
 }
 
-/// The code for the panel of facts, which only a scenario needs.
+/// The code that only a scenario needs.
 #[derive(Clone, Copy)]
-struct FactsCode {
-    fit: fn(StageInputs<'_>, Vector) -> Option<(Layout, FactsPanel)>,
-    draw: fn(StageInputs<'_>, Layout) -> Option<FactsPanel>,
+struct PlannedCode {
+    layout: fn(&StagePlan, StageInputs<'_>, Vector) -> Layout,
+    scenery: fn(&mut Space, StageInputs<'_>) -> Html,
 }
-
-/// The area of the panel, and the panel.
-type FactsPanel = (Rect, Html);
 
 player::linked! {
-    static FACTS: FactsCode = FactsCode { fit: fitted_with_facts, draw: draw_facts };
-    fn facts_code();
-    /// Lets the picture show the durations and options that a step names.
-    pub(super) fn link_facts();
-}
-
-/// The panel at the bottom of a layout, if the step has facts.
-pub(super) fn facts_panel(inputs: StageInputs<'_>, layout: Layout) -> Option<FactsPanel> {
-    (facts_code()?.draw)(inputs, layout)
-}
-
-fn draw_facts(inputs: StageInputs<'_>, layout: Layout) -> Option<FactsPanel> {
-    let facts = focus::facts::of_step(inputs);
-    (!facts.is_empty()).then(|| (facts::area(&facts, layout), facts::draw(&facts, layout)))
-}
-
-/// None if the step has no facts, or if they would leave the cluster too little room.
-fn fitted_with_facts(inputs: StageInputs<'_>, pixels: Vector) -> Option<(Layout, FactsPanel)> {
-    const MIN_CLUSTER_PX: f64 = 70.0;
-    let facts = focus::facts::of_step(inputs);
-    if facts.is_empty() || inputs.inspector.is_some() {
-        return None;
-    }
-    let alone = fitted(inputs, pixels);
-    let panel_px = facts::height(&facts) * alone.font_size * pixels.x / alone.view.size.x;
-    if pixels.y - panel_px < MIN_CLUSTER_PX {
-        return None;
-    }
-    let layout = fitted(inputs, pixels - vector(0.0, panel_px)).with_room_below(panel_px / pixels.x);
-    Some((layout, draw_facts(inputs, layout)?))
+    static PLANNED: PlannedCode = PlannedCode { layout: planned::layout, scenery: planned::scenery };
+    fn planned_code();
+    /// Lets the picture follow the plan of a scenario.
+    pub(super) fn link_planned();
 }
 
 /// What the picture needs room for.
 pub(super) fn needs(inputs: StageInputs<'_>) -> Needs {
-    let player = inputs.player;
-    let has_values = |host| !plain::stored(host, inputs).is_empty();
-    let may_have_values = || match inputs.is_read() {
-        true => inputs.run.world().hosts().iter().any(has_values),
-        false => player.is_free() || player.expects_entries(),
-    };
+    let has_values = inputs.plan.is_none_or(|plan| plan.has_values);
+    let planned = inputs.plan.map_or(ServerSet::EMPTY, |plan| plan.servers);
     let needs = Needs {
         // Other labels come and go, and the servers must not move each time.
-        has_labels: inputs.contents == Contents::Cells && may_have_values() || !inputs.sites.is_empty(),
+        has_labels: inputs.contents == Contents::Cells && has_values || !inputs.sites.is_empty(),
         min_zoom: inputs.min_zoom,
-        ..Needs::of(all_servers(inputs.run.world()))
+        ..Needs::of(all_servers(inputs.run.world()).union(planned))
     };
     if inputs.has_clients { clients::with_clients(needs, inputs) } else { needs }
 }
 
-fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
+pub(super) fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
     let needs = needs(inputs);
     let Some(covered @ 1..) = inputs.inspector else { return needs.fit(pixels) };
     let keeps_clients =
@@ -190,26 +151,17 @@ fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
 
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
-    let (layout, facts) = layout_with_facts(inputs);
-    background_in(layout, facts, StageFocus::of(inputs), inputs)
+    background_in(layout(inputs), StageFocus::of(inputs), inputs)
 }
 
 /// The background in a given layout, and with a given focus.
-pub(super) fn background_in(
-    layout: Layout,
-    facts: Option<FactsPanel>,
-    focus: StageFocus,
-    inputs: StageInputs<'_>,
-) -> Rc<Background> {
+pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInputs<'_>) -> Rc<Background> {
     let sides = if inputs.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
     if let Some(area) = covered(layout, inputs) {
         space.reserve(area);
     }
-    let facts = facts.map(|(area, panel)| {
-        space.reserve(area);
-        panel
-    });
+    let scenery = inputs.plan.and(planned_code()).map(|code| (code.scenery)(&mut space, inputs));
     // What is placed last is the first to be left out.
     let servers = server::views(&mut space, focus.named, inputs);
     let partition = islands::view(&sides, &mut space, inputs);
@@ -235,8 +187,8 @@ pub(super) fn background_in(
         servers,
         focus,
         placed,
-        notes: html! { <><g>{ faults }</g><g>{ for figures }</g>{ facts }</> },
-        wires: html! { <>{ cuts }{ for wires }</> },
+        notes: html! { <><g>{ faults }</g><g>{ for figures }</g></> },
+        wires: html! { <>{ scenery.unwrap_or_default() }{ cuts }{ for wires }</> },
         offers,
         you,
         space,
@@ -281,6 +233,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     let background = &view.background;
     let layout = background.layout;
     let is_main = *is_main;
+    let is_column = layout.shape == Shape::Column;
     let timer = |&(id, left): &(ServerId, Left)| {
         let term =
             background.servers.iter().find(|server| server.id == id).map(|server| term_class(server.term));
@@ -311,12 +264,12 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
         html! { <g>{ for chosen.map(message) }</g> }
     };
     html! {
-        <div class={classes!("picture", background.cuts.then_some("cutting"), background.seen_by.map(|_| "as-known"))}
+        <div class={classes!("picture", background.cuts.then_some("cutting"), background.seen_by.map(|_| "as-known"), is_column.then_some("in-rows"))}
             data-glides={background.glides.then_some("")}>
             if !background.links.everywhere.is_empty() {
                 <p class="everywhere unseen">{ background.links.everywhere.clone() }</p>
             }
-            <svg viewBox={layout.view.to_string()} font-size={px(layout.font_size)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
+            <svg viewBox={layout.view.to_string()} preserveAspectRatio={is_column.then_some("xMinYMin")} font-size={px(layout.font_size)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
                 <g>{ for view.messages.iter().filter_map(arrow_of) }</g>
@@ -331,31 +284,48 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                 { memo(above, (background.clone(), on.clone())) }
             </svg>
             if is_main {
-                <SizeProbe on={on.clone()} is_cover=false /> }
-            if is_main && background.has_inspector { <SizeProbe on={on.clone()} is_cover=true /> }
+                <SizeProbe on={on.clone()} probe={Probe::Ring} />
+                <SizeProbe on={on.clone()} probe={Probe::Rows} />
+            }
+            if is_main && background.has_inspector { <SizeProbe on={on.clone()} probe={Probe::Cover} /> }
         </div>
     }
+}
+
+/// What a probe measures. The style sheet shows the probe for a ring or that for rows, and so chooses between them.
+#[derive(Clone, Copy, PartialEq)]
+enum Probe {
+    Ring,
+    Rows,
+    /// How much of the picture the inspector covers.
+    Cover,
 }
 
 #[derive(PartialEq, Properties)]
 struct SizeProbeProps {
     on: Callback<Command>,
-    is_cover: bool,
+    probe: Probe,
 }
 
-/// Reports the size of the picture, or how much of it the style sheet lets the inspector cover.
 #[component]
 fn SizeProbe(props: &SizeProbeProps) -> Html {
     let node = use_node_ref();
-    let on = props.on.clone();
-    let is_cover = props.is_cover;
+    let (on, probe) = (props.on.clone(), props.probe);
     use_size(&node, move |width, height| {
-        // An element without a width isn't reported, so the cover has one pixel more.
-        let command =
-            if is_cover { super::Command::Cover(width - 1) } else { super::Command::Resize(width, height) };
+        let command = match probe {
+            Probe::Ring => super::Command::Resize(width, height),
+            Probe::Rows => super::Command::ResizeRows(width, height),
+            // An element without a width isn't reported, so the cover has one pixel more.
+            Probe::Cover => super::Command::Cover(width - 1),
+        };
         on.emit(command.into());
     });
-    html! { <div class={if is_cover { "cover-probe" } else { "size-probe" }} ref={node} /> }
+    let class = match probe {
+        Probe::Ring => "size-probe",
+        Probe::Rows => "rows-probe",
+        Probe::Cover => "cover-probe",
+    };
+    html! { <div {class} ref={node} /> }
 }
 
 /// The element with the links. They are drawn below the servers, but read after them.

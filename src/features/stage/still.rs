@@ -7,12 +7,13 @@ use scenario::Symbol;
 use sim::Status;
 
 use super::focus::{self, StageFocus};
-use super::geometry::{Layout, Needs, figure_of};
+use super::geometry::figure_of;
 use super::inputs::{Contents, Routine, StageInputs};
 use super::network::tears;
-use super::picture::{background_in, facts_panel, needs, picture, view};
+use super::picture::{background_in, layout, picture, view};
+use super::planned;
 use crate::features::prelude::*;
-use crate::ui::point::vector;
+use crate::features::shared::plan::StagePlan;
 
 /// Two such pictures fit across a page.
 const WIDTH: u32 = 356;
@@ -28,86 +29,20 @@ pub(crate) struct StillStep {
 /// What any step of a figure needs room for. With that, each server has the same place in all of them.
 #[derive(Clone, Default)]
 pub(crate) struct StillPlaces {
-    needs: Option<Needs>,
+    plan: StagePlan,
     height: u32,
-    /// The height of the largest panel of facts, in pixels.
-    panel: f64,
-    /// The sides of each different split.
-    splits: Vec<Vec<ServerSet>>,
 }
 
 impl StillPlaces {
     /// Makes room for the player's picture.
-    pub(crate) fn include(&mut self, player: &Player, step: Option<&StillStep>) {
-        /// Between the panel and the cluster, in pixels.
-        const GAP: f64 = 6.0;
-        let highlight = Highlight::NOTHING;
-        let inputs = inputs(player, step, &highlight);
-        let own = needs(inputs);
-        self.needs = Some(self.needs.map_or(own, |others| joined(own, others)));
+    pub(crate) fn include(&mut self, player: &Player) {
+        planned::include(&mut self.plan, player);
         self.height = self.height.max(height(player));
-        let layout = own.fit(vector(WIDTH.into(), self.height.into()));
-        if let Some((area, _)) = facts_panel(inputs, layout) {
-            self.panel = self.panel.max(area.size.y * f64::from(WIDTH) / layout.view.size.x + GAP);
-        }
-        self.include_split(player.world());
     }
 
     /// Lets the servers of each side sit together, if earlier splits allow that.
     pub(crate) fn include_split(&mut self, world: &World) {
-        let sides = sides(world);
-        if !sides.is_empty() && !self.splits.contains(&sides) {
-            self.splits.push(sides);
-        }
-    }
-
-    fn layout(&self, inputs: StageInputs<'_>) -> Layout {
-        let own = needs(inputs);
-        let shared = self.needs.unwrap_or(own);
-        let pixels = vector(WIDTH.into(), f64::from(self.height) - self.panel);
-        let servers = shared.servers.union(own.servers);
-        let fitted = Needs { servers, clients: own.clients, ..shared }.fit(pixels);
-        let mut layout = fitted.with_room_below(self.panel / pixels.x).grouped_by(&self.groups(servers));
-        // New servers have the highest numbers, so the others keep their seats.
-        layout.servers = own.servers;
-        layout
-    }
-
-    /// The servers in groups, in an order around the ring in which a line can show each split, or at least the first two.
-    fn groups(&self, servers: ServerSet) -> Vec<ServerSet> {
-        let is_together = |side: &ServerSet| {
-            let inside: Vec<bool> = servers.iter().map(|server| side.contains(server)).collect();
-            inside.windows(2).filter(|pair| pair[0] != pair[1]).count() <= 2
-        };
-        if self.splits.iter().flatten().all(is_together) {
-            return Vec::new();
-        }
-        let mut groups = vec![servers];
-        for sides in &self.splits {
-            let mut finer = Vec::new();
-            for (index, group) in groups.iter().enumerate() {
-                let mut parts: Vec<ServerSet> = sides.iter().map(|side| side.intersection(*group)).collect();
-                parts.push(sides.iter().fold(*group, |rest, side| rest.difference(*side)));
-                // So the last part of one group is on the same side as the first part of the next.
-                if index % 2 == 1 {
-                    parts.reverse();
-                }
-                finer.extend(parts.into_iter().filter(|part| !part.is_empty()));
-            }
-            groups = finer;
-        }
-        groups
-    }
-}
-
-fn joined(one: Needs, other: Needs) -> Needs {
-    Needs {
-        servers: one.servers.union(other.servers),
-        has_column: one.has_column || other.has_column,
-        keeps_clients: one.keeps_clients || other.keeps_clients,
-        is_lesson: one.is_lesson || other.is_lesson,
-        has_labels: one.has_labels || other.has_labels,
-        ..one
+        planned::include_split(&mut self.plan, world);
     }
 }
 
@@ -165,12 +100,13 @@ pub(crate) fn still_cluster(
 ) -> (Html, (u32, u32), bool) {
     let highlight = Highlight::NOTHING;
     let size = (WIDTH, places.height);
-    let inputs = StageInputs { size: Some(size), ..inputs(player, step, &highlight) };
-    let layout = places.layout(inputs);
+    let plan = Some(&places.plan);
+    let inputs = StageInputs { size: Some(size), plan, ..inputs(player, step, &highlight) };
+    let layout = layout(inputs);
     let is_of_run = step.is_some_and(|step| step.sight.is_none());
     let of_key_moment = if is_of_run { focus::still::of_key_moment(inputs) } else { None };
     let focus = of_key_moment.unwrap_or_else(|| StageFocus::of(inputs));
-    let background = background_in(layout, facts_panel(inputs, layout), focus, inputs);
+    let background = background_in(layout, focus, inputs);
     let view = view(background, inputs).without_noise(is_told(player));
     (picture(&(view, false, Callback::noop())), size, tears::separate(&sides(player.world()), layout))
 }

@@ -109,7 +109,7 @@ fn a_seat_that_is_sold_twice_shows_two_tickets_and_no_technical_words() {
     page.screen.location.site = Some("/".to_owned());
     let shown = shown(&page);
     assert!(shown.contains("You did it"), "{shown}");
-    for word in ["on purpose", "Catch this bug", "Linearizability", "term", "client", "cas ", "0→"] {
+    for word in ["wrong on purpose", "Catch this bug", "Linearizability", "term", "client", "cas ", "0→"] {
         assert!(!shown.contains(word), "{word}: {shown}");
     }
 }

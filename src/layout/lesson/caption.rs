@@ -1,6 +1,7 @@
 //! What a lesson says: a sentence, a question, or the verdict on its answer.
 
 use player::{Prompt, Quiz, QuizStage, Verbosity};
+use scenario::{Line, QuizLine, Statement};
 
 use super::end::credit;
 use crate::features::lesson::question;
@@ -96,18 +97,24 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         || player.sentence().is_none()
         || phase == Phase::Solved
         || player.turning_point().is_some();
-    let (kind, text, is_new, context) = match words(cx, phase) {
-        Words::Sentence(text) => {
-            let before = step_before(player).filter(|before| has_room_for(player, phase, [before, &text]));
-            ("", sentence(cx, text), is_unread, before)
-        }
+    let words = words(cx, phase);
+    let earlier = earlier(player, &words);
+    let (kind, text, is_new, question) = match words {
+        Words::Sentence(text) => ("", sentence(cx, text), is_unread, None),
         Words::Event(text) => ("changing", sentence(cx, text), false, None),
-        Words::Question(quiz) => {
-            ("of-question", question::asked(&quiz), true, step::premise(player).map(lesson_line))
-        }
+        Words::Question(quiz) => ("of-question", question::asked(&quiz), true, None),
         Words::Verdict(quiz) => {
             ("", question::verdict(player, &quiz), true, Some(lesson_line(quiz.question.text.as_str())))
         }
+    };
+    // A screen reader has read both before.
+    let context = html! {
+        <>
+            { memo(draw_earlier, earlier) }
+            if let Some(question) = question {
+                <p class="answered" aria-hidden="true">{ memo(|text: &String| unmarked(text), question) }</p>
+            }
+        </>
     };
     let heard = if !is_plain(cx) {
         let is_narrated = player.can_undo()
@@ -125,29 +132,46 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     group(kind, context, text, live, html! { <>{ trace }{ heard }</> })
 }
 
-/// The step before the current sentence. A question is followed by its answer.
-fn step_before(player: &Player) -> Option<String> {
-    let line = step::line_before(player)?;
-    match line.statement.prose() {
-        Some(text) => Some(lesson_line(text.as_str())),
-        // Beginners read some verdicts below this sentence.
-        None if player.quiz().is_some() => None,
-        None => question::with_answer(&player.run.director().question_of(line.number)?),
+/// The steps before the one in the caption, the latest first. A question is followed by its answer.
+fn earlier(player: &Player, words: &Words) -> Vec<String> {
+    /// More than fit any screen.
+    const MAX_EARLIER: usize = 8;
+    let is_asked = matches!(words, Words::Question(_));
+    // Each caption of a figure stands alone, and a class gets only what its question needs.
+    if player.is_figure() || player.is_presenting {
+        return Vec::from_iter(step::premise(player).filter(|_| is_asked).map(lesson_line));
     }
+    let Some((here, _)) = player.sentence().and_then(|index| player.sentences().nth(index)) else {
+        return Vec::new();
+    };
+    let text = |line: &Line| match &line.statement {
+        Statement::Say(text) => Some(lesson_line(text.as_str())),
+        // Beginners read some verdicts below the sentence.
+        Statement::Quiz(QuizLine::Decide(_))
+            if player.quiz().is_none_or(|quiz| quiz.question.decision.0 != line.number) =>
+        {
+            question::with_answer(&player.run.director().question_of(line.number)?)
+        }
+        _ => None,
+    };
+    let mut earlier: Vec<String> =
+        player.stops().take_while(|line| line.number < here).filter_map(text).collect();
+    // The outcome of a task, or what happens in the cluster, has taken the place of the current sentence.
+    let is_replaced = matches!(words, Words::Sentence(text) | Words::Event(text) if *text != said(player));
+    earlier.extend((is_replaced && player.is_hands_on_task()).then(|| said(player)));
+    earlier.into_iter().rev().take(MAX_EARLIER).collect()
 }
 
-/// Whether a column has room for the step before, too. The style sheet leaves it out on small screens.
-fn has_room_for(player: &Player, phase: Phase, texts: [&str; 2]) -> bool {
-    /// About ten lines, and half as many above what to remember.
-    const MAX_WIDTH: usize = 600;
-    let room = match phase {
-        // Each caption of a figure stands alone.
-        _ if player.is_presenting || player.is_figure() || player.is_hands_on_task() => 0,
-        Phase::Reading => MAX_WIDTH,
-        Phase::Finished if player.student().is_none() => MAX_WIDTH / 2,
-        _ => 0,
-    };
-    texts.into_iter().map(language::width).sum::<usize>() <= room
+/// It is a reversed column, so that it is scrolled to its latest step. With the keyboard, *Back* leads to the others.
+#[expect(clippy::ptr_arg, reason = "`memo` passes the type that it has stored")]
+fn draw_earlier(texts: &Vec<String>) -> Html {
+    html! {
+        <div class="earlier" aria-hidden="true" tabindex="-1">
+            for (index, text) in texts.iter().enumerate() {
+                <p class={(index == 0).then_some("context")}>{ unmarked(text) }</p>
+            }
+        </div>
+    }
 }
 
 /// The caption while a beginner tries a question.
@@ -156,16 +180,14 @@ pub(super) fn of_trial(cx: &ViewContext) -> Html {
     let hint = tr!("Or click a server or a message in the picture.");
     let more =
         html! { <><p class="advice" aria-hidden="true">{ hint }</p>{ spoken(player, words.clone()) }</> };
-    group("changing", None, sentence(cx, words), "off", more)
+    group("changing", Html::default(), sentence(cx, words), "off", more)
 }
 
-/// The text is the name of its group, so that a screen reader reads it if the focus goes there. It has read the `context` before.
-fn group(kind: &'static str, context: Option<String>, text: Html, live: &'static str, more: Html) -> Html {
+/// The text is the name of its group, so that a screen reader reads it if the focus goes there.
+fn group(kind: &'static str, context: Html, text: Html, live: &'static str, more: Html) -> Html {
     html! {
         <div class={classes!("caption", kind)}>
-            if let Some(context) = context {
-                <p class="context" aria-hidden="true">{ memo(|text: &String| unmarked(text), context) }</p>
-            }
+            { context }
             <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
                 <div id="sentence" aria-live={live}>{ text }</div>
             </div>

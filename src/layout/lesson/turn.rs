@@ -13,7 +13,7 @@ use crate::features::{server, stage};
 use crate::words::unmarked;
 
 const CLICK: &str = translatable("Click or tap a server to see its actions.");
-const CUT: &str = translatable("Click or tap a link to cut it, or a server to see its actions.");
+const CUT: &str = translatable("Click or tap a server to see its actions, or to cut its links.");
 
 /// The turn in one phase.
 pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
@@ -35,7 +35,7 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
             let results = player.current_lesson().is_none().then(|| step::results(cx, on));
             (
                 html! { <>{ task::hint(player) }{ results }</> },
-                html! { <>{ flaws() }{ open_task(cx, on) }</> },
+                html! { <>{ open_task(cx, on) }{ flaws() }</> },
             )
         }
         Phase::Failed => (setback(task::broken_rule(player)), task::progress(player)),
@@ -106,17 +106,17 @@ fn refutation(player: &Player) -> Html {
     html! { <p class="known verdict-of-detour"><b>{ translated("Not quite. ") }</b>{ reply }</p> }
 }
 
-/// The goals of a task, how it stands, and what the reader solves it with.
+/// What the reader solves a task with, its goals, and how it stands.
 fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let class = classes!("moves", is_guided(cx.player).then_some("guided"));
     html! {
         <>
-            { task::progress(cx.player) }
-            <p class={classes!("state", (!cx.player.has_own_buttons()).then_some("changing"))}>{ state(cx) }</p>
             if has_toolbar(cx) {
                 { stage::toolbar(&cx.for_feature(), false, on) }
             }
             <div {class}>{ for server::offers::buttons(cx, None, on) }</div>
+            { task::progress(cx.player) }
+            <p class="state">{ state(cx) }</p>
         </>
     }
 }
@@ -143,7 +143,7 @@ fn state(cx: &ViewContext) -> String {
     } else if player.caption.shown().is_some() && player.has_changed_run() && !player.is_at_step() {
         caption::event(cx)
     } else if is_guided(player) {
-        tr!("Press the dark button to begin.")
+        String::new()
     } else {
         let advice = if cx.is_task_with(stage::Command::Cut) { CUT } else { CLICK };
         if timers_wait { with_timers(advice) } else { translated(advice).to_owned() }

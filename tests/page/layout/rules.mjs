@@ -5,13 +5,13 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const CARDS = ".popup, .card, .entry-card";
   /** Whichever of these is drawn is wholly in sight. */
   const WORDS =
-    ".sentence, .context, .asked, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk, .short-note, .inspector :is(.variables, .ruling, .two-sides)";
+    ".sentence, .asked, .answered, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk, .short-note, .inspector :is(.variables, .ruling, .two-sides)";
   /** These are drawn, too. Elsewhere a verdict or a question may take the sentence's place. */
   const WORDS_OF_MODE = {
     welcome: ".narration",
     playing: ".headline",
     reading: ".sentence",
-    asked: ".asked, .context",
+    asked: ".asked",
     answered: ".said-reply",
     refuted: ".verdict-of-detour",
     "off-course": ".known",
@@ -37,14 +37,11 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const MIN_CELL_BESIDE_DRAWER = 12;
   /** In a lower picture, links lie on each other. */
   const FLAT_RING = 280;
-  /** Beside its logs, the ring of a question has this height. */
-  const MIN_RING = 200;
-  /** The highest strip without anything in it, in a lesson on a phone. */
-  const MAX_BAND = 32;
-  const HALO = 7;
   /** The characters in a line of a lesson. A window from `LAPTOP` on has room for the least number, and for larger letters. */
-  const LINE = { least: 60, most: 75 };
+  const LINE = { least: 32, most: 75 };
   const LAPTOP = 1280;
+  /** Between a task's instruction and its buttons, in em. That is 16 pixels unless a large screen enlarges everything. */
+  const MAX_GAP_TO_BUTTONS = 16 / 15;
   /** From this width of the start page on: the ring's share of the window's height, and the gap to its sentence. */
   const LARGE_START = { width: 1900, ring: 0.55, gap: 100 };
 
@@ -128,8 +125,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
         if (!isBelow || (group.matches(".msg") && playground.state.playing)) continue;
         addBeyond(SLACK, (plate.matches("circle") ? depthInCircle : overlap)(line.box, box), `plate on text: ${name} on ${quote(line)}`);
       }
-      const isItsTag = (owner) => owner.contains(plate) || (group.dataset.rimOf && group.dataset.rimOf === owner.dataset.server);
-      for (const figure of figures.filter(({ owner }) => !isItsTag(owner))) {
+      for (const figure of figures) {
         const { x, y } = sight.middle(box);
         const center = { left: x, right: x, top: y, bottom: y };
         const depth = plate.matches("circle") ? depthInCircle(center, figure.box) + thickness(box) / 2 : depthInCircle(box, figure.box);
@@ -244,6 +240,15 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   // ── What is always in sight ──
 
+  /** Whether a lesson has too little room for its usual sizes: in a low frame, or with more than five servers. */
+  function isCrowded() {
+    const servers = one(".planned") && Number(getComputedStyle(one(".planned")).getPropertyValue("--rows"));
+    return Boolean(servers) && (playground.clientHeight < LOW_FRAME || 5 < servers);
+  }
+
+  /** The part of the window in which something has to be. A crowded lesson may scroll. */
+  const boundsOf = ({ now, reach }) => (isCrowded() ? reach : now);
+
   function requireBox(element, box, clip, name, mayCover = () => false) {
     addBeyond(sight.SLACK, sight.excess(box, clip), `out of sight: ${name}`);
     const covers = sight.coversOf(element, sight.common(box, clip)).filter((cover) => !mayCover(cover.element));
@@ -254,7 +259,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   function requireAll(elements, mayCover) {
     for (const element of elements) {
       const clip = sight.drawn.get(element);
-      if (clip) requireBox(element, sight.boxOf(element), clip.now, nameOf(element), mayCover);
+      if (clip) requireBox(element, sight.boxOf(element), boundsOf(clip), nameOf(element), mayCover);
       else add(`hidden: ${nameOf(element)}`);
     }
   }
@@ -264,10 +269,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   function wordsAreInSight() {
     const texts = textsIn(WORDS);
-    for (const { element, lines, now } of texts) {
+    for (const { element, lines, ...clip } of texts) {
       // In a lesson, a card has the place of the buttons and of the words among them.
       const mayCover = (cover) => cover.closest(CARDS) && element.closest(".turn, .way");
-      for (const line of lines) requireBox(element, line, now, nameOf(element.closest(WORDS)), mayCover);
+      for (const line of lines) requireBox(element, line, boundsOf(clip), nameOf(element.closest(WORDS)), mayCover);
     }
     if (replacesCaption()) return;
     for (const block of mode() in WORDS_OF_MODE ? all(WORDS_OF_MODE[mode()]) : []) {
@@ -292,21 +297,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     if (answers.slice(0, -1).some((answer) => answer.ariaDisabled === "true")) add("among the choices: the button that hands them in");
   }
 
-  /** Whether the picture of a question is too low for both the ring and the logs. */
-  function hasRoomForOneView() {
-    const logs = 100 + 24 * all(".logs tbody tr").length;
-    const height = Math.max(...all(".stage, .board").map((view) => view.clientHeight));
-    const isColumn = playground.clientWidth <= Math.max(560, playground.clientHeight);
-    return mode() === "asked" && isColumn && height < MIN_RING + logs;
-  }
-
   function logsAreInSight() {
-    const namesEntry = all(".context, .asked").some((words) => /\bentry \d/i.test(words.textContent));
-    const isAboutCluster = !namesEntry || (one(".about-both") && sight.shown(".plate.tag").length);
-    const mayGo = hasRoomForOneView() && isAboutCluster && sight.shown(".server .body").length;
-    const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length && !mayGo;
+    const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length;
     // A long log scrolls sideways, so its name and its last entry stand for its row.
-    const parts = ".logs [data-log] > :is(th, td.named, :nth-last-child(1 of .cell))";
+    const parts = `.logs [data-log] > :is(${one(".in-rows") ? "" : "th, "}td.named:not(.spare), :nth-last-child(1 of .cell))`;
     if (sight.shown(parts).length) requireAll(all(parts));
     else if (areNeeded) add("hidden: the logs");
   }
@@ -320,7 +314,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   function serversAreInSight() {
     const areNeeded = (mode() === "task" && !one(".offer, .moves button")) || sight.shown(".drawer").length;
-    const isTight = playground.clientHeight < LOW_FRAME || hasRoomForOneView();
+    const isTight = playground.clientHeight < LOW_FRAME && !one(".planned");
     const mayGo = !areNeeded && isTight && sight.shown(".logs [data-log], .desk").length;
     // Among the tools, the card of an entry or a message has to lie somewhere. A server's menu finds a place beside the servers.
     const mayCover = (cover) => cover.closest(CARDS) && !one(".server.selected, .with-inspector");
@@ -348,14 +342,11 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     requireAll(sight.shown(".tab-list [aria-selected=true]").filter((tab) => !panel.contains(tab)));
   }
 
-  /** What the step names is marked in the cluster and in the logs. */
+  /** The entries that the step names are marked in the logs. */
   function namesAreMarked() {
     const said = one(".sentence")?.textContent ?? "";
-    for (const [, number] of said.matchAll(/\bS(\d)\b/g)) {
-      if (one(`:is([data-server="${number}"], [data-log="${number}"]):not(.named)`)) add(`not marked: S${number}`);
-    }
     for (const [, index] of said.matchAll(/(?:\bentry|条目)\s(\d+)/gi)) {
-      const isThere = one(`.logs td:not(.snapshot)[data-index="${index}"]`);
+      const isThere = one(`.logs td:not(.snapshot, .spare)[data-index="${index}"]`);
       if (isThere && !one(`td.named:is(.snapshot, [data-index="${index}"])`)) add(`not marked: entry ${index}`);
     }
   }
@@ -365,7 +356,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   function textIsForReading() {
     const SAMPLE = "The leader sends each new entry to its followers, and waits until a majority has stored it.";
     const pen = new OffscreenCanvas(1, 1).getContext("2d");
-    for (const text of sight.shown(".caption :is(.sentence, .said-reply, .context), .known")) {
+    for (const text of sight.shown(".caption :is(.sentence, .said-reply), .known")) {
       const { fontSize, fontFamily, fontWeight } = getComputedStyle(text);
       const name = nameOf(text);
       if (fontWeight !== "400") add(`bold: ${name}`);
@@ -384,23 +375,25 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     }
   }
 
-  /** The ring can be stretched to fill the picture, but a single server can't. */
-  function noBandIsEmpty() {
-    const shapes = sight.shown(
-      "button, input, .dots, .flawed, .changing, .logs, .desk, .client, .plate, .island, .step-facts, .stage > :not(.pictures, .unseen)",
+  function buttonsFollowTheirInstruction() {
+    const [instruction] = sight.shown(".lesson");
+    const [first] = sight.shown(".turn :is(.tools, .moves)").filter((row) => row.querySelector("button"));
+    if (!instruction || !first) return;
+    const gap = sight.boxOf(first).top - sight.boxOf(instruction).bottom;
+    addBeyond(
+      0.5,
+      gap - parseFloat(getComputedStyle(one(".frame")).fontSize) * MAX_GAP_TO_BUTTONS,
+      "far from their instruction: the buttons",
     );
-    // The inside of a ring is for messages, and so is the room above a row. Each server keeps room for the outline that marks it.
-    const servers = sight.shown(".server .body").map(sight.boxOf);
-    const isRow = servers.length > 1 && servers.every(({ top }) => Math.abs(top - servers[0].top) < HALO);
-    const ring = {
-      top: isRow ? sight.boxOf(one(".picture")).top : Math.min(...servers.map(({ top }) => top - HALO)),
-      bottom: Math.max(...servers.map(({ bottom }) => bottom + HALO)),
-    };
-    const boxes = [...sight.texts.flatMap(({ lines }) => lines), ...shapes.map(sight.boxOf), ...(servers.length ? [ring] : [])];
-    let reached = sight.boxOf(one(".frame")).top;
-    for (const { top, bottom } of boxes.sort((one, other) => one.top - other.top)) {
-      addBeyond(sight.SLACK, top - reached - MAX_BAND, "empty band: higher than allowed");
-      reached = Math.max(reached, bottom);
+  }
+
+  /** In a small frame, each server stands at the head of its own log. */
+  function serversHeadTheirLogs() {
+    const isSmall = playground.clientWidth <= 560 || playground.clientHeight <= 520;
+    if (isSmall && one(".logs td.cell") && !one(".in-rows")) add("not in rows: the servers");
+    for (const row of one(".in-rows") ? sight.shown(".logs [data-log]") : []) {
+      const heights = [one(`[data-server="${row.dataset.log}"] .body`), row].map((part) => sight.middle(sight.boxOf(part)).y);
+      addBeyond(sight.SLACK, Math.abs(heights[0] - heights[1]), "not at the head of its log: a server");
     }
   }
 
@@ -432,8 +425,20 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     const [main] = ["asked", "task"].includes(mode()) ? [] : sight.shown(".forward :is(button, a)");
     // With a split, servers can swap their seats.
     const servers = by(".server .body", "seat");
+    const cells = sight.shown(".logs [data-log] > td:is(.cell, .none):not(.snapshot, .folded)");
+    const keyOf = (cell) => `${cell.parentElement.dataset.log} ${cell.dataset.index} of ${all(".logs thead th").length}`;
     return {
-      // The picture makes room for the next text of a lesson, for a new server, for the logs of free play, and for deleted entries.
+      // In a lesson, all of this keeps its place and its size from the first step to the last.
+      planned: one(".led:not(.with-tools, .with-inspector)") && {
+        // A learner is square, and takes the same room as a round voter.
+        "a server": by(".server .halo", "server"),
+        "a client": by(".client .face", "client"),
+        "a disk": by(".disk .case", "disk"),
+        "a row of the logs": by(".logs [data-log]", "log"),
+        // The columns fold if a log is longer than a lesson can show.
+        "a cell": new Map(one(".logs .folded") ? [] : cells.map((cell) => [keyOf(cell), sight.boxOf(cell)])),
+      },
+      // Elsewhere, the picture makes room for a text, for a new server, for the logs of free play, and for deleted entries.
       step: [
         one(".led") && [mode(), ...all(".caption:not(.changing) #sentence, .task-hint").map((words) => words.textContent)],
         Math.max(all(".server").length, all(".logs [data-log]").length),
@@ -460,6 +465,15 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     addBeyond(SLACK, Math.abs(now.height - before.height), "moves: the lower edge of the playground");
     if (before.main && now.main) addBeyond(SLACK, shift(before.main, now.main), "moves: the main button");
     if (before.back && now.back) addBeyond(SLACK, shift(before.back, now.back), "moves: the row of buttons");
+    for (const [name, boxes] of Object.entries((before.planned && now.planned) ?? {})) {
+      for (const [id, box] of boxes) {
+        const earlier = before.planned[name].get(id);
+        // A row is as wide as its columns.
+        const sides = name === "a row of the logs" ? ["top", "bottom", "left"] : ["top", "bottom", "left", "right"];
+        if (earlier)
+          addBeyond(SLACK, Math.max(...sides.map((side) => Math.abs(box[side] - earlier[side]))), `moves in its lesson: ${name}`);
+      }
+    }
     // The cluster makes room for the inspector, and returns afterwards.
     if (before.step !== now.step || one(".with-inspector")) return;
     for (const [kind, name] of Object.entries({ servers: "a server", rows: "a row of the logs", texts: "a text" })) {
@@ -472,7 +486,9 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   /** A place is remembered while its element is gone. */
   function remembered(before, now) {
     const kept = (kind) => (before.step === now.step ? new Map([...before[kind], ...now[kind]]) : now[kind]);
-    return { ...now, main: now.main ?? before.main, servers: kept("servers"), rows: kept("rows") };
+    const ever = ([name, boxes]) => [name, new Map([...(before.planned?.[name] ?? []), ...boxes])];
+    const planned = now.planned ? Object.fromEntries(Object.entries(now.planned).map(ever)) : before.planned;
+    return { ...now, planned, main: now.main ?? before.main, servers: kept("servers"), rows: kept("rows") };
   }
 
   function frameIsWhole() {
@@ -490,7 +506,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     // As a server knows them, the cluster and the logs mark only what its card is about.
     if (["reading", "asked"].includes(mode()) && !one(".as-known")) namesAreMarked();
     if (one(".led") && !screen.presents) textIsForReading();
-    if (one(".led") && screen.isPhone && !one(CARDS) && all(".server").length !== 1) noBandIsEmpty();
+    if (one(".planned") && mode() === "task") buttonsFollowTheirInstruction();
+    if (one(".planned")) serversHeadTheirLogs();
     if (mode() === "asked" && screen.presents) questionIsLargest();
     if (mode() === "welcome" && LARGE_START.width <= innerWidth) startPageFillsTheWindow();
   }
@@ -501,10 +518,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
    * `premise` is the sentence that has led to a question.
    */
   function measure({ before, onPage, subject, required, premise } = {}) {
-    // Between two steps, the cluster glides to its new size.
-    for (const glide of one(".picture > svg")?.getAnimations() ?? []) glide.finish();
     [sight, found] = [sightOf(root), new Map()];
-    minTarget = playground.clientHeight < LOW_FRAME ? SMALL_TARGET : screen.target;
+    minTarget = playground.clientHeight < LOW_FRAME || (isCrowded() && one(".in-rows")) ? SMALL_TARGET : screen.target;
     textIsWhole();
     nothingIsOverprinted();
     targetsCanBePressed();

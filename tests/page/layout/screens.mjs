@@ -15,22 +15,21 @@ export function screen(kind, width, height, more) {
 export const PHONE = { hasTouch: true, target: 44 };
 
 /**
- * With `hasDetails`, the tabs of Details are visited. With `hasAllMarks`, the picture shows what each sentence is about. With
- * `isPhone`, a lesson leaves no empty band.
+ * With `hasDetails`, the tabs of Details are visited. With `hasAllMarks`, the picture shows what each sentence is about.
  */
 export const SCREENS = [
   screen("embed", 358, 420, { isEmbedded: true, ...PHONE }),
   screen("embed", 680, 420, { isEmbedded: true, hasDetails: true }),
   screen("embed", 358, null, { isEmbedded: true, ...PHONE }),
   screen("embed", 680, null, { isEmbedded: true }),
-  screen("phone", 390, 664, { ...PHONE, isPhone: true, hasAllMarks: true, hasDetails: true }),
+  screen("phone", 390, 664, { ...PHONE, hasAllMarks: true, hasDetails: true }),
   screen("sideways", 844, 390, { ...PHONE }),
   screen("tablet", 820, 1180, { hasDetails: true }),
   screen("laptop", 1366, 650, { hasAllMarks: true }),
   screen("drawer", 1366, 650, { hasDrawer: true }),
   screen("desktop", 1920, 1080),
   screen("zoomed", 640, 400),
-  screen("Chinese", 390, 664, { ...PHONE, isPhone: true, folder: "zh/" }),
+  screen("Chinese", 390, 664, { ...PHONE, folder: "zh/" }),
   screen("Chinese", 1366, 650, { folder: "zh/" }),
   screen("presented", 1024, 768, { letters: 18, presents: true }),
   screen("presented", 1920, 1080, { letters: 18, presents: true }),

@@ -229,3 +229,15 @@ fn a_question_about_the_present_commits_hides_them_until_it_is_answered() {
     }
     assert_eq!(committed("decide S1 log"), [Some(true); 2]);
 }
+
+#[test]
+fn the_columns_that_a_lesson_keeps_for_later_entries_are_blank() {
+    let writes: String =
+        (1..=5).map(|value| format!("request C1 S1 set x {value}\nuntil C1 answered\n")).collect();
+    let text =
+        format!("servers 3\nelect S1\nask How many entries will S1 have?\n{writes}decide S1 log\nsay Five.");
+    let mut page = Page::new(&Options { text: Some(text), ..Options::default() }, 1, Vec::new());
+    page.player.skip_description();
+    let table = Table::new(&page.view_context().for_feature());
+    assert_eq!((table.columns.len(), table.rows[0].shown), (5, MIN_COLUMNS));
+}

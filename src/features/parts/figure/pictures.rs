@@ -44,7 +44,7 @@ impl Still {
     /// The player's moment, as the only picture of its figure.
     pub(super) fn alone(player: &Player) -> Still {
         let mut places = StillPlaces::default();
-        places.include(player, None);
+        places.include(player);
         Still::of(player, None, &places)
     }
 

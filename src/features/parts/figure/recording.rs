@@ -13,7 +13,7 @@ use sim::{Action, ServerAction, Status, TimedAction};
 use super::captions::Told;
 use super::pictures::Still;
 use crate::features::prelude::*;
-use crate::features::stage::still::{StillPlaces, StillStep};
+use crate::features::stage::still::StillPlaces;
 
 /// A figure replays its run from the start, so its readers would wait for seconds.
 const MAX_EVENTS: u64 = 300_000;
@@ -109,7 +109,7 @@ impl Recording {
         let is_lesson = reader.lesson().is_some();
         if is_lesson {
             play_scenario(&mut reader, &mut |reader| {
-                places.include(reader, None);
+                places.include(reader);
                 None
             })?;
         }
@@ -233,9 +233,8 @@ impl Recording {
 
     /// No server or client ever leaves the picture, so the last one needs the most room.
     fn find_places(&mut self) {
-        let step = StillStep { since: self.end, sight: None, has_clients: self.has_clients() };
         self.at(self.end);
-        self.places.include(&self.player, Some(&step));
+        self.places.include(&self.player);
     }
 
     fn find_outcomes(&mut self) -> Vec<Outcome> {

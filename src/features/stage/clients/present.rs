@@ -1,4 +1,4 @@
-//! Which clients the picture has. A lesson only has those that its step is about, so that the servers get the room.
+//! Which clients the picture has. A lesson leaves out those that only set its scene.
 
 use player::{Mention, Named, Target};
 use raft::ClientId;
@@ -10,28 +10,33 @@ use crate::features::prelude::*;
 use crate::features::stage::geometry::{ClientSet, Needs};
 use crate::features::stage::inputs::StageInputs;
 
-/// Adds the clients to what needs room. Where some have names, those are always there, and the others only set the scene up.
+/// Adds the clients to what needs room. Where some have names, the others only set the scene.
 pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     let player = inputs.player;
-    let is_lesson = player.sentences().next().is_some() && !player.is_figure() && !player.is_free();
     let mut clients = ClientSet::default();
     named(player.names()).for_each(|client| clients.insert(client));
-    if clients.len() > 0 {
-        return Needs { clients, has_column: true, keeps_clients: true, is_lesson, ..needs };
+    if clients.len() == 0 {
+        match inputs.plan.filter(|_| !inputs.has_tools && !player.is_trying()) {
+            Some(plan) => plan.clients.iter().for_each(|client| clients.insert(*client)),
+            None => clients = all(inputs),
+        }
     }
-    // In a task, the servers must not move when the reader sends a request.
-    let is_task = player.is_hands_on_task();
-    let clients = match active_clients() {
-        Some(active) if is_lesson && !is_task && !inputs.has_tools => active(inputs),
-        _ => all(inputs),
-    };
-    Needs {
-        clients,
-        has_column: is_task && player.solution().iter().any(is_request) || clients.len() > 0,
-        keeps_clients: !player.is_free() || inputs.is_figure_step,
-        is_lesson,
-        ..needs
+    let keeps_clients = !player.is_free() || inputs.is_figure_step;
+    Needs { clients, has_column: clients.len() > 0, keeps_clients, ..needs }
+}
+
+/// The clients that a step needs room for. In a task, that includes the one that sends the reader's requests.
+pub(crate) fn of_step(inputs: StageInputs<'_>) -> Vec<ClientId> {
+    let player = inputs.player;
+    let with_names: Vec<ClientId> = named(player.names()).collect();
+    if !with_names.is_empty() {
+        return with_names;
     }
+    let has_sentences = player.sentences().next().is_some() && !player.is_figure();
+    let step = player.named_by_latest_step();
+    let active = all(inputs).iter().filter(|client| !has_sentences || is_active(*client, &step, inputs));
+    let can_send = !player.has_own_buttons() && player.solution().iter().any(is_request);
+    active.chain(inputs.visitor.filter(|_| can_send)).collect()
 }
 
 fn is_request(line: &Line) -> bool {
@@ -56,23 +61,6 @@ pub(super) fn all(inputs: StageInputs<'_>) -> ClientSet {
     if world.setup().load_interval.is_some() {
         clients.insert(World::LOAD);
     }
-    clients
-}
-
-player::linked! {
-    static ACTIVE: fn(StageInputs<'_>) -> ClientSet = active;
-    fn active_clients();
-    /// Lets the picture leave out the clients that a step isn't about.
-    pub(crate) fn link_active();
-}
-
-fn active(inputs: StageInputs<'_>) -> ClientSet {
-    let named = inputs.player.named_by_latest_step();
-    let mut clients = ClientSet::default();
-    all(inputs)
-        .iter()
-        .filter(|client| is_active(*client, &named, inputs))
-        .for_each(|client| clients.insert(client));
     clients
 }
 

@@ -83,7 +83,7 @@ impl YouButton {
         let (onclick, onkeydown) = press_handlers(on, stage::Command::Compose.into(), false);
         html! {
             <g class="you-button" role="button" tabindex="0" data-control="you" aria-label={tr!("You: type a request") + &self.latest} {onclick} {onkeydown}>
-                { rectangle("hit", offers::target(layout.client_area(World::VISITOR), layout), layout.font_size) }
+                { rectangle("hit", offers::target(layout.client(World::VISITOR).area, layout), layout.font_size) }
             </g>
         }
     }

@@ -3,7 +3,8 @@
 
 use raft::ServerSet;
 
-use super::layout::{BODY, ClientSet, ClientStyle, GAP, Layout, MAX_SERVERS, Shape, plate_height};
+use super::clients::{ClientSet, ClientStyle};
+use super::layout::{BODY, GAP, Layout, MAX_SERVERS, Shape, plate_height};
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
 /// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
@@ -34,9 +35,6 @@ const MIN_RING_HEIGHT_PX: f64 = 150.0;
 const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
 /// The full size for up to three servers.
 const FULL_SIZE_OF_FEW_PX: Vector = vector(660.0, 480.0);
-/// A lesson's single server has no ring to fill the picture with, so it is enlarged from this size on.
-const SIZE_OF_ONE_PX: Vector = vector(250.0, 200.0);
-const MAX_ZOOM_OF_ONE: f64 = 1.5;
 /// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
 const MAX_FONT_PX: f64 = 14.0;
@@ -55,8 +53,6 @@ pub(crate) struct Needs {
     pub(crate) has_column: bool,
     /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
     pub(crate) keeps_clients: bool,
-    /// Whether the picture is that of a lesson. Its clients come and go, so the servers stay in the middle if there is room beside them.
-    pub(crate) is_lesson: bool,
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
     /// How much everything is enlarged at least.
@@ -83,15 +79,7 @@ impl Needs {
     /// Servers, and nothing else.
     pub(crate) fn of(servers: ServerSet) -> Needs {
         let clients = ClientSet::default();
-        Needs {
-            servers,
-            clients,
-            has_column: false,
-            keeps_clients: false,
-            is_lesson: false,
-            has_labels: false,
-            min_zoom: 1.0,
-        }
+        Needs { servers, clients, has_column: false, keeps_clients: false, has_labels: false, min_zoom: 1.0 }
     }
 
     /// The layout for a picture of this many pixels.
@@ -102,11 +90,7 @@ impl Needs {
         const MIN_RADII_ENLARGED: f64 = 10.5;
         let is_enlarged = 1.0 < self.min_zoom;
         let full = if self.servers.len() <= 3 { FULL_SIZE_OF_FEW_PX } else { FULL_SIZE_PX };
-        let mut zoom = (pixels.x / full.x).min(pixels.y / full.y).max(self.min_zoom);
-        if self.is_lesson && self.servers.len() == 1 {
-            zoom =
-                (pixels.x / SIZE_OF_ONE_PX.x).min(pixels.y / SIZE_OF_ONE_PX.y).min(MAX_ZOOM_OF_ONE).max(zoom);
-        }
+        let zoom = (pixels.x / full.x).min(pixels.y / full.y).max(self.min_zoom);
         // A hidden picture has no size.
         let pixels = vector(pixels.x.max(1.0), pixels.y.max(1.0)) / zoom;
         let alone = Needs { has_column: false, ..self };
@@ -153,7 +137,7 @@ impl Needs {
     }
 
     /// The sizes of a layout, with everything still at the origin.
-    fn scaled(self, shape: Shape, pixels: Vector, radius_px: f64) -> Layout {
+    pub(super) fn scaled(self, shape: Shape, pixels: Vector, radius_px: f64) -> Layout {
         let scale = radius_px / BODY;
         let growth = (radius_px - f64::from(PHONE_PX)).max(0.0) / f64::from(LARGE_PX - PHONE_PX);
         let font_size = (MIN_FONT_PX + growth * (MAX_FONT_PX - MIN_FONT_PX)) / scale;
@@ -177,8 +161,6 @@ impl Needs {
     /// The largest ring of this style, if the picture has room for one.
     fn ring(self, style: &RingStyle, pixels: Vector, radius_px: f64) -> Option<Layout> {
         const MAX_RADIUS: f64 = 300.0;
-        /// How much taller a lesson's ring can be on a phone, where it would otherwise leave empty bands above and below it.
-        const TALLER: f64 = 1.7;
         /// Between the island of a partition and the edge of the picture.
         const MARGIN: f64 = 7.0;
         let mut layout = self.scaled(style.shape, pixels, radius_px);
@@ -191,15 +173,10 @@ impl Needs {
         if room.x < 0.0 || room.y < 0.0 {
             return None;
         }
-        let tallness = if layout.is_phone && self.is_lesson { TALLER } else { 1.0 };
         let bounds = unit_ring(&mut layout.centers[..self.servers.len() as usize]);
         // One or two servers have no width, and `min` ignores the result of dividing by it.
-        let most = vector(
-            (room.x / bounds.size.x).min(MAX_RADIUS),
-            (room.y / bounds.size.y).min(MAX_RADIUS * tallness),
-        );
-        let radius =
-            vector(most.x.min(most.y * style.max_stretch), most.y.min(most.x * style.max_stretch * tallness));
+        let most = vector((room.x / bounds.size.x).min(MAX_RADIUS), (room.y / bounds.size.y).min(MAX_RADIUS));
+        let radius = vector(most.x.min(most.y * style.max_stretch), most.y.min(most.x * style.max_stretch));
         for center in &mut layout.centers {
             *center = vector(center.x * radius.x, center.y * radius.y);
         }
@@ -270,11 +247,8 @@ impl Needs {
         }
         let (column, font_size) = (layout.column.size.x, layout.font_size);
         let free = layout.view.size.x - width;
-        let stays_centered = self.is_lesson && free / 2.0 >= column;
-        let distance = (if stays_centered { free / 2.0 } else { free } - column).min(MAX_DISTANCE);
-        if !stays_centered {
-            layout.view.center.x = -(column + distance) / 2.0;
-        }
+        let distance = (free - column).min(MAX_DISTANCE);
+        layout.view.center.x = -(column + distance) / 2.0;
 
         let count = f64::from(self.clients.len().max(1));
         let most = layout.view.size.y / count;
@@ -285,7 +259,7 @@ impl Needs {
         let leftmost =
             layout.positions().iter().fold(ORIGIN, |best, at| if at.x < best.x - 1.0 { *at } else { best });
         let height = style.height(font_size);
-        let below_face = if style.has_portrait() { height / 2.0 - style.face() } else { 0.0 };
+        let below_face = if style == ClientStyle::Figure { height / 2.0 - style.face() } else { 0.0 };
         // The leftmost of three is in the bottom corner.
         let level = if layout.shape == Shape::Row { 0.0 } else { leftmost.y.min(layout.view.center.y) };
         let center = vector(-(width + column) / 2.0 - distance, level + below_face);
@@ -296,7 +270,7 @@ impl Needs {
 }
 
 /// Spreads points on a circle of radius 1, and returns their bounds. A single one stays in the middle.
-fn unit_ring(points: &mut [Vector]) -> Rect {
+pub(super) fn unit_ring(points: &mut [Vector]) -> Rect {
     if points.len() < 2 {
         return Rect::new(ORIGIN, ORIGIN);
     }

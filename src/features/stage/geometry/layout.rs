@@ -1,18 +1,15 @@
 //! The places of the servers and the clients, and the ways between them.
 
 use raft::{ClientId, ServerId, ServerSet};
-use sim::{Client, Endpoint, World};
+use sim::Endpoint;
 
+use super::clients::{ClientSet, ClientStyle, figure_of};
 use super::trajectory::Trajectory;
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
 pub(super) const MAX_SERVERS: usize = 9;
 /// The radius of a server in a tight ring or a row.
 pub(crate) const BODY: f64 = 40.0;
-/// The radius of a client's portrait.
-const FACE: f64 = 29.0;
-/// The height of a client's name and status, in em.
-const CLIENT_WORDS: f64 = 2.9;
 /// The least distance between two things that must not touch.
 pub(super) const GAP: f64 = 2.0;
 /// The height of a line on a plate, in em.
@@ -34,6 +31,8 @@ pub(crate) enum Shape {
     TightRing,
     /// From left to right, all of one size. Messages travel on arcs above them.
     Row,
+    /// From top to bottom, each at the head of its log. Messages travel on arcs at the left.
+    Column,
 }
 
 /// The circles around the center of a server.
@@ -45,11 +44,15 @@ pub(crate) struct Radii {
 }
 
 impl Shape {
+    pub(crate) fn is_ring(self) -> bool {
+        matches!(self, Shape::Ring | Shape::TightRing)
+    }
+
     /// The timer is the outline of the body.
     pub(crate) fn radii(self) -> Radii {
         match self {
             Shape::Ring => Radii { body: 46.5, timer: 48.6, halo: 53.0 },
-            Shape::TightRing | Shape::Row => Radii { body: BODY, timer: 42.0, halo: 45.0 },
+            Shape::TightRing | Shape::Row | Shape::Column => Radii { body: BODY, timer: 42.0, halo: 45.0 },
         }
     }
 
@@ -64,59 +67,7 @@ impl Shape {
     }
 }
 
-/// The figure that stands for a client. All one-shot clients are the visitor.
-pub(crate) fn figure_of(client: ClientId) -> ClientId {
-    if Client::is_one_shot(client) { World::VISITOR } else { client }
-}
-
-/// Some clients, with a bit for each number.
-#[derive(Clone, Copy, PartialEq, Default, Debug)]
-pub(crate) struct ClientSet(u16);
-
-impl ClientSet {
-    pub(crate) fn insert(&mut self, client: ClientId) {
-        self.0 |= 1_u16.checked_shl(figure_of(client).0).unwrap_or(0);
-    }
-
-    pub(crate) fn len(self) -> u32 {
-        self.0.count_ones()
-    }
-
-    pub(crate) fn iter(self) -> impl Iterator<Item = ClientId> {
-        (0..u16::BITS).filter(move |number| self.0 & 1 << number != 0).map(ClientId)
-    }
-}
-
-/// What is drawn of each client. It depends on the height that each has.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum ClientStyle {
-    /// A portrait, with the name and the status below it.
-    Figure,
-    /// The name and the status.
-    Words,
-    /// Only the name.
-    Name,
-}
-
-impl ClientStyle {
-    pub(crate) fn has_portrait(self) -> bool {
-        self == ClientStyle::Figure
-    }
-
-    /// The radius of the portrait.
-    pub(crate) fn face(self) -> f64 {
-        if self.has_portrait() { FACE } else { 0.0 }
-    }
-
-    pub(super) fn height(self, font_size: f64) -> f64 {
-        match self {
-            ClientStyle::Figure | ClientStyle::Words => 2.0 * self.face() + CLIENT_WORDS * font_size,
-            ClientStyle::Name => plate_height(font_size),
-        }
-    }
-}
-
-/// The servers, and a column of clients left of them, in a picture of a certain size.
+/// The servers and the clients, in a picture of a certain size.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Layout {
     pub(crate) shape: Shape,
@@ -158,7 +109,9 @@ impl Layout {
         const MAX_FONT_SIZE_OF_TWO: f64 = 26.0;
         match self.shape {
             Shape::Ring => 3,
-            Shape::TightRing | Shape::Row => 1 + usize::from(self.font_size < MAX_FONT_SIZE_OF_TWO),
+            Shape::TightRing | Shape::Row | Shape::Column => {
+                1 + usize::from(self.font_size < MAX_FONT_SIZE_OF_TWO)
+            }
         }
     }
 
@@ -192,12 +145,13 @@ impl Layout {
             // For a server in the middle, that is up.
             Shape::Ring | Shape::TightRing => (self.position(server) - vector(0.0, 1.0)).unit(),
             Shape::Row => vector(0.0, 1.0),
+            Shape::Column => vector(1.0, 0.0),
         }
     }
 
     /// Points along the links between neighbors, and along the spokes to the middle. A label outside the ring covers none of them.
     pub(crate) fn points_inside_ring(&self) -> Vec<Vector> {
-        let all = if self.shape == Shape::Row { &[] } else { self.positions() };
+        let all = if self.shape.is_ring() { self.positions() } else { &[] };
         let lines = (0..all.len()).flat_map(|index| {
             [all[(index + 1) % all.len()], ORIGIN].map(|to| Trajectory::between(all[index], to, 0.0))
         });
@@ -227,32 +181,18 @@ impl Layout {
         self.servers.difference(group).iter().map(room).fold(shore, f64::min).max(MIN_BAND)
     }
 
-    /// What a client takes up.
-    pub(crate) fn client_area(&self, client: ClientId) -> Rect {
-        let each = self.column.size.y / f64::from(self.clients.len().max(1));
-        let above = self.clients.iter().take_while(|other| *other < figure_of(client)).count() as f64;
-        let center = vector(self.column.center.x, self.column.min().y + (above + 0.5) * each);
-        Rect::new(center, vector(self.column.size.x, self.client_style.height(self.font_size)))
-    }
-
-    /// The part of that with its name and its status.
-    pub(crate) fn client_words(&self, client: ClientId) -> Rect {
-        let (Rect { center, size }, face) = (self.client_area(client), vector(0.0, self.client_style.face()));
-        Rect::new(center + face, size - face * 2.0)
-    }
-
-    /// The center of a client's portrait. Without one, this is the top of its words.
-    pub(crate) fn client(&self, client: ClientId) -> Vector {
-        let area = self.client_area(client);
-        vector(area.center.x, area.min().y + self.client_style.face())
-    }
-
     /// Whether a server or a client has a place.
     pub(crate) fn has(&self, end: Endpoint) -> bool {
         match end {
             Endpoint::Server(server) => self.servers.contains(server),
             Endpoint::Client(client) => self.clients.iter().any(|other| other == figure_of(client)),
         }
+    }
+
+    /// Whether a line can show this way. In a column, a client's line would cross the logs.
+    pub(crate) fn has_way(&self, from: Endpoint, to: Endpoint) -> bool {
+        let is_between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
+        self.has(from) && self.has(to) && (is_between_servers || self.shape != Shape::Column)
     }
 
     /// The path of a message.
@@ -273,8 +213,16 @@ impl Layout {
         /// An arc is no higher than this part of its width.
         const MAX_STEEPNESS: f64 = 0.45;
         let (from, to) = (self.position(from), self.position(to));
-        if self.shape != Shape::Row {
+        if self.shape.is_ring() {
             return Trajectory::between(from, to, BODY);
+        }
+        if self.shape == Shape::Column {
+            // The arc between the first server and the last takes all the room at the left.
+            let room = -self.view.min().x - BODY - 3.0 * GAP;
+            let longest = self.centers[0].distance(self.positions()[self.positions().len() - 1]).max(1.0);
+            let bulge = room * (0.35 + 0.65 * from.distance(to) / longest);
+            let left = vector(-BODY - GAP, 0.0);
+            return Trajectory::arc(from + left, to + left, vector(-bulge, 0.0));
         }
         let headroom = -self.view.min().y - BODY - GAP;
         // Words must fit on the highest arc, if they fit at all.
@@ -282,7 +230,7 @@ impl Layout {
         let (width, widest) = (from.distance(to), (-2.0 * self.centers[0].x).max(1.0));
         let rise = room * (MIN_RISE + (1.0 - MIN_RISE) * width / widest);
         let top = vector(0.0, -BODY - GAP);
-        Trajectory::arc(from + top, to + top, rise.min(MAX_STEEPNESS * width))
+        Trajectory::arc(from + top, to + top, vector(0.0, -rise.min(MAX_STEEPNESS * width)))
     }
 
     /// The way of a message, up to where the head of its arrow can be seen.
@@ -290,7 +238,7 @@ impl Layout {
         let way = self.way(from, to);
         match to {
             Endpoint::Server(server) => way.outside(self.position(server), self.shape.clearance()),
-            Endpoint::Client(_) => way.outside(way.end, self.client_style.face() + 2.0 * GAP),
+            Endpoint::Client(client) => way.outside(way.end, self.client(client).radius + 2.0 * GAP),
         }
     }
 
@@ -302,14 +250,11 @@ impl Layout {
 
     /// From a client to a server, past the other servers and clients, and within the picture.
     pub(crate) fn wire(&self, client: ClientId, server: ServerId) -> Trajectory {
-        let start = match self.client_style {
-            ClientStyle::Figure => self.client(client),
-            ClientStyle::Words | ClientStyle::Name => {
-                vector(self.column.max().x, self.client_area(client).center.y)
-            }
-        };
+        let place = self.client(client);
+        let start =
+            if place.radius > 0.0 { place.face } else { vector(self.column.max().x, place.area.center.y) };
         let (end, clearance) = (self.position(server), self.shape.clearance());
-        let own_words = self.client_words(client).inflated(-GAP);
+        let own_words = place.words.inflated(-GAP);
         Trajectory::around(start, end, |at| {
             let inside = self.view.size.y / 2.0 - (at.y - self.view.center.y).abs();
             // It would rather pass behind a server than leave the picture or cross its client's words.
@@ -318,7 +263,7 @@ impl Layout {
             }
             let others = self.positions().iter().filter(|other| **other != end);
             let neighbors = self.clients.iter().filter(|other| *other != figure_of(client));
-            let to_clients = neighbors.map(|other| self.client_area(other).distance(at));
+            let to_clients = neighbors.map(|other| self.client(other).area.distance(at));
             others.map(|other| at.distance(*other) - clearance).chain(to_clients).fold(inside, f64::min)
         })
     }

@@ -1,6 +1,6 @@
 //! Words on a plate: the one shape of messages, roles, tallies and all other labels in the picture.
 
-use super::layout::{Layout, PADDING, plate_height};
+use super::layout::{Layout, PADDING, Shape, plate_height};
 use crate::features::prelude::*;
 use crate::ui::point::{ORIGIN, Rect, Vector, px, translate, vector};
 
@@ -22,6 +22,16 @@ impl Plate {
         let words = words.into();
         let size = vector(max_width(&words).max(1.0) * font_size + 2.0 * PADDING.x, plate_height(font_size));
         Plate { words, size, indent: 0.0, font_size }
+    }
+
+    /// A cross without a box. Beside a column, there is only room for the sign itself.
+    pub(crate) fn cross(layout: Layout) -> Plate {
+        let plate = Plate::line("✕", layout);
+        if layout.shape == Shape::Column {
+            Plate { size: vector(0.8, 0.8) * layout.font_size, ..plate }
+        } else {
+            plate
+        }
     }
 
     pub(crate) fn indented(self, indent: f64) -> Plate {

@@ -11,7 +11,7 @@ impl Layout {
         if self.shape == Shape::Row { self } else { self.grouped_by(sides) }
     }
 
-    /// Seats the servers of each side together, also in a row. A lesson's sentence about two sides needs a picture with two sides.
+    /// Seats the servers of each side together, also in a row.
     pub(crate) fn grouped_by(mut self, sides: &[ServerSet]) -> Layout {
         let all: Vec<ServerId> = self.servers.iter().collect();
         let mut owners: Vec<ServerSet> = sides.iter().flat_map(|side| side.iter().map(|_| *side)).collect();

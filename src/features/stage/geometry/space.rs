@@ -1,7 +1,8 @@
 //! The room that is left in the picture. There is one way to place a label: list the places that suit it, the best first, and
 //! [`Space::place`] takes the first free one.
 
-use super::layout::{GAP, Layout};
+use super::clients::ClientPlace;
+use super::layout::{GAP, Layout, Shape};
 use super::trajectory::Trajectory;
 use crate::features::prelude::*;
 use crate::ui::point::{Rect, Vector, vector};
@@ -29,33 +30,26 @@ impl Space {
 
     pub(crate) fn new(layout: Layout) -> Space {
         let mut space = Space::without_clients(layout);
-        let face = 2.0 * layout.client_style.face();
         for client in layout.clients.iter() {
-            space.taken.push(layout.client_words(client));
-            if layout.client_style.has_portrait() {
-                space.taken.push(Rect::new(layout.client(client), vector(face, face)));
-            }
+            let place = layout.client(client);
+            space.taken.extend([place.words, Rect::new(place.face, vector(2.0, 2.0) * place.radius)]);
         }
         space
     }
 
-    /// Whether an area is within the picture, and covers nothing. It may lie on the server at `own`.
-    fn is_free(&self, area: Rect, own: Option<Vector>) -> bool {
+    /// Whether an area is within the picture, and covers nothing.
+    fn is_free(&self, area: Rect) -> bool {
         let clearance = self.layout.shape.clearance() - 1.0;
         self.layout.view.contains(area)
-            && self.layout.positions().iter().all(|at| clearance <= area.distance(*at) || Some(*at) == own)
+            && self.layout.positions().iter().all(|at| clearance <= area.distance(*at))
             && self.taken.iter().all(|other| !other.overlaps(area))
-    }
-
-    fn take_first(&mut self, places: &[Rect], own: Option<Vector>) -> Option<Vector> {
-        let area = *places.iter().find(|area| self.is_free(**area, own))?;
-        self.taken.push(area);
-        Some(area.center)
     }
 
     /// Takes the first of these places that is free, and returns its center.
     pub(crate) fn place(&mut self, places: &[Rect]) -> Option<Vector> {
-        self.take_first(places, None)
+        let area = *places.iter().find(|area| self.is_free(**area))?;
+        self.taken.push(area);
+        Some(area.center)
     }
 
     /// Keeps later labels off an area that something passes.
@@ -115,11 +109,14 @@ impl Space {
             && layout
                 .clients
                 .iter()
-                .all(|client| own < area.distance(layout.client(client)) - layout.client_style.face())
+                .all(|client| own < area.distance(layout.client(client).face) - layout.client(client).radius)
     }
 
     /// Takes the first free place beside a server.
     pub(crate) fn beside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
+        if self.layout.shape == Shape::Column {
+            return self.place(&self.layout.places_in_row(server, size));
+        }
         self.place(&self.around(server, size, Space::BESIDE, &|area| self.belongs_to(server, area)))
     }
 
@@ -131,33 +128,23 @@ impl Space {
         )
     }
 
-    /// Takes a place on the lower or the upper rim of a server.
-    pub(crate) fn on_rim(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
-        /// How far a tag reaches into its server. The words in there begin further in.
-        const OVERLAP: f64 = 9.0;
-        let center = self.layout.position(server);
-        let places = [1.0, -1.0].map(|side| {
-            let mut area = Rect::new(
-                center + vector(0.0, side * (self.layout.shape.radii().body - OVERLAP + size.y / 2.0)),
-                size,
-            );
-            area.center.x = area.moved_into(self.layout.view.inflated(-GAP)).center.x;
-            area
-        });
-        self.take_first(&places, Some(center))
-    }
-
     /// Takes a place below, above or beside a client.
     pub(crate) fn beside_client(&mut self, client: raft::ClientId, size: Vector) -> Option<Vector> {
         let layout = self.layout;
-        let own = layout.client_area(client);
+        let ClientPlace { area: own, face, radius, words, .. } = layout.client(client);
         let apart = (own.size + size) / 2.0 + vector(GAP, GAP);
-        let places = [
+        let beside_face = vector(radius + size.x / 2.0 + GAP, 0.0);
+        let mut places = [
             own.center + vector(0.0, apart.y),
             own.center - vector(0.0, apart.y),
-            layout.client(client) + vector(layout.client_style.face() + size.x / 2.0 + GAP, 0.0),
-            layout.client_words(client).center + vector(apart.x, 0.0),
+            face + beside_face,
+            words.center + vector(apart.x, 0.0),
+            face - beside_face,
         ];
+        // A strip has no room above and below.
+        if layout.shape == Shape::Column {
+            places.reverse();
+        }
         self.place(&places.map(|at| Rect::new(at, size).moved_into(layout.view.inflated(-1.0))))
     }
 
@@ -167,7 +154,7 @@ impl Space {
     pub(crate) fn along(&self, way: Trajectory, size: Vector, wanted: u64) -> Option<u64> {
         let around =
             (0..=1_000 / STEP).flat_map(|step| [wanted.wrapping_sub(step * STEP), wanted + step * STEP]);
-        around.filter(|part| *part <= 1_000).find(|part| self.is_free(Rect::new(way.at(*part), size), None))
+        around.filter(|part| *part <= 1_000).find(|part| self.is_free(Rect::new(way.at(*part), size)))
     }
 
     /// Takes the free place on a path that is nearest to the wanted one, and returns it in thousandths.
@@ -185,7 +172,7 @@ impl Space {
     /// The free stretch of a path around its middle, in thousandths.
     pub(crate) fn stretch(&self, way: Trajectory, size: Vector) -> Option<[u64; 2]> {
         let middle = self.along(way, size, 500)? / STEP;
-        let is_free = |step: &u64| self.is_free(Rect::new(way.at(step * STEP), size), None);
+        let is_free = |step: &u64| self.is_free(Rect::new(way.at(step * STEP), size));
         let ends = [
             (0..=middle).rev().take_while(is_free).last(),
             (middle..=1_000 / STEP).take_while(is_free).last(),

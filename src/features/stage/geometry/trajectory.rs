@@ -1,4 +1,4 @@
-//! The path of a message: straight in a ring, an arc above a row, and bent where a client's wire has to pass others.
+//! The path of a message: straight in a ring, an arc beside a row or a column, and bent where a client's wire has to pass others.
 
 use crate::ui::point::{Rect, Vector};
 
@@ -18,9 +18,13 @@ impl Trajectory {
         Trajectory { start: from + inset, end: to - inset, bend: 0.0 }
     }
 
-    /// An arc between two points at one height, whose middle is `rise` above them.
-    pub(crate) fn arc(start: Vector, end: Vector, rise: f64) -> Trajectory {
-        Trajectory { start, end, bend: if start == end { 0.0 } else { 2.0 * rise / (start.x - end.x) } }
+    /// An arc whose middle is moved by `bulge`, square to the straight line.
+    pub(crate) fn arc(start: Vector, end: Vector, bulge: Vector) -> Trajectory {
+        let straight = Trajectory { start, end, bend: 0.0 };
+        if start == end {
+            return straight;
+        }
+        Trajectory { bend: 2.0 * bulge.dot(straight.heading().turned()) / straight.length(), ..straight }
     }
 
     /// The path with the least bend that has enough `room` at each of its points, or else the roomiest.

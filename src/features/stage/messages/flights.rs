@@ -146,7 +146,7 @@ pub(crate) fn place(
     let layout = space.layout;
     let rank = |id: MessageId| labels.iter().position(|(labeled, _)| *labeled == id).unwrap_or(labels.len());
     let mut flights = visible(inputs);
-    flights.retain(|(_, flight)| layout.has(flight.packet.from()) && layout.has(flight.packet.to()));
+    flights.retain(|(_, flight)| layout.has_way(flight.packet.from(), flight.packet.to()));
     let mut placer = Placer { inputs, space, bare: Space::new(layout), glides: Vec::new() };
     let mut placed: Vec<(MessageView, Placement)> = Vec::new();
     // What stands still comes first, so that what moves can keep off it.

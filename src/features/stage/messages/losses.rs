@@ -82,9 +82,9 @@ pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView
     let fades = inputs.player.is_moving() && !inputs.player.is_at_step();
     let layout = space.layout;
     let place = |Loss { id, packet, reached, age }: Loss<'_>| {
-        let way = (layout.has(packet.from()) && layout.has(packet.to()))
-            .then(|| layout.way(packet.from(), packet.to()))?;
-        let plate = Plate::line("✕", layout);
+        let way =
+            layout.has_way(packet.from(), packet.to()).then(|| layout.way(packet.from(), packet.to()))?;
+        let plate = Plate::cross(layout);
         let at = way.at(space.take_along(way, plate.size, reached)?);
         Some(LossView { id, at, plate, age: if fades { age } else { 0 } })
     };

@@ -1,4 +1,5 @@
-//! A partition in the picture: an island around each group of connected servers. Single servers that are cut off need none.
+//! A partition in the picture: an island around each group of connected servers. Single servers that are cut off need none, and
+//! in a lesson the zigzag is enough.
 
 use super::sides::NetworkSide;
 use super::tears::{self, Tear};
@@ -41,7 +42,12 @@ pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs
     let groups: Vec<ServerSet> = sides.iter().map(|side| side.servers).collect();
     let tears = tears::between(&groups, layout);
     let buttons = if inputs.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };
-    let has_islands = layout.shape == Shape::Row || groups.iter().filter(|group| group.len() > 1).count() > 1;
+    let has_islands = match layout.shape {
+        Shape::Row => true,
+        Shape::Column => false,
+        _ if inputs.plan.is_some() => !tears::separate(&groups, layout),
+        _ => groups.iter().filter(|group| group.len() > 1).count() > 1,
+    };
     let draw_side = |side: &NetworkSide| {
         let shape = has_islands.then(|| draw(&island(layout, side.servers, &groups), layout));
         html! { <g class="island" role="img" aria-label={side.description(inputs)}>{ shape }</g> }

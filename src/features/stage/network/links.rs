@@ -11,7 +11,7 @@ use super::sides::NetworkSide;
 use crate::features::prelude::*;
 use crate::features::shared::{dial, quantity};
 use crate::features::stage;
-use crate::features::stage::geometry::{Layout, Plate, Shape, Space, Trajectory};
+use crate::features::stage::geometry::{Layout, Plate, Space, Trajectory};
 use crate::features::stage::inputs::{LinkUse, StageInputs, press_handlers};
 
 use crate::ui::point::Rect;
@@ -198,7 +198,7 @@ impl LinkView {
 /// The line between two servers. A click cuts or heals the link.
 pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Command>)) -> Html {
     let are_buttons = view.usage != LinkUse::None;
-    let draws_idle = layout.shape != Shape::Row && layout.servers.len() as usize <= MAX_WITH_ALL_LINKS;
+    let draws_idle = layout.shape.is_ring() && layout.servers.len() as usize <= MAX_WITH_ALL_LINKS;
     let (role, label) = are_buttons.then_some(("group", translated("Links"))).unzip();
     // Links through the middle of a large ring lie below, or they would cover all of a shorter one.
     let (long, short): (Vec<_>, Vec<_>) = view.links.iter().partition(|link| {
@@ -333,7 +333,7 @@ fn cut_cross(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Spa
     let others = view.links.iter().filter(|other| *other != link && !other.crosses_partition);
     let others: Vec<_> =
         others.map(|other| layout.link(other.directions[0].from, other.directions[0].to)).collect();
-    let plate = Plate::line("✕", layout);
+    let plate = Plate::cross(layout);
     let areas = PLACES.map(|part| Rect::new(way.at(part), plate.size));
     let clear: Vec<Rect> =
         areas.into_iter().filter(|area| others.iter().all(|other| other.avoids(*area, MARGIN))).collect();
@@ -342,6 +342,6 @@ fn cut_cross(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Spa
 
 /// A cross anywhere on a link.
 fn cross(way: Trajectory, space: &mut Space) -> Option<Html> {
-    let plate = Plate::line("✕", space.layout);
+    let plate = Plate::cross(space.layout);
     Some(plate.label("fault bare", space.on(way, plate.size)?))
 }

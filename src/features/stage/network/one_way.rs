@@ -27,12 +27,16 @@ fn stub(from: ServerId, to: ServerId, space: &Space) -> [Vector; 2] {
     /// In a ring: how far it goes, in thousandths of the link, and how far it is beside that.
     const LENGTH: u64 = 400;
     const ASIDE: f64 = 12.0;
-    /// In a row, both directions have one arc, so the cross stands below it: in the notch between two servers.
+    /// In a row or a column, both directions have one arc, so the cross stands in the notch between two servers.
     const NOTCH: Vector = vector(48.0, -37.0);
     let layout = space.layout;
     if layout.shape == Shape::Row {
         let sender = layout.position(from);
         return [sender, sender + vector(NOTCH.x.copysign(layout.position(to).x - sender.x), NOTCH.y)];
+    }
+    if layout.shape == Shape::Column {
+        let sender = layout.position(from);
+        return [sender, sender + vector(NOTCH.y, NOTCH.x.copysign(layout.position(to).y - sender.y))];
     }
     let way = layout.link(from, to).shifted(ASIDE);
     [way.start, way.at(space.along(way, vector(ARM, ARM) * 2.0, LENGTH).unwrap_or(LENGTH))]

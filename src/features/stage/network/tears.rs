@@ -7,8 +7,8 @@ use crate::features::stage::servers::offers::{self, Offer};
 use crate::ui::point::{Rect, Vector, points, vector};
 
 /// The length of a tooth, and how far it sticks out to either side.
-const TOOTH: f64 = 15.0;
-const SWING: f64 = 4.5;
+const TOOTH: f64 = 12.0;
+const SWING: f64 = 5.5;
 /// The distance from the edge of the picture.
 const MARGIN: f64 = 2.0;
 
@@ -44,18 +44,21 @@ impl Tear {
         Tear { group, corners }
     }
 
-    /// An arc between a single server and the middle of the ring.
-    fn around(server: ServerId, layout: Layout) -> Tear {
-        /// Cosine and sine of 8 degrees, and of the 64 degrees to either side.
-        const STEP: (f64, f64) = (0.990_268, 0.139_173);
-        const HALF: (f64, f64) = (0.438_371, -0.898_794);
-        let radius = layout.shape.clearance() + if layout.shape == Shape::Ring { 9.0 } else { 4.0 };
-        let first = (layout.away(server) * -radius).rotated(HALF);
-        let spokes = std::iter::successors(Some(first), |spoke| Some(spoke.rotated(STEP))).take(17);
-        Tear {
-            group: ServerSet::from_iter([server]),
-            corners: spokes.map(|spoke| layout.position(server) + spoke).collect(),
-        }
+    /// A straight zigzag across the links of a single server.
+    fn before(server: ServerId, all: &[ServerId], layout: Layout) -> Tear {
+        /// How far it goes on beyond the outermost links.
+        const OVERSHOOT: f64 = 42.0;
+        let seat = all.iter().position(|other| *other == server).unwrap_or(0);
+        let own = layout.position(server);
+        let [one, other] = [1, all.len() - 1].map(|step| layout.position(all[(seat + step) % all.len()]));
+        let middles = [one, other].map(|neighbor| own.towards(neighbor, 0.5));
+        let along = if one == other { (one - own).turned() } else { other - one }.unit();
+        // In a large ring, the neighbors are almost in one line with the server.
+        let inward = along.turned() * along.turned().dot(one - own).signum();
+        let deeper =
+            inward * (layout.shape.clearance() + 2.0 * SWING - (middles[0] - own).dot(inward)).max(0.0);
+        let line = [middles[0] - along * OVERSHOOT + deeper, middles[1] + along * OVERSHOOT + deeper];
+        Tear::along(&line, ServerSet::from_iter([server]), layout)
     }
 
     pub(super) fn draw(&self) -> Html {
@@ -69,16 +72,21 @@ pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
     let all = layout.in_order(layout.servers);
     let mut tears = Vec::new();
     for &group in groups.iter().filter(|group| Some(*group) != main) {
-        if layout.shape != Shape::Row {
+        if layout.shape.is_ring() {
             tears.extend(match group.iter().next() {
-                Some(server) if group.len() == 1 => Some(Tear::around(server, layout)),
+                Some(server) if group.len() == 1 => Some(Tear::before(server, &all, layout)),
                 _ => through_ring(group, &all, layout),
             });
             continue;
         }
         for pair in all.windows(2).filter(|pair| group.contains(pair[0]) != group.contains(pair[1])) {
-            let (x, reach) = (layout.link(pair[0], pair[1]).at(500).x, layout.shape.clearance() + TOOTH);
-            tears.push(Tear::along(&[vector(x, -reach), vector(x, reach + SWING)], group, layout));
+            let middle = layout.position(pair[0]).towards(layout.position(pair[1]), 0.5);
+            let reach = layout.shape.clearance() + TOOTH;
+            let line = match layout.shape {
+                Shape::Column => [layout.view.min().x, layout.view.max().x].map(|x| vector(x, middle.y)),
+                _ => [-reach, reach + SWING].map(|y| vector(middle.x, y)),
+            };
+            tears.push(Tear::along(&line, group, layout));
         }
     }
     tears

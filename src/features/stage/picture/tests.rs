@@ -3,10 +3,14 @@ use sim::ServerAction;
 
 use super::*;
 use crate::features::shared::options::Options;
+use crate::features::stage::focus;
+use crate::features::stage::servers::plain;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
 
 #[cfg(not(target_arch = "wasm32"))]
 mod course;
+#[cfg(not(target_arch = "wasm32"))]
+mod planned;
 #[cfg(not(target_arch = "wasm32"))]
 mod properties;
 #[cfg(not(target_arch = "wasm32"))]
@@ -308,18 +312,6 @@ fn the_votes_of_an_election_stay_until_the_next_step() {
 fn a_timer_is_drawn_in_free_play_and_once_a_lesson_says_so() {
     assert!(at_step("log-replication", 1).timers.is_empty());
     assert_eq!(view(&page("servers=3")).timers.len(), 3);
-}
-
-#[test]
-fn on_a_laptop_a_client_comes_and_goes_and_no_server_moves() {
-    let mut places = Vec::new();
-    each_step("read-index", |page, _| {
-        update(page, Command::Stage(stage::Command::Resize(700, 330)));
-        let layout = view(page).background.layout;
-        places.push((layout.clients.len(), layout.position(ServerId::new(2)) - layout.view.min()));
-    });
-    assert!(places[0].0 == 0 && places[1].0 > 0, "{places:?}");
-    assert!(places.iter().all(|(_, place)| *place == places[0].1), "{places:?}");
 }
 
 #[test]

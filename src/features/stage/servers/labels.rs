@@ -7,7 +7,7 @@ use super::description;
 use super::plain::{self, StoredValue};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
-use crate::features::stage::geometry::{Plate, Space};
+use crate::features::stage::geometry::{ClientStyle, Layout, Plate, Shape, Space};
 use crate::features::stage::inputs::{Contents, StageInputs};
 use crate::ui::point::{Vector, translate, vector};
 
@@ -15,15 +15,23 @@ use crate::ui::point::{Vector, translate, vector};
 pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     match inputs.contents {
         Contents::Term => remarks(host, space, inputs),
-        Contents::Cells => cells(host, space, inputs),
-        Contents::SafeValue => None,
+        Contents::Cells if space.layout.shape != Shape::Column && !has_disks(space.layout) => {
+            cells(host, space, inputs)
+        }
+        Contents::Cells | Contents::SafeValue => None,
     }
+}
+
+/// Whether the values are on the disks of a shop.
+pub(super) fn has_disks(layout: Layout) -> bool {
+    matches!(layout.client_style, ClientStyle::Shop(shop) if shop.disk_unit > 0.0)
 }
 
 /// Takes the usual place of a label, if possible clear of the widest halo, or else another one beside the server.
 fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
     let usual = [Space::BESIDE, 0.0].map(|gap| space.layout.label(server, size + vector(0.0, 2.0 * gap)));
-    let at = space.place(&usual).or_else(|| space.beside(server, size))?;
+    let usual = if space.layout.shape == Shape::Column { &[] } else { &usual[..] };
+    let at = space.place(usual).or_else(|| space.beside(server, size))?;
     Some(at - space.layout.position(server))
 }
 
@@ -33,10 +41,7 @@ fn remarks(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Ht
     (0..remarks.len()).rev().find_map(|last| {
         let words = remarks[..=last].join(translated(", "));
         let plate = Plate::line(&words, space.layout);
-        match place(host.id(), plate.size, space) {
-            Some(at) => Some(plate.label("notes", at)),
-            None => tag(host, words, space),
-        }
+        Some(plate.label("notes", place(host.id(), plate.size, space)?))
     })
 }
 
@@ -72,10 +77,10 @@ fn cell(value: &StoredValue, plate: &Plate, at: Vector, known: Option<LogIndex>)
     html! { <g {class} transform={translate(at)}>{ plate.draw() }</g> }
 }
 
-/// A word or two on its rim.
+/// A word or two beside it.
 pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html> {
     let plate = Plate::line(words, space.layout);
-    let at = space.on_rim(host.id(), plate.size)?;
+    let at = space.beside(host.id(), plate.size)?;
     Some(plate.label("role", at - space.layout.position(host.id())))
 }
 

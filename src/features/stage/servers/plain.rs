@@ -17,8 +17,8 @@ pub(crate) struct StoredValue {
     /// As in *x=7*.
     pub(crate) text: String,
     /// Without the key, if the value has a name.
-    pub(super) short: String,
-    pub(super) index: LogIndex,
+    pub(crate) short: String,
+    pub(crate) index: LogIndex,
     pub(crate) term: Term,
     /// How many servers have it.
     pub(crate) copies: u32,

@@ -72,23 +72,20 @@ pub(crate) fn view(
         inputs.has_chosen(id).then_some("chosen"),
         inputs.highlight.servers.contains(id).then_some("lit"),
         inputs.changed.is_some_and(|changed| changed.server(host)).then_some("changed"),
-        named.contains(id).then_some("named"),
         is_you.then_some("you"),
         host.is_paused().then_some("paused"),
         is_outside.then_some("outside"),
         knowledge.map(|_| "unheard"),
     );
     let (standing, radii) = (Standing::of(host, world), layout.shape.radii());
-    let mut words = Words::of(host, standing, lasting.is_some(), layout, inputs);
+    let mut words = Words::of(host, standing, lasting.is_some() || labels::has_disks(layout), layout, inputs);
     let is_spare = standing == Standing::NoMember && term == Term::ZERO;
     // It is the leader's view. That would mislead during a question, or beside an author's label about another server's view.
     let hides_removal = || {
         !named.contains(id) || inputs.player.waits_for_answer() || !inputs.player.named().callouts.is_empty()
     };
     let is_bystander = standing == Standing::NoMember && inputs.is_read() && hides_removal();
-    let tag = if is_you {
-        labels::tag(host, tr!("You"), space)
-    } else if is_viewer {
+    let tag = if is_viewer {
         labels::tag(host, tr!("its view"), space)
     } else if is_spare || is_silent || is_bystander {
         None
@@ -98,7 +95,9 @@ pub(crate) fn view(
     };
     if is_silent {
         words.fact = Some(tr!("silent"));
-    } else if is_you && tag.is_none() {
+    } else if is_you && layout.lines() >= 3 {
+        words.role = Some(tr!("You"));
+    } else if is_you {
         words.fact = Some(tr!("You"));
     } else if is_spare {
         words.role = None;

@@ -43,7 +43,7 @@ fn every_client_and_every_server_with_its_island_is_visible_and_touches_no_other
             assert!(layout.view.contains(Rect::new(*at, ORIGIN).inflated(reach)), "{case}");
             assert!(servers[..index].iter().all(|other| 2.0 * reach < other.distance(*at)), "{case}");
         }
-        let clients: Vec<Rect> = layout.clients.iter().map(|client| layout.client_area(client)).collect();
+        let clients: Vec<Rect> = layout.clients.iter().map(|client| layout.client(client).area).collect();
         for (index, area) in clients.iter().enumerate() {
             assert!(layout.view.contains(*area), "{case}");
             assert!(servers.iter().all(|at| reach < area.distance(*at)), "{case}");

@@ -42,13 +42,15 @@ fn drawn(page: &Page) -> Drawn {
         match (tag.split([' ', '>']).next().unwrap(), value("class").unwrap_or_default()) {
             ("g", class) => {
                 let moved = value("transform")
-                    .and_then(|all| all.strip_prefix("translate(")?.strip_suffix(')')?.split_once(' '));
+                    .and_then(|all| all.strip_prefix("translate(")?.split_once(')')?.0.split_once(' '));
                 groups.push((
                     origin + moved.map_or(ORIGIN, |(x, y)| vector(x.parse().unwrap(), y.parse().unwrap())),
                     class,
                 ));
             }
             ("/g", _) => _ = groups.pop(),
+            // The parts of the shop are enlarged, and the layout check measures them in the browser.
+            _ if groups.iter().any(|(_, class)| class.starts_with("ticket") || *class == "disk") => {}
             ("rect", "box") => {
                 // Coordinates are rounded.
                 let area = Rect::new(origin, vector(number("width"), number("height"))).inflated(-0.2);
@@ -85,8 +87,10 @@ fn fault_of_labels(drawn: &Drawn, clearance: f64, is_phone: bool, is_free: bool)
 
 /// Checks the picture in each size.
 fn check_sizes(page: &mut Page, moment: &str) {
-    let check = |(width, height)| {
-        update(page, Command::Stage(stage::Command::Resize(width, height)));
+    let has_rows = page.screen.plan.as_ref().is_some_and(|plan| plan.has_logs());
+    let check = |(width, height, is_in_rows)| {
+        let resize = if is_in_rows { stage::Command::ResizeRows } else { stage::Command::Resize };
+        update(page, Command::Stage(resize(width, height)));
         let case = format!("{moment}, {width}×{height}");
         let picture = drawn(page);
         let Drawn { plates, discs, font_sizes, .. } = &picture;
@@ -101,8 +105,7 @@ fn check_sizes(page: &mut Page, moment: &str) {
         for (index, (area, class)) in plates.iter().enumerate() {
             assert!(layout.view.contains(*area), "{case}: {class} is cut off");
             let covered = discs.iter().filter(|(center, radius)| area.distance(*center) < *radius).count();
-            let is_on_rim = class.starts_with("plate role") || class.contains("on-rim");
-            assert!(covered <= usize::from(is_on_rim), "{case}: {class} is on a server or a client");
+            assert_eq!(covered, 0, "{case}: {class} is on a server or a client");
             for (other, other_class) in &plates[..index] {
                 assert!(!area.overlaps(*other), "{case}: {class} is on {other_class}");
             }
@@ -111,7 +114,8 @@ fn check_sizes(page: &mut Page, moment: &str) {
             assert!(!(counts && page.player.waits_for_answer()), "{case}: {class} answers the question");
         }
     };
-    SIZES.into_iter().for_each(check);
+    let in_rows = has_rows.then_some((382, 380, true));
+    SIZES.into_iter().map(|(width, height)| (width, height, false)).chain(in_rows).for_each(check);
 }
 
 fn check_lesson(name: &str) {

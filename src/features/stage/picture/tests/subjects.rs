@@ -70,7 +70,9 @@ fn a_question_keeps_the_labels_of_its_premise() {
 fn each_focus_comment_of_a_lesson_follows_a_step() {
     for lesson in lessons::LESSONS {
         let lines: Vec<&str> = lesson.text().lines().map(str::trim).collect();
-        for pair in lines.windows(2).filter(|pair| pair[1].starts_with("# focus")) {
+        for pair in
+            lines.windows(2).filter(|pair| pair[1].starts_with("# focus") && pair[1] != "# focus shop")
+        {
             let is_after_step =
                 ["say ", "ask ", "decide", "# focus "].iter().any(|verb| pair[0].starts_with(verb));
             assert!(is_after_step, "{}: {}", lesson.name, pair[1]);

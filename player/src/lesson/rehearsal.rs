@@ -1,0 +1,54 @@
+//! A rehearsal plays the open scenario in a player of its own, so that the page can plan its layout for all steps at once.
+
+use experiment::Experiment;
+use scenario::Scenario;
+
+use crate::Player;
+use crate::reading::OpenScenario;
+
+/// A very long scenario must still open quickly, so its rehearsal ends after this many events or steps. Our lessons need far fewer.
+const MAX_EVENTS: u64 = 30_000;
+const MAX_STOPS: usize = 200;
+
+/// What is left of the limits.
+struct Budget {
+    events: u64,
+    stops: usize,
+}
+
+impl Player {
+    /// Calls `visit` at each step of the open scenario and at its end. That includes its solution, its detours and its replay.
+    pub fn rehearse(&self, visit: &mut dyn FnMut(&Player)) {
+        let Some(whole) = self.whole_scenario() else { return };
+        let scenario =
+            Scenario { setup: self.lesson_run().scenario().setup.clone(), ..Scenario::clone(whole) };
+        // A student's attempt would stop the rehearsal at the first open question.
+        let opened = self.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
+        let mut budget = Budget { events: MAX_EVENTS, stops: MAX_STOPS };
+        let mut understudy = Player::new(scenario.setup.clone());
+        understudy.begin_full_scenario(scenario, opened);
+        understudy.visit_stops(&mut budget, visit);
+        for aside in understudy.run.asides() {
+            if let Some(run) = Experiment::at_first_step(aside).filter(|_| budget.events > 0) {
+                understudy.run = run;
+                understudy.visit_stops(&mut budget, visit);
+            }
+        }
+    }
+
+    fn visit_stops(&mut self, budget: &mut Budget, visit: &mut dyn FnMut(&Player)) {
+        loop {
+            if let Some((first, last)) = self.first_stop_here().zip(self.last_stop()) {
+                for index in (first..=last).take(budget.stops) {
+                    budget.stops -= 1;
+                    self.select_stop(index);
+                    visit(self);
+                }
+            }
+            if self.is_over() || budget.events == 0 || budget.stops == 0 || !self.run.step() {
+                return visit(self);
+            }
+            budget.events -= 1;
+        }
+    }
+}

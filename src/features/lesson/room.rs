@@ -1,0 +1,62 @@
+//! How many lines the text of a lesson needs on a phone. The browser can't be asked: the answers must not be in the page before
+//! their time, and the prerendered picture is drawn without a browser. If a font is wider than this estimate, the text scrolls.
+
+use scenario::{AnswerKind, QuizQuestion, Scenario, Statement, Text};
+
+use super::question::has_long_choices;
+use crate::features::prelude::*;
+use crate::features::shared::plan::TextPlan;
+
+/// The letters in a line of a sentence, and of a question.
+const SENTENCE: usize = 41;
+const QUESTION: usize = 37;
+/// The height of a row of buttons, in lines.
+const BUTTONS: usize = 2;
+/// The buttons of a task that fit side by side.
+const BUTTONS_IN_A_ROW: usize = 3;
+
+pub(crate) fn text_plan(scenario: &Scenario) -> TextPlan {
+    let sentences = scenario.statements().filter_map(Statement::prose).map(|text| lines(text, SENTENCE));
+    let longest = sentences.max().unwrap_or(0);
+    let questions = scenario.questions().map(|question| with_answers(&question).max(with_verdict(&question)));
+    let needed = questions.chain([longest, of_task(scenario)]).max().unwrap_or(0);
+    // The last sentence has the summary below it, and a sentence can be the premise of a question.
+    TextPlan { needed, wanted: needed + longest }
+}
+
+fn lines(text: &Text, letters: usize) -> usize {
+    language::width(&lesson_line(text.as_str())).div_ceil(letters)
+}
+
+fn with_answers(question: &QuizQuestion) -> usize {
+    let rows = match question.kind {
+        AnswerKind::Choice if has_long_choices(question) => question.choices.len(),
+        AnswerKind::Choice => question.choices.len().div_ceil(BUTTONS_IN_A_ROW),
+        AnswerKind::Servers => 2,
+        _ => 1,
+    };
+    // The gaps between the rows add up to a line.
+    lines(&question.text, QUESTION) + BUTTONS * rows + rows.div_ceil(4)
+}
+
+/// The question, the verdict, the longest reply, and the button for more.
+fn with_verdict(question: &QuizQuestion) -> usize {
+    let replies =
+        question.replies.iter().map(|(.., reply)| reply).chain(&question.other_reply).chain(&question.reason);
+    let verdict = if has_long_choices(question) { 3 } else { 2 };
+    lines(&question.text, QUESTION)
+        + verdict
+        + replies.map(|reply| lines(reply, SENTENCE)).max().unwrap_or(0)
+        + 1
+}
+
+/// The instruction, the buttons and the goals.
+fn of_task(scenario: &Scenario) -> usize {
+    let before = || scenario.lines[..scenario.solution()].iter().map(|line| &line.statement);
+    let goals =
+        before().filter(|statement| matches!(statement, Statement::Goal(_) | Statement::Never(_))).count();
+    let instruction =
+        before().filter_map(Statement::prose).next_back().map_or(0, |text| lines(text, SENTENCE));
+    let rows = scenario.all_buttons().count().div_ceil(BUTTONS_IN_A_ROW).max(1);
+    if scenario.has_solution() { instruction + BUTTONS * rows + goals + 1 } else { 0 }
+}

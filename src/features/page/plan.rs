@@ -1,0 +1,33 @@
+//! Makes the [`Plan`] of the open scenario. The stage, the logs and the text each say what they need at every step of a rehearsal.
+
+use crate::features::prelude::*;
+use crate::features::shared::plan::{LogsPlan, Plan, StagePlan};
+use crate::features::{lesson, logs, stage};
+
+player::linked! {
+    static PLANNER: fn(&Player) -> Option<Plan> = make;
+    fn planner();
+    /// Lets the page plan the layout of a scenario.
+    pub(crate) fn link_planner();
+}
+
+/// Replaces the plan when another scenario has opened. While a beginner tries a question, the lesson's plan stays.
+pub(super) fn sync(player: &Player, screen: &mut Screen) {
+    let is_current = |plan: &Rc<Plan>| {
+        player.is_trying() || player.whole_scenario().is_some_and(|whole| Rc::ptr_eq(whole, &plan.scenario))
+    };
+    if !screen.plan.as_ref().is_some_and(is_current) {
+        screen.plan = planner().and_then(|make| make(player)).map(Rc::new);
+    }
+}
+
+fn make(player: &Player) -> Option<Plan> {
+    let scenario = player.whole_scenario().filter(|_| player.has_scenario())?.clone();
+    let (mut stage, mut logs) = (StagePlan::default(), LogsPlan::default());
+    player.rehearse(&mut |step| {
+        stage::include(&mut stage, step);
+        logs::include(&mut logs, step);
+    });
+    logs::choose_widths(&mut logs);
+    Some(Plan { text: lesson::text_plan(&scenario), desk: lesson::desk::kind(player), scenario, stage, logs })
+}

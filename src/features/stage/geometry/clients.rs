@@ -1,0 +1,120 @@
+//! The places of the clients: in a column beside the servers, in a strip below them, or around the seat of the shop.
+
+use raft::ClientId;
+use sim::{Client, World};
+
+use super::layout::{Layout, plate_height};
+use super::shop::Shop;
+use crate::ui::point::{Rect, Vector, vector};
+
+/// The radius of a client's portrait in a column.
+const FACE: f64 = 29.0;
+/// The height of a client's name and status, in em.
+const CLIENT_WORDS: f64 = 2.9;
+
+/// The figure that stands for a client. All one-shot clients are the visitor.
+pub(crate) fn figure_of(client: ClientId) -> ClientId {
+    if Client::is_one_shot(client) { World::VISITOR } else { client }
+}
+
+/// Some clients, with a bit for each number.
+#[derive(Clone, Copy, PartialEq, Default, Debug)]
+pub(crate) struct ClientSet(u16);
+
+impl ClientSet {
+    pub(crate) fn insert(&mut self, client: ClientId) {
+        self.0 |= 1_u16.checked_shl(figure_of(client).0).unwrap_or(0);
+    }
+
+    pub(crate) fn len(self) -> u32 {
+        self.0.count_ones()
+    }
+
+    pub(crate) fn iter(self) -> impl Iterator<Item = ClientId> {
+        (0..u16::BITS).filter(move |number| self.0 & 1 << number != 0).map(ClientId)
+    }
+}
+
+/// What is drawn of each client. In a column, it depends on the height that each has.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum ClientStyle {
+    /// A portrait, with the name and the status below it.
+    Figure,
+    /// The name and the status.
+    Words,
+    /// Only the name.
+    Name,
+    /// The clients stand side by side, each with the name and the status beside a small portrait.
+    Strip,
+    /// The clients are the buyers of a shop.
+    Shop(Shop),
+}
+
+impl ClientStyle {
+    /// The height of a client in a column.
+    pub(super) fn height(self, font_size: f64) -> f64 {
+        match self {
+            ClientStyle::Name => plate_height(font_size),
+            _ => 2.0 * self.face() + CLIENT_WORDS * font_size,
+        }
+    }
+
+    /// The radius of a portrait in a column.
+    pub(super) fn face(self) -> f64 {
+        if self == ClientStyle::Figure { FACE } else { 0.0 }
+    }
+}
+
+/// Where the parts of a client are.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct ClientPlace {
+    /// All that it takes up.
+    pub(crate) area: Rect,
+    /// The center of its portrait. Without one, this is the top of its words.
+    pub(crate) face: Vector,
+    /// The radius of its portrait, or 0.
+    pub(crate) radius: f64,
+    /// The room for its words.
+    pub(crate) words: Rect,
+    /// The middles of its name and its status.
+    pub(crate) name: Vector,
+    pub(crate) status: Vector,
+}
+
+impl Layout {
+    pub(crate) fn client(&self, client: ClientId) -> ClientPlace {
+        let em = self.font_size;
+        let rank = self.clients.iter().take_while(|other| *other < figure_of(client)).count();
+        let each = self.column.size / f64::from(self.clients.len().max(1));
+        let corner = self.column.min() + each * rank as f64;
+        match self.client_style {
+            ClientStyle::Shop(shop) => shop.buyers[rank.min(1)],
+            ClientStyle::Strip => {
+                let radius = 1.15 * em;
+                let face = vector(corner.x + radius, self.column.center.y);
+                let width = (each.x - 2.0 * radius).min(7.5 * em);
+                let words = Rect::new(face + vector(radius + width / 2.0, 0.0), vector(width, 2.4 * em));
+                let area =
+                    Rect::new(words.center - vector(radius, 0.0), words.size + vector(2.0 * radius, 0.0));
+                let line = vector(0.0, 0.62 * em);
+                ClientPlace {
+                    area,
+                    face,
+                    radius,
+                    words,
+                    name: words.center - line,
+                    status: words.center + line,
+                }
+            }
+            style => {
+                let size = vector(self.column.size.x, style.height(em));
+                let area = Rect::new(vector(self.column.center.x, corner.y + each.y / 2.0), size);
+                let radius = style.face();
+                let face = vector(area.center.x, area.min().y + radius);
+                let words = Rect::new(area.center + vector(0.0, radius), size - vector(0.0, 2.0 * radius));
+                let below = |lines: f64| face + vector(0.0, radius + lines * em);
+                ClientPlace { area, face, radius, words, name: below(0.75), status: below(2.15) }
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! A lesson in a small frame: each server stands at the head of its own log.
+//!
+//! The logs are a table below the picture. `www/styles/panels/planned.css` gives its rows the same places, from the same lengths.
+
+use super::clients::ClientStyle;
+use super::fit::Needs;
+use super::layout::{BODY, Layout, Shape, plate_height};
+use crate::features::prelude::*;
+use crate::ui::point::{Rect, Vector, vector};
+
+/// In pixels: the room above the first row for the indexes, and below the last one for its pointers.
+const HEAD_PX: f64 = 16.0;
+const TAIL_PX: f64 = 12.0;
+/// From the left edge: the centers of the servers, and the first cell.
+const SERVERS_PX: f64 = 55.0;
+const CELLS_PX: f64 = 88.0;
+const MAX_RADIUS_PX: f64 = 27.0;
+/// The cells leave room for a label between two rows.
+const GAP_PX: f64 = 27.0;
+const CELL_PX: (f64, f64) = (20.0, 44.0);
+
+impl Needs {
+    /// The servers from top to bottom, above a strip of so many pixels for the clients.
+    pub(crate) fn rows(self, pixels: Vector, strip_px: f64) -> Layout {
+        let pitch = (pixels.y - HEAD_PX - TAIL_PX - strip_px) / f64::from(self.servers.len().max(1));
+        let radius_px = (pitch / 2.0 - 2.0).clamp(1.0, MAX_RADIUS_PX);
+        let scale = radius_px / BODY;
+        let mut layout = self.scaled(Shape::Column, pixels, radius_px);
+        layout.view.center = (pixels / 2.0 - vector(SERVERS_PX, 0.0)) / scale;
+        for (row, center) in layout.centers.iter_mut().enumerate() {
+            center.y = (HEAD_PX + (row as f64 + 0.5) * pitch) / scale;
+        }
+        let strip = vector(pixels.x - 2.0 * (SERVERS_PX - MAX_RADIUS_PX), strip_px) / scale;
+        layout.column = Rect::new(vector(layout.view.center.x, layout.view.max().y - strip.y / 2.0), strip);
+        (layout.clients, layout.client_style) = (self.clients, ClientStyle::Strip);
+        layout
+    }
+}
+
+/// The height in pixels of a picture whose rows are `pitch` pixels apart, without the clients and the facts.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn height_of_rows(servers: u32, pitch: u32) -> u32 {
+    (HEAD_PX + TAIL_PX) as u32 + servers * pitch
+}
+
+impl Layout {
+    /// The units in a pixel of a column.
+    fn unit_of_rows(&self) -> f64 {
+        -self.view.min().x / SERVERS_PX
+    }
+
+    /// The distance between two rows.
+    pub(crate) fn pitch(&self) -> f64 {
+        self.centers[1].y - self.centers[0].y
+    }
+
+    /// The cells of a server's log, up to this part of the table's width.
+    pub(crate) fn cells(&self, server: ServerId, part: f64) -> Rect {
+        let unit = self.unit_of_rows();
+        let left = (CELLS_PX - SERVERS_PX) * unit;
+        let height = (self.pitch() / unit - GAP_PX).clamp(CELL_PX.0, CELL_PX.1) * unit;
+        let width = part * (self.view.max().x - left);
+        Rect::new(vector(left + width / 2.0, self.position(server).y), vector(width, height))
+    }
+
+    /// The line below a server's cells, which is free for labels unless the log has pointers.
+    pub(crate) fn below_cells(&self, server: ServerId) -> Rect {
+        let cells = self.cells(server, 1.0);
+        let size = vector(cells.size.x, plate_height(self.font_size));
+        Rect::new(cells.center + vector(0.0, (cells.size.y + size.y) / 2.0 + 1.0), size)
+    }
+
+    /// The places for a label of a server, from left to right: in its own row, below its cells, and above them.
+    pub(super) fn places_in_row(&self, server: ServerId, size: Vector) -> Vec<Rect> {
+        const STEPS: u32 = 16;
+        let cells = self.cells(server, 1.0);
+        let aside = (cells.size.y + size.y) / 2.0 + 1.0;
+        let step = (cells.size.x - size.x - 2.0) / f64::from(STEPS);
+        let place = |y: f64, index: u32| {
+            Rect::new(
+                vector(cells.min().x + size.x / 2.0 + f64::from(index) * step, cells.center.y + y),
+                size,
+            )
+        };
+        let in_row = (0..=STEPS).map(|index| place(0.0, index));
+        let in_gaps = (0..=STEPS).flat_map(|index| [aside, -aside].map(|y| place(y, index)));
+        in_row.chain(in_gaps).collect()
+    }
+}

@@ -1,0 +1,124 @@
+//! The stage of a scenario, which has one layout for all its steps. This code arrives with the lessons.
+
+use player::servers::{all_servers, sides};
+use scenario::Symbol;
+
+use super::geometry::{Layout, Needs, Shape, Space};
+use super::inputs::{Contents, StageInputs};
+use super::picture::{fitted, needs};
+use super::servers::plain;
+use super::{clients, facts, focus, shop};
+use crate::features::prelude::*;
+use crate::features::shared::plan::{LogsPlan, StagePlan};
+use crate::ui::point::{Rect, Vector, vector};
+
+/// Makes room for the player's picture.
+pub(crate) fn include(plan: &mut StagePlan, player: &Player) {
+    let inputs = StageInputs::at(player);
+    let world = player.world();
+    plan.servers = plan.servers.union(all_servers(world));
+    for client in clients::of_step(inputs) {
+        if !plan.clients.contains(&client) {
+            plan.clients.push(client);
+        }
+    }
+    let has_values = |host| !plain::stored(host, inputs).is_empty();
+    plan.has_values |=
+        world.hosts().iter().any(has_values) || player.is_hands_on_task() && player.expects_entries();
+    plan.has_shop = player.has_shop() && (1..=2).contains(&plan.clients.len());
+    plan.facts = plan.facts.max(focus::facts::of_step(inputs).len());
+    include_split(plan, world);
+}
+
+/// Lets the servers of each side sit together, if earlier splits allow that.
+pub(super) fn include_split(plan: &mut StagePlan, world: &World) {
+    let sides = sides(world);
+    if !sides.is_empty() && !plan.splits.contains(&sides) {
+        plan.splits.push(sides);
+    }
+}
+
+/// The layout for a picture of this many pixels, with room for the facts at its bottom.
+pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) -> Layout {
+    /// In a picture with less room for the cluster, the facts are left out.
+    const MIN_CLUSTER_PX: f64 = 70.0;
+    let needs = needs(inputs);
+    let with_facts = |facts_px: f64, fit: &dyn Fn(Vector) -> Layout| {
+        fit(pixels - vector(0.0, facts_px)).with_room_below(facts_px / pixels.x)
+    };
+    if inputs.rows.is_some() {
+        let rows = with_facts(plan.facts_px().into(), &|pixels| needs.rows(pixels, plan.clients_px().into()));
+        return if plan.has_shop { rows.with_shop_in_strip() } else { rows };
+    }
+    let ring = |pixels| {
+        let has_shop = plan.has_shop && inputs.inspector.is_none_or(|covered| covered == 0);
+        let shop = has_shop.then(|| needs.with_shop(pixels, inputs.contents == Contents::Cells));
+        shop.flatten().unwrap_or_else(|| fitted(inputs, pixels))
+    };
+    let alone = ring(pixels);
+    let facts_px = facts::height(plan.facts) * alone.font_size * pixels.x / alone.view.size.x;
+    let has_facts = plan.facts > 0 && pixels.y - facts_px >= MIN_CLUSTER_PX && inputs.inspector.is_none();
+    if has_facts { with_facts(facts_px, &ring) } else { alone }.grouped_by(&groups(plan, needs))
+}
+
+/// The servers in groups, in an order around the ring in which a line can show each split, or at least the first two.
+fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
+    let is_together = |side: &ServerSet| {
+        let inside: Vec<bool> = servers.iter().map(|server| side.contains(server)).collect();
+        inside.windows(2).filter(|pair| pair[0] != pair[1]).count() <= 2
+    };
+    if plan.splits.iter().flatten().all(is_together) {
+        return Vec::new();
+    }
+    let mut groups = vec![servers];
+    for sides in &plan.splits {
+        let mut finer = Vec::new();
+        for (index, group) in groups.iter().enumerate() {
+            let mut parts: Vec<ServerSet> = sides.iter().map(|side| side.intersection(*group)).collect();
+            parts.push(sides.iter().fold(*group, |rest, side| rest.difference(*side)));
+            // So the last part of one group is on the same side as the first part of the next.
+            if index % 2 == 1 {
+                parts.reverse();
+            }
+            finer.extend(parts.into_iter().filter(|part| !part.is_empty()));
+        }
+        groups = finer;
+    }
+    groups
+}
+
+/// Draws the shop and the facts, and keeps labels off them and off the logs.
+pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
+    if let Some(logs) = inputs.rows.filter(|_| space.layout.shape == Shape::Column) {
+        reserve_logs(logs, space, inputs);
+    }
+    let facts = focus::facts::of_step(inputs);
+    let area = facts::area(&facts, space.layout);
+    let has_facts = !facts.is_empty() && space.place(&[area]).is_some();
+    html! { <>{ shop::draw(space, inputs) }{ has_facts.then(|| facts::draw(&facts, space.layout)) }</> }
+}
+
+/// The table is below the picture, which can only work out how far each log reaches.
+fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
+    let (player, layout) = (inputs.player, space.layout);
+    let hosts = inputs.run.world().hosts();
+    let width_up_to = |index: u64| plan.widths.iter().take(index as usize).sum::<u64>() as f64;
+    let pointers = player.pointers();
+    let has_outgrown = hosts.iter().any(|host| (plan.widths.len() as u64) < host.log().last_index().0);
+    let has_desk = player.you().is_some() && player.waits_for_answer();
+    let is_full = has_outgrown || plan.is_about_values || inputs.sight.is_some();
+    for host in hosts {
+        let filled = width_up_to(host.log().last_index().0) / width_up_to(u64::MAX).max(1.0);
+        space.reserve(layout.cells(host.id(), if is_full { 1.0 } else { filled }));
+        let has_matches =
+            player.shows(Symbol::Matches) && hosts.last().is_some_and(|last| last.id() == host.id());
+        if has_matches || pointers.iter().any(|pointer| pointer.server == host.id()) {
+            space.reserve(layout.below_cells(host.id()).inflated(-2.0));
+        }
+    }
+    let Some(first) = hosts.first().map(|host| layout.cells(host.id(), 1.0)) else { return };
+    // The indexes stand above the first log, and a desk takes the place of all logs.
+    let bottom = if has_desk { layout.column.min().y } else { first.min().y };
+    let top = Rect::new(vector(first.center.x, layout.view.min().y), vector(first.size.x, 0.0));
+    space.reserve(top.joined(Rect::new(vector(first.center.x, bottom), top.size)));
+}
