@@ -2,7 +2,7 @@
 //!
 //! `Screen::mode` decides once where the visitor is, and the text, the buttons and the classes follow from that by exhaustive matches.
 //! The frame is one grid, and only its room chooses the arrangement: *Column*, *Spread*, *Compact* or *Thumbnail*
-//! (`www/styles/playground/frame.css`). In each step of a lesson, the text gets what it needs and the picture gets the rest.
+//! (`www/styles/playground/frame.css`). A lesson has one layout for all its steps (`www/styles/panels/planned.css`).
 //!
 //! Each step of each lesson fits a phone, a laptop, a projector and a course page, and the main button keeps its place.
 //! `tests/page/layout` checks this, because a fault in one of 500 steps isn't found by looking.

@@ -123,6 +123,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (has_desk, "with-desk"),
         (plan.is_some(), "planned"),
         (has_logs, "with-logs"),
+        (plan.is_some_and(|plan| plan.stage.has_shop), "with-shop"),
         (plan.is_some_and(|plan| !has_logs && plan.logs.foot_lines > 0 && !player.has_entry()), "only-foot"),
         (desk == Some(Desk::WithLog), "plans-desk"),
         (desk == Some(Desk::Brief), "plans-brief-desk"),

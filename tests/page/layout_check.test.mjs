@@ -57,7 +57,10 @@ test("in a lesson, the layout check finds each fault that can be seen, and no ot
     [".picture { translate: 4px }", /moves: a server, by 4 px/],
     [".sentence { translate: 0 5px }", /moves: a text, by 5 px/],
     [".sentence { font-weight: 700 }", /bold: sentence/],
-    [".sentence { max-width: 20em }", /line length: 4\d characters in sentence/],
+    [".sentence { max-width: 12em }", /line length: 2\d characters in sentence/],
+    [".server .halo { r: 60px }", /moves in its lesson: a server/],
+    [".client { translate: 0 3px }", /moves in its lesson: a client, by 3 px/],
+    [".logs table { --name: 5em }", /moves in its lesson: a cell/],
     [".sentence { max-width: none; width: 60em }", /line length: 1\d\d characters in sentence/],
     [".backward { translate: 0 -6px }", /moves: the row of buttons, by 6 px/],
     [".forward > * { translate: -6px }", /moves: the main button, by 6 px/],
@@ -74,17 +77,32 @@ test("in a lesson, the layout check finds each fault that can be seen, and no ot
   await assertFinds(page, [[".drawer .panel { translate: 0 100vh }", /out of sight: the tab's content/]]);
 });
 
-test("on a phone, the layout check finds an empty band and a question without its premise", async () => {
-  const { page } = await enter(site, screenNamed("phone 390x664"), { scenario: "log-figure-8" });
-  await assertFinds(page, [[".logs { display: none }", /empty band/]]);
+test("on a phone, the layout check finds a server beside the wrong log, and buttons that are far from their task", async () => {
+  const { page } = await enter(site, screenNamed("phone 390x664"), { scenario: "story-5-log" });
   await page.evaluate(async () => {
-    while (window.layoutCheck.mode() !== "asked") await window.layoutCheck.step();
+    while (window.layoutCheck.mode() !== "task") await window.layoutCheck.step();
     await window.layoutCheck.fitted();
   });
   await assertFinds(page, [
-    [".context { display: none }", /hidden: context/],
+    [".picture { translate: 0 9px }", /not at the head of its log: a server, by 9 px/],
+    [".moves { margin-top: 20px }", /far from their instruction: the buttons/],
     [".logs { display: none }", /hidden: the logs/],
   ]);
+});
+
+test("the layout check finds a label on the rim of a server, a disk that moves, and a question without its premise", async () => {
+  const { page } = await enter(site, screenNamed("laptop 1366x650"), { scenario: "story-4-leader" });
+  await assertFinds(page, [
+    [".plate.tag .box { transform-box: fill-box; transform-origin: center; scale: 3 }", /plate on a figure/],
+    [".disk { translate: 4px }", /moves in its lesson: a disk/],
+  ]);
+  await page.evaluate(async () => {
+    await window.layoutCheck.open("log-figure-8");
+    while (window.layoutCheck.mode() !== "asked") await window.layoutCheck.step();
+    await window.layoutCheck.fitted();
+  });
+  const premise = await page.locator(".context").textContent();
+  await assertFinds(page, [[".context { display: none }", /hidden: context/, { premise }]]);
 });
 
 test("the layout check finds a legend that sticks out of the logs", async () => {

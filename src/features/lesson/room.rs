@@ -7,20 +7,25 @@ use super::question::has_long_choices;
 use crate::features::prelude::*;
 use crate::features::shared::plan::TextPlan;
 
-/// The letters in a line of a sentence, and of a question.
+/// The letters in a line of a sentence, of a question, and of the summary.
 const SENTENCE: usize = 41;
 const QUESTION: usize = 37;
+const SUMMARY: usize = 39;
 /// The height of a row of buttons, in lines.
 const BUTTONS: usize = 2;
 /// The buttons of a task that fit side by side.
 const BUTTONS_IN_A_ROW: usize = 3;
 
-pub(crate) fn text_plan(scenario: &Scenario) -> TextPlan {
-    let sentences = scenario.statements().filter_map(Statement::prose).map(|text| lines(text, SENTENCE));
-    let longest = sentences.max().unwrap_or(0);
+/// `summary` is what the reader knows at the end.
+pub(crate) fn text_plan(scenario: &Scenario, summary: &str) -> TextPlan {
+    let sentences = || scenario.statements().filter_map(Statement::prose).map(|text| lines(text, SENTENCE));
+    let longest = sentences().max().unwrap_or(0);
     let questions = scenario.questions().map(|question| with_answers(&question).max(with_verdict(&question)));
-    let needed = questions.chain([longest, of_task(scenario)]).max().unwrap_or(0);
-    // The last sentence has the summary below it, and a sentence can be the premise of a question.
+    // The summary begins with three words of ours, and a task's ending says who has solved it.
+    let credit = if scenario.has_solution() { 2 } else { 0 };
+    let ending = sentences().last().unwrap_or(0) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
+    let needed = questions.chain([longest, ending, of_task(scenario)]).max().unwrap_or(0);
+    // A sentence can be the premise of a question.
     TextPlan { needed, wanted: needed + longest }
 }
 
@@ -50,7 +55,7 @@ fn with_verdict(question: &QuizQuestion) -> usize {
         + 1
 }
 
-/// The instruction, the buttons and the goals.
+/// The instruction, the buttons, the goals and the longest hint.
 fn of_task(scenario: &Scenario) -> usize {
     let before = || scenario.lines[..scenario.solution()].iter().map(|line| &line.statement);
     let goals =
@@ -58,5 +63,7 @@ fn of_task(scenario: &Scenario) -> usize {
     let instruction =
         before().filter_map(Statement::prose).next_back().map_or(0, |text| lines(text, SENTENCE));
     let rows = scenario.all_buttons().count().div_ceil(BUTTONS_IN_A_ROW).max(1);
-    if scenario.has_solution() { instruction + BUTTONS * rows + goals + 1 } else { 0 }
+    let hint = |statement: &Statement| if let Statement::Hint(hint) = statement { lines(hint, SENTENCE) } else { 0 };
+    let hint = before().map(hint).max().unwrap_or(0);
+    if scenario.has_solution() { instruction + BUTTONS * rows + goals + hint + 1 } else { 0 }
 }

@@ -27,7 +27,7 @@ pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
             (Some(_), None) if host.log().last_index().0 < column.to => (tr!("missing"), "–", false),
             (None, _) | (_, None) => (String::new(), "", false),
             (theirs, own) if theirs != own => (tr!("differs"), "✕", true),
-            _ if width_of(columns) <= 4 * WIDE => (tr!("matches {}", leader.id()), "✓", false),
+            _ if width_of(columns) <= 3 * WIDE => (tr!("matches {}", leader.id()), "✓", false),
             _ => (tr!("matches"), "✓", false),
         };
         (if column.is_wide { words } else { sign.to_owned() }, differs)

@@ -8,7 +8,7 @@ use super::copies::copies;
 use super::deleted::deleted_rows;
 use super::foot::lines_below;
 use super::roster::Roster;
-use super::table::{Cell, MAX_TIGHT_LETTERS, MAX_UNFOLDED, MIN_COLUMNS, has_long_words, machine};
+use super::table::{Cell, MAX_TIGHT, MAX_TIGHT_LETTERS, MAX_UNFOLDED, MIN_COLUMNS, has_long_words, machine};
 use super::{reasons, subject};
 use crate::features::prelude::*;
 use crate::features::shared::plan::LogsPlan;
@@ -71,7 +71,7 @@ pub(crate) fn choose_widths(plan: &mut LogsPlan) {
     let are_short = plan.commands.iter().all(|(_, letters)| *letters <= MAX_TIGHT_LETTERS);
     let width = match room / count {
         WIDE.. => WIDE,
-        tight @ 2 if are_short => tight,
+        tight @ 2 if are_short && tight * count <= MAX_TIGHT => tight,
         _ => 1,
     };
     plan.widths = vec![width; count as usize];

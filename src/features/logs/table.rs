@@ -137,7 +137,7 @@ pub(crate) struct Cell {
 pub(super) const MAX_UNFOLDED: u64 = 14;
 
 /// Up to this width in narrow columns, a phone has room for tight columns with so many letters.
-const MAX_TIGHT: u64 = 12;
+pub(super) const MAX_TIGHT: u64 = 12;
 pub(super) const MAX_TIGHT_LETTERS: usize = 5;
 
 /// The narrow columns that fit beside the cluster on a phone, while the drawer is open.

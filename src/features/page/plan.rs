@@ -29,5 +29,6 @@ fn make(player: &Player) -> Option<Plan> {
         logs::include(&mut logs, step);
     });
     logs::choose_widths(&mut logs);
-    Some(Plan { text: lesson::text_plan(&scenario), desk: lesson::desk::kind(player), scenario, stage, logs })
+    let summary = player.reading().text().map(|text| lessons::translated_known(text)).unwrap_or_default();
+    Some(Plan { text: lesson::text_plan(&scenario, &summary), desk: lesson::desk::kind(player), scenario, stage, logs })
 }

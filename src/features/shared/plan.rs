@@ -65,9 +65,9 @@ pub(crate) enum Desk {
 /// The height of the text area on a phone, in lines of text.
 #[derive(Clone, Copy, Default, Debug)]
 pub(crate) struct TextPlan {
-    /// With fewer lines, the reader would have to scroll to a sentence, an answer or a button.
+    /// With fewer lines, the reader would have to scroll to a sentence, an answer, a verdict or a hint.
     pub(crate) needed: usize,
-    /// This also has room for premises, reasons, hints and the summary.
+    /// This also has room for the step before.
     pub(crate) wanted: usize,
 }
 

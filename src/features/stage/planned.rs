@@ -106,7 +106,7 @@ fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     let pointers = player.pointers();
     let has_outgrown = hosts.iter().any(|host| (plan.widths.len() as u64) < host.log().last_index().0);
     let has_desk = player.you().is_some() && player.waits_for_answer();
-    let is_full = has_outgrown || plan.is_about_values || inputs.sight.is_some();
+    let is_full = has_outgrown || plan.is_about_values;
     for host in hosts {
         let filled = width_up_to(host.log().last_index().0) / width_up_to(u64::MAX).max(1.0);
         space.reserve(layout.cells(host.id(), if is_full { 1.0 } else { filled }));

@@ -1,8 +1,8 @@
 //! What a lesson says: a sentence, a question, or the verdict on its answer.
 
 use player::{Prompt, Quiz, QuizStage, Verbosity};
-use scenario::{Line, QuizLine, Statement};
 
+use super::earlier::{self, Current, Earlier};
 use super::end::credit;
 use crate::features::lesson::question;
 use crate::features::lesson::step::{self, Prose, StepText, live, said};
@@ -98,7 +98,11 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         || phase == Phase::Solved
         || player.turning_point().is_some();
     let words = words(cx, phase);
-    let earlier = earlier(player, &words);
+    let earlier = match &words {
+        Words::Question(_) => earlier::texts(player, Current::Question),
+        Words::Sentence(text) | Words::Event(text) if *text != said(player) => earlier::texts(player, Current::Outcome),
+        _ => earlier::texts(player, Current::Step),
+    };
     let (kind, text, is_new, question) = match words {
         Words::Sentence(text) => ("", sentence(cx, text), is_unread, None),
         Words::Event(text) => ("changing", sentence(cx, text), false, None),
@@ -110,7 +114,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     // A screen reader has read both before.
     let context = html! {
         <>
-            { memo(draw_earlier, earlier) }
+            <Earlier texts={earlier} />
             if let Some(question) = question {
                 <p class="answered" aria-hidden="true">{ memo(|text: &String| unmarked(text), question) }</p>
             }
@@ -130,48 +134,6 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
     let live = if is_new { live(player) } else { "off" };
     group(kind, context, text, live, html! { <>{ trace }{ heard }</> })
-}
-
-/// The steps before the one in the caption, the latest first. A question is followed by its answer.
-fn earlier(player: &Player, words: &Words) -> Vec<String> {
-    /// More than fit any screen.
-    const MAX_EARLIER: usize = 8;
-    let is_asked = matches!(words, Words::Question(_));
-    // Each caption of a figure stands alone, and a class gets only what its question needs.
-    if player.is_figure() || player.is_presenting {
-        return Vec::from_iter(step::premise(player).filter(|_| is_asked).map(lesson_line));
-    }
-    let Some((here, _)) = player.sentence().and_then(|index| player.sentences().nth(index)) else {
-        return Vec::new();
-    };
-    let text = |line: &Line| match &line.statement {
-        Statement::Say(text) => Some(lesson_line(text.as_str())),
-        // Beginners read some verdicts below the sentence.
-        Statement::Quiz(QuizLine::Decide(_))
-            if player.quiz().is_none_or(|quiz| quiz.question.decision.0 != line.number) =>
-        {
-            question::with_answer(&player.run.director().question_of(line.number)?)
-        }
-        _ => None,
-    };
-    let mut earlier: Vec<String> =
-        player.stops().take_while(|line| line.number < here).filter_map(text).collect();
-    // The outcome of a task, or what happens in the cluster, has taken the place of the current sentence.
-    let is_replaced = matches!(words, Words::Sentence(text) | Words::Event(text) if *text != said(player));
-    earlier.extend((is_replaced && player.is_hands_on_task()).then(|| said(player)));
-    earlier.into_iter().rev().take(MAX_EARLIER).collect()
-}
-
-/// It is a reversed column, so that it is scrolled to its latest step. With the keyboard, *Back* leads to the others.
-#[expect(clippy::ptr_arg, reason = "`memo` passes the type that it has stored")]
-fn draw_earlier(texts: &Vec<String>) -> Html {
-    html! {
-        <div class="earlier" aria-hidden="true" tabindex="-1">
-            for (index, text) in texts.iter().enumerate() {
-                <p class={(index == 0).then_some("context")}>{ unmarked(text) }</p>
-            }
-        </div>
-    }
 }
 
 /// The caption while a beginner tries a question.

@@ -40,6 +40,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   /** The characters in a line of a lesson. A window from `LAPTOP` on has room for the least number, and for larger letters. */
   const LINE = { least: 32, most: 75 };
   const LAPTOP = 1280;
+  /** Up to this width, earlier text gives way to a question, and each server heads its log. */
+  const PHONE = 560;
   /** Between a task's instruction and its buttons, in em. That is 16 pixels unless a large screen enlarges everything. */
   const MAX_GAP_TO_BUTTONS = 16 / 15;
   /** From this width of the start page on: the ring's share of the window's height, and the gap to its sentence. */
@@ -134,9 +136,9 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     }
   }
 
-  /** Votes seem to belong to the figure that is nearest. */
+  /** Votes seem to belong to the figure that is nearest, unless they stand in the row of a server. */
   function talliesAreAtTheirServers() {
-    for (const tally of sight.shown(".plate.tally .box").map(sight.boxOf)) {
+    for (const tally of sight.shown(".picture:not(.in-rows) .plate.tally .box").map(sight.boxOf)) {
       const gapTo = (selector) => Math.min(...sight.shown(selector).map((figure) => -depthInCircle(tally, sight.boxOf(figure))));
       // Outside an election, it counts the copies of a value, which any server can have.
       const own = gapTo(one(".server.candidate") ? ".server:is(.candidate, .leader) .body" : ".server .body");
@@ -325,10 +327,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   /** `subject` is the selector of what was pressed. */
   function cardIsBeside(subject) {
     const [element] = sight.shown(subject);
-    if (element) requireBox(element, sight.boxOf(element), sight.drawn.get(element).now, "what the card is about");
+    if (element) requireBox(element, sight.boxOf(element), boundsOf(sight.drawn.get(element)), "what the card is about");
     else add("hidden: what the card is about");
     const [first] = textsIn(CARDS);
-    if (first) requireBox(first.element, first.lines[0], first.now, "the card");
+    if (first) requireBox(first.element, first.lines[0], boundsOf(first), "the card");
     else add("hidden: the card");
   }
 
@@ -389,7 +391,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   /** In a small frame, each server stands at the head of its own log. */
   function serversHeadTheirLogs() {
-    const isSmall = playground.clientWidth <= 560 || playground.clientHeight <= 520;
+    const isSmall = playground.clientWidth <= PHONE || playground.clientHeight <= LOW_FRAME + 20;
     if (isSmall && one(".logs td.cell") && !one(".in-rows")) add("not in rows: the servers");
     for (const row of one(".in-rows") ? sight.shown(".logs [data-log]") : []) {
       const heights = [one(`[data-server="${row.dataset.log}"] .body`), row].map((part) => sight.middle(sight.boxOf(part)).y);
@@ -507,7 +509,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     if (["reading", "asked"].includes(mode()) && !one(".as-known")) namesAreMarked();
     if (one(".led") && !screen.presents) textIsForReading();
     if (one(".planned") && mode() === "task") buttonsFollowTheirInstruction();
-    if (one(".planned")) serversHeadTheirLogs();
+    if (one(".planned:not(.with-inspector)")) serversHeadTheirLogs();
     if (mode() === "asked" && screen.presents) questionIsLargest();
     if (mode() === "welcome" && LARGE_START.width <= innerWidth) startPageFillsTheWindow();
   }
@@ -518,6 +520,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
    * `premise` is the sentence that has led to a question.
    */
   function measure({ before, onPage, subject, required, premise } = {}) {
+    // A crowded lesson may have scrolled to the element that has the focus.
+    one(".planned")?.scrollTo(0, 0);
     [sight, found] = [sightOf(root), new Map()];
     minTarget = playground.clientHeight < LOW_FRAME || (isCrowded() && one(".in-rows")) ? SMALL_TARGET : screen.target;
     textIsWhole();
@@ -526,6 +530,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     linksCanBePressed();
     if (mode()) frameIsWhole();
     if (premise && one(".context")?.textContent !== premise) add("hidden: the premise");
+    if (premise && one(".context") && !isCrowded() && PHONE < playground.clientWidth) requireAll(all(".context"));
     if (subject) cardIsBeside(subject);
     if (required && !one(required)) add(`hidden: ${required}`);
     if (required) requireAll(all(required));

@@ -45,6 +45,14 @@ enum Form {
     Strip,
 }
 
+/// Where the lower servers have their disks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Disks {
+    None,
+    Below,
+    Beside,
+}
+
 impl Form {
     /// The shop with its seat at the origin, and its bounds.
     fn shop(self, unit: f64, em: f64, buyers: u32) -> (Shop, Rect) {
@@ -151,17 +159,23 @@ impl Needs {
             (Form::Wide, 31, 41),
             (Form::Narrow, 26, 36),
             (Form::Wide, 22, 30),
-            (Form::Strip, 20, 30),
+            (Form::Strip, 19, 30),
             (Form::Wide, 19, 21),
         ];
+        let is_high = self.servers.len() <= 3 && pixels.x < 2.0 * pixels.y;
         attempts.into_iter().find_map(|(form, min, max)| {
+            let disks = match form {
+                _ if !has_disks => Disks::None,
+                Form::Wide | Form::Narrow if is_high => Disks::Below,
+                _ => Disks::Beside,
+            };
             (min..=max)
                 .rev()
-                .find_map(|radius_px| self.ring_with(form, has_disks, pixels, f64::from(radius_px)))
+                .find_map(|radius_px| self.ring_with(form, disks, pixels, f64::from(radius_px)))
         })
     }
 
-    fn ring_with(self, form: Form, has_disks: bool, pixels: Vector, radius_px: f64) -> Option<Layout> {
+    fn ring_with(self, form: Form, disks: Disks, pixels: Vector, radius_px: f64) -> Option<Layout> {
         const MAX_RADIUS: f64 = 215.0;
         const MAX_STRETCH: f64 = 1.9;
         const MIN_DISTANCE: f64 = 150.0;
@@ -170,8 +184,8 @@ impl Needs {
         let em = layout.font_size;
         let unit = if form == Form::Strip { em } else { em.max(MIN_UNIT) };
         let (mut shop, shop_bounds) = form.shop(unit, em, self.clients.len());
-        shop.disk_unit = if has_disks { unit * if count == 1 { 1.35 } else { 1.0 } } else { 0.0 };
-        shop.has_disks_below = count <= 3 && layout.view.size.x < 2.0 * layout.view.size.y;
+        shop.disk_unit = if disks == Disks::None { 0.0 } else { unit * if count == 1 { 1.35 } else { 1.0 } };
+        shop.has_disks_below = disks == Disks::Below;
 
         // The ring with its disks is as large as the ring of the centers, plus what the outermost servers add.
         let centers = &mut layout.centers[..count];

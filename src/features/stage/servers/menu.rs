@@ -1,7 +1,7 @@
 //! The place of a server's menu.
 
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{Layout, Space};
+use crate::features::stage::geometry::{Layout, Shape, Space};
 use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::{State, picture};
 use crate::ui::point::{Rect, Vector, px, vector};
@@ -13,6 +13,10 @@ const MENU_PX: Vector = vector(264.0, 48.0);
 pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Option<String> {
     let (width, height) = cx.state.measured?;
     let layout = picture::layout(StageInputs::of(cx));
+    // In a column, it would cover the logs.
+    if layout.shape == Shape::Column {
+        return None;
+    }
     let corner = place(layout, MENU_PX, vector(width.into(), height.into()), server)?.min();
     Some(format!("--x:{}px;--y:{}px", px(corner.x), px(corner.y)))
 }

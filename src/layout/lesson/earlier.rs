@@ -1,0 +1,81 @@
+//! The steps before the current one. They stay above it in gray, as many whole ones as fit.
+
+use scenario::{Line, QuizLine, Statement};
+use web_sys::Element;
+
+use crate::features::lesson::{question, step};
+use crate::features::prelude::*;
+use crate::ui::use_size;
+use crate::words::unmarked;
+
+/// More than fit any screen.
+const MAX_EARLIER: usize = 8;
+
+/// What the caption has below the earlier steps.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Current {
+    Step,
+    Question,
+    /// The outcome of a task, or what happens in the cluster, has taken the place of the step.
+    Outcome,
+}
+
+/// The texts of the earlier steps, the latest first. A question is followed by its answer.
+pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
+    // Each caption of a figure stands alone, and a class gets only what its question needs.
+    if player.is_figure() || player.is_presenting {
+        return Vec::from_iter(step::premise(player).filter(|_| current == Current::Question).map(lesson_line));
+    }
+    let Some((here, _)) = player.sentence().and_then(|index| player.sentences().nth(index)) else {
+        return Vec::new();
+    };
+    // Beginners read some verdicts below the sentence that follows them.
+    let shown_verdict = player.quiz().map(|quiz| quiz.question.decision.0);
+    let text = |line: &Line| match &line.statement {
+        Statement::Say(text) => Some(lesson_line(text.as_str())),
+        Statement::Quiz(QuizLine::Decide(_)) if shown_verdict != Some(line.number) => {
+            question::with_answer(&player.run.director().question_of(line.number)?)
+        }
+        _ => None,
+    };
+    let mut texts: Vec<String> = player.stops().take_while(|line| line.number < here).filter_map(text).collect();
+    texts.extend((current == Current::Outcome && player.is_hands_on_task()).then(|| step::said(player)));
+    texts.into_iter().rev().take(MAX_EARLIER).collect()
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct EarlierProps {
+    pub(super) texts: Vec<String>,
+}
+
+/// It is a reversed column, so it is scrolled to its latest step. A screen reader has read all of it before, and with the keyboard,
+/// *Back* leads to each step.
+#[component]
+pub(super) fn Earlier(EarlierProps { texts }: &EarlierProps) -> Html {
+    let node = use_node_ref();
+    let update = {
+        let node = node.clone();
+        Callback::from(move |()| node.cast::<Element>().iter().for_each(mark_cut_steps))
+    };
+    let on_size = update.clone();
+    use_size(&node, move |_, _| on_size.emit(()));
+    let on_texts = update.clone();
+    use_effect_with(texts.clone(), move |_| on_texts.emit(()));
+    html! {
+        <div class="earlier" ref={node} aria-hidden="true" tabindex="-1" onscroll={update.reform(|_| ())}>
+            for (index, text) in texts.iter().enumerate() {
+                <p class={(index == 0).then_some("context")}>{ unmarked(text) }</p>
+            }
+        </div>
+    }
+}
+
+/// Marks the steps whose beginning is out of sight, so that the style sheet hides the rest of them.
+fn mark_cut_steps(list: &Element) {
+    /// Less than this many pixels cut no letter.
+    const SLACK: f64 = 3.0;
+    let top = list.get_bounding_client_rect().top() - SLACK;
+    for step in std::iter::successors(list.first_element_child(), Element::next_element_sibling) {
+        let _ = step.toggle_attribute_with_force("data-cut", step.get_bounding_client_rect().top() < top);
+    }
+}
