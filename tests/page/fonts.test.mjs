@@ -75,6 +75,17 @@ for (const path of ["playground/", "write/"]) {
   });
 }
 
+test("a lesson gets its fonts without a click, even if the browser never reports that it is idle", async () => {
+  const neverIdle = () => {
+    window.requestIdleCallback = (call, { timeout } = {}) => timeout && queueMicrotask(call);
+  };
+  const { page } = await visitor({ scripts: [neverIdle] });
+  await page.goto(`${site.url}learn/log-next-index/`);
+  await ready(page);
+  await idle(page);
+  await hasFonts(page);
+});
+
 test("Write Raft requests no font while the learner waits for the first result", async () => {
   const { page, context, asked } = await visitor();
   await context.route("**/write/judge.js", () => {});

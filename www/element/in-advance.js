@@ -2,6 +2,8 @@
 
 /** They begin after this time, so that they don't compete with the visitor's first tap. */
 const DELAY_MS = 1_000;
+/** A browser need not report that it is idle while nothing changes on the page, so the wait for that is limited. */
+const MAX_WAIT_MS = 1_000;
 
 /**
  * Starts a download when the page is idle, unless the browser asks to save data.
@@ -11,7 +13,8 @@ const DELAY_MS = 1_000;
  */
 export function inAdvance(signal, download) {
   if (/** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
+  const begin = () => signal.aborted || download();
   // Safari has no requestIdleCallback.
-  const whenIdle = globalThis.requestIdleCallback ?? setTimeout;
-  setTimeout(() => whenIdle(() => signal.aborted || download()), DELAY_MS);
+  const whenIdle = () => (globalThis.requestIdleCallback ? requestIdleCallback(begin, { timeout: MAX_WAIT_MS }) : begin());
+  setTimeout(whenIdle, DELAY_MS);
 }

@@ -23,7 +23,8 @@ pub(crate) fn text_plan(scenario: &Scenario, summary: &str) -> TextPlan {
     let questions = scenario.questions().map(|question| with_answers(&question).max(with_verdict(&question)));
     // The summary begins with three words of ours, and a task's ending says who has solved it.
     let credit = if scenario.has_solution() { 2 } else { 0 };
-    let ending = sentences().last().unwrap_or(0) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
+    let ending =
+        sentences().last().unwrap_or(0) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
     let needed = questions.chain([longest, ending, of_task(scenario)]).max().unwrap_or(0);
     // A sentence can be the premise of a question.
     TextPlan { needed, wanted: needed + longest }
@@ -63,7 +64,8 @@ fn of_task(scenario: &Scenario) -> usize {
     let instruction =
         before().filter_map(Statement::prose).next_back().map_or(0, |text| lines(text, SENTENCE));
     let rows = scenario.all_buttons().count().div_ceil(BUTTONS_IN_A_ROW).max(1);
-    let hint = |statement: &Statement| if let Statement::Hint(hint) = statement { lines(hint, SENTENCE) } else { 0 };
+    let hint =
+        |statement: &Statement| if let Statement::Hint(hint) = statement { lines(hint, SENTENCE) } else { 0 };
     let hint = before().map(hint).max().unwrap_or(0);
     if scenario.has_solution() { instruction + BUTTONS * rows + goals + hint + 1 } else { 0 }
 }

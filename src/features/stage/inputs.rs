@@ -214,7 +214,8 @@ impl<'a> StageInputs<'a> {
         let has_inspector = screen.has_inspector(player);
         let is_at_shown_solution = player.shows_solution() && player.is_at_step();
         let is_by_hand = player.is_hands_on_task() && !is_at_shown_solution;
-        let rows = screen.plan_of_frame(player).filter(|plan| state.is_in_rows && plan.has_logs() && !has_inspector);
+        let rows =
+            screen.plan_of_frame(player).filter(|plan| state.is_in_rows && plan.has_logs() && !has_inspector);
         let links = if rows.is_some() {
             // The arcs lie too close together for a finger, so a server's card cuts its links.
             LinkUse::None

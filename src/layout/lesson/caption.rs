@@ -100,7 +100,9 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     let words = words(cx, phase);
     let earlier = match &words {
         Words::Question(_) => earlier::texts(player, Current::Question),
-        Words::Sentence(text) | Words::Event(text) if *text != said(player) => earlier::texts(player, Current::Outcome),
+        Words::Sentence(text) | Words::Event(text) if *text != said(player) => {
+            earlier::texts(player, Current::Outcome)
+        }
         _ => earlier::texts(player, Current::Step),
     };
     let (kind, text, is_new, question) = match words {

@@ -24,7 +24,9 @@ pub(super) enum Current {
 pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
     // Each caption of a figure stands alone, and a class gets only what its question needs.
     if player.is_figure() || player.is_presenting {
-        return Vec::from_iter(step::premise(player).filter(|_| current == Current::Question).map(lesson_line));
+        return Vec::from_iter(
+            step::premise(player).filter(|_| current == Current::Question).map(lesson_line),
+        );
     }
     let Some((here, _)) = player.sentence().and_then(|index| player.sentences().nth(index)) else {
         return Vec::new();
@@ -38,7 +40,8 @@ pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
         }
         _ => None,
     };
-    let mut texts: Vec<String> = player.stops().take_while(|line| line.number < here).filter_map(text).collect();
+    let mut texts: Vec<String> =
+        player.stops().take_while(|line| line.number < here).filter_map(text).collect();
     texts.extend((current == Current::Outcome && player.is_hands_on_task()).then(|| step::said(player)));
     texts.into_iter().rev().take(MAX_EARLIER).collect()
 }

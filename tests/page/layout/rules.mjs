@@ -24,6 +24,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const BUTTONS = ":is(.quiz, .moves, .forward, .actions) :is(button, a, input), .offer, [data-control=task-hint]";
   /** A lower frame may do without its servers, and has small targets for fingers too. */
   const LOW_FRAME = 500;
+  const SMALL_EMBED = 420;
   const SMALL_TARGET = 24;
   /** In a narrower frame, the drawer may take the room of all but the cluster. */
   const WIDE_FRAME = 1000;
@@ -248,12 +249,11 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     return Boolean(servers) && (playground.clientHeight < LOW_FRAME || 5 < servers);
   }
 
-  /** The part of the window in which something has to be. A crowded lesson may scroll. */
-  const boundsOf = ({ now, reach }) => (isCrowded() ? reach : now);
-
-  function requireBox(element, box, clip, name, mayCover = () => false) {
-    addBeyond(sight.SLACK, sight.excess(box, clip), `out of sight: ${name}`);
-    const covers = sight.coversOf(element, sight.common(box, clip)).filter((cover) => !mayCover(cover.element));
+  function requireBox(element, box, { now, reach }, name, mayCover = () => false) {
+    // A crowded lesson may scroll, but in a small embed the main button is in sight without that.
+    const mayScroll = isCrowded() && !(element.closest(".forward") && SMALL_EMBED <= playground.clientHeight);
+    addBeyond(sight.SLACK, sight.excess(box, mayScroll ? reach : now), `out of sight: ${name}`);
+    const covers = sight.coversOf(element, sight.common(box, now)).filter((cover) => !mayCover(cover.element));
     const cover = covers.find((cover) => !element.matches("circle") || 0 < depthInCircle(sight.boxOf(cover.element), box));
     if (cover) add(`covered: ${name} under ${nameOf(cover.element)}`, cover.depth);
   }
@@ -261,7 +261,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   function requireAll(elements, mayCover) {
     for (const element of elements) {
       const clip = sight.drawn.get(element);
-      if (clip) requireBox(element, sight.boxOf(element), boundsOf(clip), nameOf(element), mayCover);
+      if (clip) requireBox(element, sight.boxOf(element), clip, nameOf(element), mayCover);
       else add(`hidden: ${nameOf(element)}`);
     }
   }
@@ -274,7 +274,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     for (const { element, lines, ...clip } of texts) {
       // In a lesson, a card has the place of the buttons and of the words among them.
       const mayCover = (cover) => cover.closest(CARDS) && element.closest(".turn, .way");
-      for (const line of lines) requireBox(element, line, boundsOf(clip), nameOf(element.closest(WORDS)), mayCover);
+      for (const line of lines) requireBox(element, line, clip, nameOf(element.closest(WORDS)), mayCover);
     }
     if (replacesCaption()) return;
     for (const block of mode() in WORDS_OF_MODE ? all(WORDS_OF_MODE[mode()]) : []) {
@@ -327,10 +327,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   /** `subject` is the selector of what was pressed. */
   function cardIsBeside(subject) {
     const [element] = sight.shown(subject);
-    if (element) requireBox(element, sight.boxOf(element), boundsOf(sight.drawn.get(element)), "what the card is about");
+    if (element) requireBox(element, sight.boxOf(element), sight.drawn.get(element), "what the card is about");
     else add("hidden: what the card is about");
     const [first] = textsIn(CARDS);
-    if (first) requireBox(first.element, first.lines[0], boundsOf(first), "the card");
+    if (first) requireBox(first.element, first.lines[0], first, "the card");
     else add("hidden: the card");
   }
 

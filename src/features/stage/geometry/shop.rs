@@ -169,9 +169,7 @@ impl Needs {
                 Form::Wide | Form::Narrow if is_high => Disks::Below,
                 _ => Disks::Beside,
             };
-            (min..=max)
-                .rev()
-                .find_map(|radius_px| self.ring_with(form, disks, pixels, f64::from(radius_px)))
+            (min..=max).rev().find_map(|radius_px| self.ring_with(form, disks, pixels, f64::from(radius_px)))
         })
     }
 
