@@ -190,7 +190,7 @@ impl Page {
         features.each_mut().for_each(|feature| feature.sync(player, screen));
         screen.tick_off(player);
         let is_decorative =
-            player.scene == Scene::Welcome && screen.reduced_motion && !player.has_changed_run();
+            player.scene == Scene::Welcome && screen.motion.is_reduced && !player.has_changed_run();
         player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_decorative);
         if std::mem::take(&mut screen.preferences.has_changed) {
             let mut lines = Vec::new();

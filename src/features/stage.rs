@@ -16,6 +16,7 @@ mod inputs;
 mod label;
 mod legend;
 mod messages;
+mod needs;
 mod network;
 mod picture;
 mod planned;

@@ -38,7 +38,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     // A server doesn't see the other logs, and they would give its decision away.
     let has_logs = shows_logs(cx) && deciding(player).is_none();
     let size = match cx.screen.plan_of_frame(player) {
-        Some(plan) => lengths_of(plan, player),
+        Some(plan) => lengths_of(plan, cx),
         None => {
             let deleted_rows = if has_logs { logs::deleted_rows(player).len() } else { 0 };
             format!(
@@ -86,11 +86,14 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
 }
 
 /// The numbers from which `www/styles/panels/planned.css` works out the one layout of a lesson.
-fn lengths_of(Plan { stage, logs, text, .. }: &Plan, player: &Player) -> String {
+fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
+    let player = cx.player;
+    // The inspector says more below the logs than any step does.
+    let of_inspector = if cx.screen.has_inspector(player) { logs::foot_lines(cx) } else { 0 };
     format!(
         "--rows:{};--foot-lines:{};--pointer-rows:{};--below-rows:{}px;--needed-lines:{};--wanted-lines:{}",
         stage.servers.union(all_servers(player.world())).len(),
-        logs.foot_lines,
+        logs.foot_lines.max(of_inspector),
         logs.pointed.len(),
         stage.below_rows_px(),
         text.needed,

@@ -8,6 +8,7 @@
 use raft::{Command, Entry, LogIndex, Term};
 
 use crate::features::prelude::*;
+use crate::features::shared::plan::LogsPlan;
 
 /// One index, or a fold of several.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -170,4 +171,15 @@ fn has_rival_commands(logs: &[MarkedLog<'_>], index: u64) -> bool {
         || logs.iter().filter_map(|log| log.entry(index)).filter(|entry| entry.command != Command::Unknown);
     let is_rival = |one: &Entry, other: &Entry| one.term == other.term && one.command != other.command;
     entries().enumerate().any(|(place, one)| entries().take(place).any(|other| is_rival(one, other)))
+}
+
+/// The planned columns, unless the reader's own entries have outgrown them.
+pub(super) fn planned(plan: &LogsPlan, last: u64) -> Option<Vec<Column>> {
+    let column = |(index, width): (u64, &u64)| Column {
+        is_wide: *width > 1,
+        is_tight: *width == WIDE - 1,
+        ..Column::single(index)
+    };
+    (last <= plan.widths.len() as u64 && !plan.widths.is_empty())
+        .then(|| (1..).zip(&plan.widths).map(column).collect())
 }

@@ -84,14 +84,3 @@ pub(crate) fn choose_widths(plan: &mut LogsPlan) {
         }
     }
 }
-
-/// The planned columns, unless the reader's own entries have outgrown them.
-pub(super) fn columns(plan: &LogsPlan, last: u64) -> Option<Vec<Column>> {
-    let column = |(index, width): (u64, &u64)| Column {
-        is_wide: *width > 1,
-        is_tight: *width == WIDE - 1,
-        ..Column::single(index)
-    };
-    (last <= plan.widths.len() as u64 && !plan.widths.is_empty())
-        .then(|| (1..).zip(&plan.widths).map(column).collect())
-}

@@ -2,10 +2,10 @@
 
 use player::Pointer;
 
-use super::columns::Column;
+use super::columns::{self, Column};
 use super::matches::{self, Matches};
+use super::pointers;
 use super::reasons::{self, Reason};
-use super::{plan, pointers};
 use crate::features::prelude::*;
 use crate::features::shared::plan::LogsPlan;
 
@@ -21,7 +21,7 @@ player::linked! {
     static PARTS: &'static Parts = &Parts {
         pointers: Player::pointers,
         line_of_pointers: pointers::line,
-        columns: plan::columns,
+        columns: columns::planned,
         reason: reasons::reason,
         matches: matches::matches,
     };

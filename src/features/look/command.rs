@@ -242,7 +242,7 @@ impl CommandHandler<State> for Command {
                 player.cell = None;
             }
             Command::Adapt(name, settings) => apply_setting(&name, *settings, player, screen),
-            Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,
+            Command::ReduceMotion(reduce) => screen.motion.is_reduced = reduce,
         }
     }
 }

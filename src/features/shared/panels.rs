@@ -65,7 +65,7 @@ impl Panels {
     pub const ALL: [(&str, Panel, &str); Tab::ALL.len() + 5] = {
         let mut all = [("tape", Panel::Timeline, "timeline and branches"); Tab::ALL.len() + 5];
         all[0] = ("header", Panel::Header, "title of the run, guarantees, sharing and help");
-        all[1] = ("caption", Panel::Caption, "latest event, or the current step of a lesson");
+        all[1] = ("caption", Panel::Caption, "the headline, or the current step of a lesson");
         all[2] = ("card", Panel::Card, "selected server or message, with its actions");
         let mut index = 3;
         while index < 3 + Tab::ALL.len() {

@@ -2,10 +2,10 @@
 //!
 //! `page/plan.rs` makes the plan by rehearsing the scenario, so authors write nothing for it.
 
-use raft::ClientId;
-use scenario::Scenario;
+use std::rc::Rc;
 
-use crate::features::prelude::*;
+use raft::{ClientId, ServerSet};
+use scenario::Scenario;
 
 /// The room for the picture and the text of one scenario.
 #[derive(Debug)]
@@ -29,6 +29,8 @@ pub(crate) struct StagePlan {
     /// Whether beginners see values at the servers.
     pub(crate) has_values: bool,
     pub(crate) has_shop: bool,
+    /// Whether some step says below the last log which entries match.
+    pub(crate) has_matches: bool,
     /// The most rows in the panel of facts.
     pub(crate) facts: usize,
 }
@@ -81,7 +83,12 @@ impl Plan {
 impl StagePlan {
     /// In rows, the height of what is below the servers, in pixels. The style sheet needs it to align the logs with the servers.
     pub(crate) fn below_rows_px(&self) -> u32 {
-        self.clients_px() + self.facts_px()
+        self.matches_px() + self.clients_px() + self.facts_px()
+    }
+
+    /// In rows, the height of the line that says which entries match.
+    pub(crate) fn matches_px(&self) -> u32 {
+        if self.has_matches { 22 } else { 0 }
     }
 
     /// In rows, the height of the strip with the clients.

@@ -35,8 +35,8 @@ pub struct Screen {
     pub allowed: Allowed,
     /// Where the playground is.
     pub location: Location,
-    /// Whether messages jump instead of moving smoothly.
-    pub reduced_motion: bool,
+    /// How the picture moves between two frames.
+    pub(crate) motion: Motion,
     /// Whether full screen was requested, which needs a key or a click.
     pub(crate) has_tried_full_screen: bool,
     /// Whether the browser is unpacking a link.
@@ -46,8 +46,6 @@ pub struct Screen {
 
     /// The plan of the open scenario.
     pub(crate) plan: Option<Rc<Plan>>,
-    /// Steady playback, which the browser can continue by itself.
-    pub(crate) pace: Option<SteadyPace>,
     /// The name of the open dialog, and the number of notices before it.
     dialog: Option<(&'static str, u64)>,
     /// The side effects that the app is to carry out.
@@ -58,6 +56,15 @@ pub struct Screen {
     pub(crate) preferences: Preferences,
     /// The follow-up commands, which run after the current one.
     pub(in crate::features) next: VecDeque<Command>,
+}
+
+/// How the picture moves between two frames.
+#[derive(Default)]
+pub(crate) struct Motion {
+    /// Whether messages jump instead of moving smoothly.
+    pub(crate) is_reduced: bool,
+    /// Steady playback, which the browser can continue by itself.
+    pub(crate) pace: Option<SteadyPace>,
 }
 
 /// Where the playground is, for links.

@@ -24,8 +24,8 @@ pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
         selection: cx.player.selected_server().map(Selected::Server),
         highlight: &highlight,
         // The other branch may have ended earlier.
-        pace: cx.screen.pace.filter(|_| now == cx.player.world().now()),
-        reduced_motion: cx.screen.reduced_motion,
+        pace: cx.screen.motion.pace.filter(|_| now == cx.player.world().now()),
+        reduced_motion: cx.screen.motion.is_reduced,
         size: cx.for_feature::<super::State>().state.size,
         ..StageInputs::at(cx.player)
     };

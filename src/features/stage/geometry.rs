@@ -6,6 +6,7 @@
 mod clients;
 mod fit;
 mod layout;
+mod lettering;
 mod plate;
 mod rows;
 mod seats;
@@ -13,7 +14,7 @@ mod shop;
 mod space;
 mod trajectory;
 
-pub(super) use clients::{ClientSet, ClientStyle, figure_of};
+pub(super) use clients::{ClientSet, ClientStyle, Shop, figure_of};
 pub(super) use fit::Needs;
 #[cfg(test)]
 pub(super) use layout::BODY;
@@ -21,6 +22,6 @@ pub(super) use layout::{Layout, Shape};
 pub(super) use plate::{BASELINE, Plate, fitted_line, rectangle, usual_width};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use rows::height_of_rows;
-pub(super) use shop::{SEAT, Shop, TICKET};
+pub(super) use shop::{SEAT, TICKET};
 pub(super) use space::Space;
 pub(super) use trajectory::Trajectory;

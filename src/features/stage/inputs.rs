@@ -231,8 +231,8 @@ impl<'a> StageInputs<'a> {
             LinkUse::None
         };
         StageInputs {
-            pace: screen.pace,
-            reduced_motion: screen.reduced_motion,
+            pace: screen.motion.pace,
+            reduced_motion: screen.motion.is_reduced,
             tool: state.tool,
             link: state.link,
             dropped: state.dropped(&player.run),
@@ -245,7 +245,7 @@ impl<'a> StageInputs<'a> {
             sight,
             inspector: has_inspector.then_some(state.covered),
             seated_by: Some(&state.seated_by),
-            glides: state.glides && !screen.reduced_motion,
+            glides: state.glides && !screen.motion.is_reduced,
             labels_sides: !has_guests && !is_story && (has_tools || sight.is_none()),
             labels_faults: !has_guests,
             sends_taps: player.is_free_play()

@@ -1,19 +1,19 @@
 //! The stage: the clients, the servers, and the messages between them.
 
 use player::Named;
-use player::servers::all_servers;
 use player::sight::Sight;
 
 use super::clients;
 use super::focus::StageFocus;
-use super::geometry::{Layout, Needs, Shape, Space, rectangle};
-use super::inputs::{Contents, StageInputs};
+use super::geometry::{Layout, Shape, Space, rectangle};
+use super::inputs::StageInputs;
 use super::label::{self, Placed, Reliance};
 use super::messages::arrow::arrow;
 use super::messages::causes;
 use super::messages::flights::{self, Placement};
 use super::messages::losses::{self, LossView};
 use super::messages::message::{Look, MessageView, draw_message};
+use super::needs::fitted;
 use super::network::links::{self, LinksView};
 use super::network::pad::Pad;
 use super::network::{islands, sides};
@@ -119,27 +119,6 @@ player::linked! {
     fn planned_code();
     /// Lets the picture follow the plan of a scenario.
     pub(super) fn link_planned();
-}
-
-/// What the picture needs room for.
-pub(super) fn needs(inputs: StageInputs<'_>) -> Needs {
-    let has_values = inputs.plan.is_none_or(|plan| plan.has_values);
-    let planned = inputs.plan.map_or(ServerSet::EMPTY, |plan| plan.servers);
-    let needs = Needs {
-        // Other labels come and go, and the servers must not move each time.
-        has_labels: inputs.contents == Contents::Cells && has_values || !inputs.sites.is_empty(),
-        min_zoom: inputs.min_zoom,
-        ..Needs::of(all_servers(inputs.run.world()).union(planned))
-    };
-    if inputs.has_clients { clients::with_clients(needs, inputs) } else { needs }
-}
-
-pub(super) fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
-    let needs = needs(inputs);
-    let Some(covered @ 1..) = inputs.inspector else { return needs.fit(pixels) };
-    let keeps_clients =
-        inputs.player.selected_flight().is_some_and(|(_, flight)| flight.packet.client().is_some());
-    Needs { keeps_clients, ..needs }.fit_beside(covered.into(), pixels)
 }
 
 /// The part of the picture that is under the inspector.

@@ -5,7 +5,7 @@ use scenario::Symbol;
 
 use super::geometry::{Layout, Needs, Shape, Space};
 use super::inputs::{Contents, StageInputs};
-use super::picture::{fitted, needs};
+use super::needs::{fitted, needs};
 use super::servers::plain;
 use super::{clients, facts, focus, shop};
 use crate::features::prelude::*;
@@ -26,6 +26,7 @@ pub(crate) fn include(plan: &mut StagePlan, player: &Player) {
     plan.has_values |=
         world.hosts().iter().any(has_values) || player.is_hands_on_task() && player.expects_entries();
     plan.has_shop = player.has_shop() && (1..=2).contains(&plan.clients.len());
+    plan.has_matches |= player.shows(Symbol::Matches);
     plan.facts = plan.facts.max(focus::facts::of_step(inputs).len());
     include_split(plan, world);
 }
@@ -47,7 +48,8 @@ pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) 
         fit(pixels - vector(0.0, facts_px)).with_room_below(facts_px / pixels.x)
     };
     if inputs.rows.is_some() {
-        let rows = with_facts(plan.facts_px().into(), &|pixels| needs.rows(pixels, plan.clients_px().into()));
+        let (gap_px, strip_px) = (plan.matches_px().into(), plan.clients_px().into());
+        let rows = with_facts(plan.facts_px().into(), &|pixels| needs.rows(pixels, gap_px, strip_px));
         return if plan.has_shop { rows.with_shop_in_strip() } else { rows };
     }
     let ring = |pixels| {

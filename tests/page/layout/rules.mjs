@@ -243,15 +243,15 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   // ── What is always in sight ──
 
+  const plannedServers = () => (one(".planned") ? Number(getComputedStyle(one(".planned")).getPropertyValue("--rows")) : 0);
+
   /** Whether a lesson has too little room for its usual sizes: in a low frame, or with more than five servers. */
-  function isCrowded() {
-    const servers = one(".planned") && Number(getComputedStyle(one(".planned")).getPropertyValue("--rows"));
-    return Boolean(servers) && (playground.clientHeight < LOW_FRAME || 5 < servers);
-  }
+  const isCrowded = () => 0 < plannedServers() && (playground.clientHeight < LOW_FRAME || 5 < plannedServers());
 
   function requireBox(element, box, { now, reach }, name, mayCover = () => false) {
-    // A crowded lesson may scroll, but in a small embed the main button is in sight without that.
-    const mayScroll = isCrowded() && !(element.closest(".forward") && SMALL_EMBED <= playground.clientHeight);
+    // A crowded lesson may scroll. With up to five servers, a small embed shows the main button without that.
+    const staysInSight = element.closest(".forward") && SMALL_EMBED <= playground.clientHeight && plannedServers() <= 5;
+    const mayScroll = isCrowded() && !staysInSight;
     addBeyond(sight.SLACK, sight.excess(box, mayScroll ? reach : now), `out of sight: ${name}`);
     const covers = sight.coversOf(element, sight.common(box, now)).filter((cover) => !mayCover(cover.element));
     const cover = covers.find((cover) => !element.matches("circle") || 0 < depthInCircle(sight.boxOf(cover.element), box));

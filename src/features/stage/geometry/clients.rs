@@ -3,8 +3,7 @@
 use raft::ClientId;
 use sim::{Client, World};
 
-use super::layout::{Layout, plate_height};
-use super::shop::Shop;
+use super::lettering::plate_height;
 use crate::ui::point::{Rect, Vector, vector};
 
 /// The radius of a client's portrait in a column.
@@ -37,6 +36,7 @@ impl ClientSet {
 
 /// What is drawn of each client. In a column, it depends on the height that each has.
 #[derive(Clone, Copy, PartialEq, Debug)]
+#[expect(clippy::large_enum_variant, reason = "a layout has one style, and is `Copy`")]
 pub(crate) enum ClientStyle {
     /// A portrait, with the name and the status below it.
     Figure,
@@ -81,17 +81,32 @@ pub(crate) struct ClientPlace {
     pub(crate) status: Vector,
 }
 
-impl Layout {
-    pub(crate) fn client(&self, client: ClientId) -> ClientPlace {
-        let em = self.font_size;
-        let rank = self.clients.iter().take_while(|other| *other < figure_of(client)).count();
-        let each = self.column.size / f64::from(self.clients.len().max(1));
-        let corner = self.column.min() + each * rank as f64;
-        match self.client_style {
+/// Where the buyers, their tickets and the seat are. `shop.rs` works that out.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Shop {
+    pub(crate) seat: Vector,
+    pub(crate) tickets: [Vector; 2],
+    pub(super) buyers: [ClientPlace; 2],
+    /// The unit of the tickets, of the seat, and of the disks. Without disks, the last one is 0.
+    pub(crate) unit: f64,
+    pub(crate) seat_unit: f64,
+    pub(crate) disk_unit: f64,
+    /// Whether a buyer's status has the place of the ticket.
+    pub(crate) is_tight: bool,
+    /// Whether the disks of the lower servers are below them.
+    pub(super) has_disks_below: bool,
+}
+
+impl ClientStyle {
+    /// The place of one of `count` clients that share an area. `rank` counts from 0, and `em` is the font size.
+    pub(super) fn place(self, rank: usize, count: u32, shared: Rect, em: f64) -> ClientPlace {
+        let each = shared.size / f64::from(count.max(1));
+        let corner = shared.min() + each * rank as f64;
+        match self {
             ClientStyle::Shop(shop) => shop.buyers[rank.min(1)],
             ClientStyle::Strip => {
                 let radius = 1.15 * em;
-                let face = vector(corner.x + radius, self.column.center.y);
+                let face = vector(corner.x + radius, shared.center.y);
                 let width = (each.x - 2.0 * radius).min(7.5 * em);
                 let words = Rect::new(face + vector(radius + width / 2.0, 0.0), vector(width, 2.4 * em));
                 let area =
@@ -107,8 +122,8 @@ impl Layout {
                 }
             }
             style => {
-                let size = vector(self.column.size.x, style.height(em));
-                let area = Rect::new(vector(self.column.center.x, corner.y + each.y / 2.0), size);
+                let size = vector(shared.size.x, style.height(em));
+                let area = Rect::new(vector(shared.center.x, corner.y + each.y / 2.0), size);
                 let radius = style.face();
                 let face = vector(area.center.x, area.min().y + radius);
                 let words = Rect::new(area.center + vector(0.0, radius), size - vector(0.0, 2.0 * radius));

@@ -4,7 +4,8 @@
 use raft::ServerSet;
 
 use super::clients::{ClientSet, ClientStyle};
-use super::layout::{BODY, GAP, Layout, MAX_SERVERS, Shape, plate_height};
+use super::layout::{BODY, GAP, Layout, MAX_SERVERS, Shape};
+use super::lettering::plate_height;
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
 /// Cosine and sine of the angle between neighbours on a ring of 1 to 9.

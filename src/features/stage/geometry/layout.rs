@@ -3,7 +3,8 @@
 use raft::{ClientId, ServerId, ServerSet};
 use sim::Endpoint;
 
-use super::clients::{ClientSet, ClientStyle, figure_of};
+use super::clients::{ClientPlace, ClientSet, ClientStyle, figure_of};
+use super::lettering::plate_height;
 use super::trajectory::Trajectory;
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
@@ -12,15 +13,6 @@ pub(super) const MAX_SERVERS: usize = 9;
 pub(crate) const BODY: f64 = 40.0;
 /// The least distance between two things that must not touch.
 pub(super) const GAP: f64 = 2.0;
-/// The height of a line on a plate, in em.
-const LINE_HEIGHT: f64 = 1.2;
-/// Between the words of a plate and its edge.
-pub(super) const PADDING: Vector = vector(8.0, 5.0);
-
-/// The height of a plate.
-pub(super) fn plate_height(font_size: f64) -> f64 {
-    LINE_HEIGHT * font_size + 2.0 * PADDING.y
-}
 
 /// How the servers stand.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -128,6 +120,12 @@ impl Layout {
     /// The center of a server.
     pub(crate) fn position(&self, server: ServerId) -> Vector {
         self.centers[self.seat(server)]
+    }
+
+    /// The place of a client.
+    pub(crate) fn client(&self, client: ClientId) -> ClientPlace {
+        let rank = self.clients.iter().take_while(|other| *other < figure_of(client)).count();
+        self.client_style.place(rank, self.clients.len(), self.column, self.font_size)
     }
 
     pub(crate) fn positions(&self) -> &[Vector] {

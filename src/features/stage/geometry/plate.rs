@@ -1,6 +1,7 @@
 //! Words on a plate: the one shape of messages, roles, tallies and all other labels in the picture.
 
-use super::layout::{Layout, PADDING, Shape, plate_height};
+use super::layout::{Layout, Shape};
+use super::lettering::{PADDING, plate_height};
 use crate::features::prelude::*;
 use crate::ui::point::{ORIGIN, Rect, Vector, px, translate, vector};
 

@@ -4,7 +4,8 @@
 
 use super::clients::ClientStyle;
 use super::fit::Needs;
-use super::layout::{BODY, Layout, Shape, plate_height};
+use super::layout::{BODY, Layout, Shape};
+use super::lettering::plate_height;
 use crate::features::prelude::*;
 use crate::ui::point::{Rect, Vector, vector};
 
@@ -20,9 +21,9 @@ const GAP_PX: f64 = 27.0;
 const CELL_PX: (f64, f64) = (20.0, 44.0);
 
 impl Needs {
-    /// The servers from top to bottom, above a strip of so many pixels for the clients.
-    pub(crate) fn rows(self, pixels: Vector, strip_px: f64) -> Layout {
-        let pitch = (pixels.y - HEAD_PX - TAIL_PX - strip_px) / f64::from(self.servers.len().max(1));
+    /// The servers from top to bottom. Below them is a gap, and then a strip for the clients.
+    pub(crate) fn rows(self, pixels: Vector, gap_px: f64, strip_px: f64) -> Layout {
+        let pitch = (pixels.y - HEAD_PX - TAIL_PX - gap_px - strip_px) / f64::from(self.servers.len().max(1));
         let radius_px = (pitch / 2.0 - 2.0).clamp(1.0, MAX_RADIUS_PX);
         let scale = radius_px / BODY;
         let mut layout = self.scaled(Shape::Column, pixels, radius_px);

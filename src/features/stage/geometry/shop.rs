@@ -2,7 +2,7 @@
 //!
 //! Lengths are in the shop's own unit, which is about the height of a letter.
 
-use super::clients::{ClientPlace, ClientStyle};
+use super::clients::{ClientPlace, ClientStyle, Shop};
 use super::fit::{Needs, unit_ring};
 use super::layout::{Layout, Shape};
 use crate::features::prelude::*;
@@ -17,22 +17,6 @@ const ARROW: f64 = 2.0;
 const CABLE: f64 = 0.9;
 /// The unit on a laptop, in the units of the picture. It grows with the letters of a small picture.
 const MIN_UNIT: f64 = 15.5;
-
-/// Where the seat and the tickets are.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Shop {
-    pub(crate) seat: Vector,
-    pub(crate) tickets: [Vector; 2],
-    pub(super) buyers: [ClientPlace; 2],
-    /// The unit of the tickets, of the seat, and of the disks. Without disks, the last one is 0.
-    pub(crate) unit: f64,
-    pub(crate) seat_unit: f64,
-    pub(crate) disk_unit: f64,
-    /// Whether a buyer's status has the place of the ticket.
-    pub(crate) is_tight: bool,
-    /// Whether the disks of the lower servers are below them.
-    has_disks_below: bool,
-}
 
 /// How the buyers stand around the seat.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -119,7 +103,7 @@ impl Shop {
     }
 
     /// From a server at this point of the ring to its disk. The disk is outside the ring, and leaves the way to the buyers free.
-    fn to_disk(&self, server: Vector) -> Vector {
+    fn offset_of_disk(&self, server: Vector) -> Vector {
         let apart = (DISK / 2.0 + vector(CABLE, CABLE)) * self.disk_unit
             + vector(1.0, 1.0) * Shape::Ring.radii().body;
         if self.has_disks_below && server.y >= 0.0 {
@@ -131,7 +115,7 @@ impl Shop {
 
     pub(crate) fn disk(&self, server: ServerId, layout: &Layout) -> Rect {
         let position = layout.position(server);
-        Rect::new(position + self.to_disk(position), DISK * self.disk_unit)
+        Rect::new(position + self.offset_of_disk(position), DISK * self.disk_unit)
     }
 }
 
@@ -193,7 +177,7 @@ impl Needs {
             let with_disk = |center: &Vector| {
                 let at = vector(center.x * radius.x, center.y * radius.y);
                 let server = Rect::new(at, vector(reach, reach));
-                server.joined(Rect::new(at + shop.to_disk(*center), DISK * shop.disk_unit))
+                server.joined(Rect::new(at + shop.offset_of_disk(*center), DISK * shop.disk_unit))
             };
             centers.iter().map(with_disk).reduce(Rect::joined).unwrap_or(ring)
         };

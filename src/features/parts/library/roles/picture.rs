@@ -45,14 +45,14 @@ struct Seated {
 impl Picture {
     pub(super) fn of(world: &World, tracker: &Tracker, player: &Player, screen: &Screen) -> Picture {
         let is_panel = player.scene == Scene::Frame;
-        let pace = if is_panel && !screen.reduced_motion { screen.pace } else { None };
+        let pace = if is_panel && !screen.motion.is_reduced { screen.motion.pace } else { None };
         let seated = |host: &Host| Seated {
             id: host.id(),
             role: host.status(),
             term: host.term(),
             is_paused: host.is_paused(),
             timer: timer_arc::timeout(world, host).map(|left| left.on(host, world.now(), pace)),
-            trip: if screen.reduced_motion { None } else { tracker.trip(host.id()) },
+            trip: if screen.motion.is_reduced { None } else { tracker.trip(host.id()) },
         };
         let counts_votes = !is_panel || !player.hides_forecasts() && !world.is_replaying();
         Picture {
