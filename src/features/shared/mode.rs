@@ -3,6 +3,7 @@
 use player::{Player, Scene};
 
 use super::panels::Panel;
+use super::plan::Plan;
 use super::screen::{Detail, Screen};
 use crate::features::Tab;
 
@@ -96,6 +97,12 @@ impl Phase {
 }
 
 impl Screen {
+    /// The plan of a lesson that has the frame to itself. The tools have a layout of their own.
+    pub(crate) fn plan_of_frame(&self, player: &Player) -> Option<&Plan> {
+        let is_led = matches!(self.mode(player), Mode::Lesson(_) | Mode::Trying);
+        self.plan.as_deref().filter(|_| is_led && self.detail(player) != Detail::Tools)
+    }
+
     /// Where the visitor is.
     pub fn mode(&self, player: &Player) -> Mode {
         if player.scene == Scene::Welcome {

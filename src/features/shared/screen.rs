@@ -9,7 +9,6 @@ use scenario::Symbol;
 
 use super::allowed::Allowed;
 use super::filter::Filter;
-use super::mode::Mode;
 use super::need::Need;
 use super::pace::SteadyPace;
 use super::panels::{Panel, Panels, ScenarioTab};
@@ -225,12 +224,6 @@ impl Screen {
         } else {
             Detail::Logs
         }
-    }
-
-    /// The plan of a lesson that has the frame to itself. The tools have a layout of their own.
-    pub(crate) fn plan_of_frame(&self, player: &Player) -> Option<&Plan> {
-        let is_led = matches!(self.mode(player), Mode::Lesson(_) | Mode::Trying);
-        self.plan.as_deref().filter(|_| is_led && self.detail(player) != Detail::Tools)
     }
 
     /// Whether the cluster is shown without terms.
