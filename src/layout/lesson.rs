@@ -4,6 +4,7 @@
 mod caption;
 mod earlier;
 mod end;
+mod text;
 mod turn;
 mod way;
 
@@ -15,7 +16,7 @@ use crate::features::shared::draw::labeled_button;
 pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     html! {
         <>
-            <div class="lesson-text">{ caption::caption(cx, phase, on) }{ turn::turn(cx, phase, on) }</div>
+            { text::area(cx, caption::caption(cx, phase, on), turn::turn(cx, phase, on)) }
             { lesson::desk::desk(cx.player).unwrap_or_default() }
             { way::way(cx, phase, on) }
         </>
@@ -31,7 +32,7 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
     html! {
         <>
-            <div class="lesson-text">{ caption::of_trial(cx) }{ turn::group(player, told.unwrap_or_default(), actions) }</div>
+            { text::area(cx, caption::of_trial(cx), turn::group(player, told.unwrap_or_default(), actions)) }
             // The place of the desk, so that the way stays the same element and keeps the focus.
             <></>
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }

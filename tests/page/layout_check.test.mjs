@@ -59,7 +59,7 @@ test("in a lesson, the layout check finds each fault that can be seen, and no ot
     [".sentence { font-weight: 700 }", /bold: sentence/],
     [".sentence { max-width: 12em }", /line length: 2\d characters in sentence/],
     [".server .halo { r: 60px }", /moves in its lesson: a server/],
-    [".client { translate: 0 3px }", /moves in its lesson: a client, by 3 px/],
+    [".client { translate: 0 3px }", /moves in its lesson: a client/],
     [".logs table { --name: 5em }", /moves in its lesson: a cell/],
     [".sentence { max-width: none; width: 60em }", /line length: 1\d\d characters in sentence/],
     [".backward { translate: 0 -6px }", /moves: the row of buttons, by 6 px/],

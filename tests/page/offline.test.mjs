@@ -57,7 +57,7 @@ test("what was opened once opens again without a network, with any query, and a 
 test("Make available offline stores all lessons, the tools and Write Raft, whose sandboxed frame bypasses the worker", async () => {
   const { host, page, errors } = await visitor(browser);
   await page.goto(`${host.url}offline/`);
-  await says(page, /This downloads about [34]\.\d MB, and needs at least \d+\.\d MB/);
+  await says(page, /This downloads about [45]\.\d MB, and needs at least \d+\.\d MB/);
   assert.deepEqual(await axeFindings(page), []);
   await named(page, "Make available offline").press("Enter");
   await page.getByRole("progressbar").waitFor();

@@ -162,7 +162,7 @@ test("on a phone Back and Next are in reach of the thumb, and the stage stays la
   await sentenceIs(page, 2);
   const picture = await page.locator(".picture").first().boundingBox();
   const said = await page.locator(".lesson").boundingBox();
-  assert.ok(said.y + said.height <= picture.y, "the sentence covers no server");
+  assert.ok(picture.y + picture.height <= said.y, "the sentence covers no server");
   assert.ok(190 <= picture.height, `the picture is ${picture.height} px high`);
   const [width, room] = await look(page, (root) => {
     const app = root.querySelector(".app");

@@ -61,3 +61,15 @@ test("a reader plays the whole story with the buttons at the bottom of a phone",
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
 });
+
+test("a new entry, ticket and star fade in, and appear at once with reduced motion", async () => {
+  for (const [reducedMotion, duration] of Object.entries({ "no-preference": "0.3s", reduce: "0s" })) {
+    const { page } = await open("learn/story-5-log/", { firstVisit: true, reducedMotion });
+    await control(page, "next-sentence").click();
+    await appears(page, page.getByText("Step 2 of"));
+    for (const part of ["td.cell", ".shop .ticket", ".server.leader > .name"]) {
+      const element = page.locator(part).first();
+      assert.equal(await element.evaluate((element) => getComputedStyle(element).transitionDuration), duration, part);
+    }
+  }
+});

@@ -138,3 +138,33 @@ test("by keyboard, a reader gives a wrong vote, sees two tickets, and answers ag
   await page.locator(".said-reply", { hasText: "Right:" }).waitFor();
   assert.deepEqual(errors, []);
 });
+
+test("beside the logs on a phone, a reader cuts and heals links from a server's card", async () => {
+  const { page, errors } = await open("learn/task-not-committed/?start=end", { ...PHONE, hasTouch: true });
+  await appears(page, page.locator(".picture.in-rows"));
+  const link = page.locator('[data-link-to="3"]');
+  for (const label of ["Cut S1–S3", "Heal S1–S3", "Cut S1–S3"]) {
+    if (!(await link.count())) await page.locator('[data-server="1"] .halo').tap();
+    await appears(page, link.filter({ hasText: label }));
+    await link.tap();
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("a step that is too long for its area is read from its beginning, and a hint comes into sight", async () => {
+  const long = "The leader sends each new entry to all of its followers. ".repeat(8);
+  const task = `say ${long}\ngoal S1 is crashed\nhint Crash the leader.\nsolution\ncrash S1`;
+  const { page } = await open("", { viewport: { width: 358, height: 380 }, firstVisit: true });
+  await page.evaluate((text) => document.querySelector("raft-playground").open(text), `elect S1\nsay ${long}\nwait 1ms\n${task}`);
+  const area = page.locator(".lesson-text");
+  await appears(page, control(page, "next-sentence"));
+  await area.evaluate((area) => area.scrollTo(0, area.scrollHeight));
+  assert.ok(0 < (await area.evaluate((area) => area.scrollTop)));
+  await control(page, "next-sentence").click();
+  await appears(page, control(page, "task-hint"));
+  assert.equal(await area.evaluate((area) => area.scrollTop), 0);
+  await control(page, "task-hint").click();
+  await appears(page, page.locator(".task-hint"));
+  const [hint, box] = [await page.locator(".task-hint").boundingBox(), await area.boundingBox()];
+  assert.ok(hint.y + hint.height <= box.y + box.height + 1);
+});

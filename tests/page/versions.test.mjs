@@ -21,8 +21,8 @@ const OPTIONAL = {
   "Safari has no forced colors, and an iPhone has no mouse":
     "forced-color-adjust cursor resize auxclick_event selectstart_event wheel_event",
   "it only refines the layout, print, speed or typing": `autocapitalize break-after break-before content-visibility field-sizing justify-content.safe
-    overflow-anchor overflow-clip-margin at-rules.page at-rules.property reading-flow scrollbar-gutter scrollbar-width text-wrap.pretty
-    types.round zoom`,
+    overflow-anchor overflow-clip-margin at-rules.page at-rules.property at-rules.starting-style reading-flow scrollbar-gutter
+    scrollbar-width text-wrap.pretty types.round zoom`,
   "it is a name of our own": "Error.isError Iterator.take MediaSource.handle Navigator.share Notification.actions global_attributes.is",
 };
 /** What the older browsers lack besides: dark mode and pausing, as the manual says, and refinements. */

@@ -167,7 +167,8 @@ test("on a small projector, letters are as large on the wall as on a large one, 
       if (!data.trim() || element.closest(".unseen, .msg") || !element.checkVisibility()) continue;
       const scale = element.getScreenCTM?.().a ?? 1;
       const size = parseFloat(getComputedStyle(element).fontSize) * scale;
-      if (size < (20 * innerWidth) / 1920) found.push(`${data.trim()}: ${size.toFixed(1)}`);
+      // Words without a size are hidden, like the name of a button that shows an icon.
+      if (0 < size && size < (20 * innerWidth) / 1920) found.push(`${data.trim()}: ${size.toFixed(1)}`);
     }
     return found;
   });

@@ -39,6 +39,8 @@ pub(super) fn indexes(
     // Beside *match* and *next*, the word would wrap, and its second line would take the room of the last row.
     let has_indexes = first.and_then(|row| row.known.as_ref()).is_some_and(|known| known.has_indexes);
     let tight_has_room = width_of(columns) <= MAX_WIDTH_WITH_WORD && !has_indexes;
+    // Among many columns, a wide one has room for the word only before a single digit.
+    let word_below = if columns.len() < 10 { 1_000 } else { 10 };
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
         let frame = first.and_then(|row| frame(row, column));
@@ -47,7 +49,7 @@ pub(super) fn indexes(
             String::new()
         } else if column.is_fold() {
             format!("{from}–{index}")
-        } else if is_wide && has_room && (tight_has_room || !is_tight) && index < 1_000 {
+        } else if is_wide && has_room && (tight_has_room || !is_tight) && index < word_below {
             tr!("entry {index}")
         } else {
             index.to_string()

@@ -67,11 +67,37 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     all
 }
 
+/// What has happened since the previous step: an answer, an election, copies of an entry, or a step-down.
+fn since_step(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
+    use Shown::{OnlyIf, Usually};
+    let (player, world) = (inputs.player, inputs.run.world());
+    let is_at_step = inputs.is_figure_step || player.is_at_step() || player.turning_point().is_some();
+    let Some(marks) = inputs.marks().filter(|_| is_at_step) else { return Vec::new() };
+    let mut all = Vec::new();
+    let mut add =
+        |shown: Shown, labels: Vec<Label>| all.extend(labels.into_iter().map(|label| (shown, label)));
+    // The people of a story hold their answers in their hands.
+    let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
+        !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
+    });
+    let is_now = answered.is_some_and(|receipt| receipt.changed == inputs.run.moment());
+    add(
+        if is_now { Usually(Mention::Answer) } else { OnlyIf(Mention::Answer) },
+        Vec::from_iter(answered.and_then(|receipt| messages::answer(receipt, inputs.run))),
+    );
+    add(Usually(Mention::Election), replies::unsent_requests(world));
+    add(Usually(Mention::Entry), replies::confirmations(marks, named, inputs));
+    let former_leaders = world.hosts().iter().filter(|host| marks.has_stepped_down(host));
+    let stepped_down = former_leaders.map(|host| tag(host, Tone::Neutral, &tr!("stepped down")));
+    add(Usually(Mention::StepDown), stepped_down.collect());
+    all
+}
+
 fn last(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     use Shown::OnlyIf;
     let player = inputs.player;
     let world = inputs.run.world();
-    let mut all = Vec::new();
+    let mut all = since_step(named, inputs);
     let mut add = |shown: Shown, label: Option<Label>| all.extend(label.map(|label| (shown, label)));
     if let Some(marks) = inputs.marks().filter(|_| inputs.is_figure_step || player.is_at_step()) {
         for host in world.hosts() {

@@ -104,7 +104,6 @@ fn candidates(
     inputs: StageInputs<'_>,
 ) -> Vec<(Shown, Label)> {
     use Shown::{Always, OnlyIf, Usually};
-    let player = inputs.player;
     let world = inputs.run.world();
     let of_hosts = |label: &dyn Fn(&Host) -> Option<Label>| {
         world.hosts().iter().filter_map(label).collect::<Vec<Label>>()
@@ -143,26 +142,6 @@ fn candidates(
         add(Usually(mention), in_flight(Usually(mention)));
     }
     add(Usually(Mention::Snapshot), of_hosts(&|host| replies::snapshot(host, inputs)));
-    if let Some(marks) = inputs
-        .marks()
-        .filter(|_| inputs.is_figure_step || player.is_at_step() || player.turning_point().is_some())
-    {
-        // The people of a story hold their answers in their hands.
-        let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
-            !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
-        });
-        let is_now = answered.is_some_and(|receipt| receipt.changed == inputs.run.moment());
-        add(
-            if is_now { Usually(Mention::Answer) } else { OnlyIf(Mention::Answer) },
-            Vec::from_iter(answered.and_then(|receipt| messages::answer(receipt, inputs.run))),
-        );
-        add(Usually(Mention::Election), replies::unsent_requests(world));
-        add(Usually(Mention::Entry), replies::confirmations(marks, named, inputs));
-        add(
-            Usually(Mention::StepDown),
-            tags(Tone::Neutral, tr!("stepped down"), &|host| marks.has_stepped_down(host)),
-        );
-    }
     all
 }
 

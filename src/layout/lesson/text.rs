@@ -1,0 +1,33 @@
+//! The area with the text of a lesson. It has one size for all steps, and scrolls if a step doesn't fit.
+
+use scenario::Text;
+use web_sys::Element;
+
+use crate::features::prelude::*;
+
+/// The area with its caption and the reader's turn.
+pub(super) fn area(cx: &ViewContext, caption: Html, turn: Html) -> Html {
+    let (player, mode) = (cx.player, cx.screen.mode(cx.player));
+    let hint = player.hint().filter(|_| mode == Mode::Lesson(Phase::Task)).cloned();
+    html! { <TextArea step={(mode, player.sentence())} {hint}>{ caption }{ turn }</TextArea> }
+}
+
+#[derive(PartialEq, Properties)]
+struct TextAreaProps {
+    step: (Mode, Option<usize>),
+    hint: Option<Text>,
+    children: Html,
+}
+
+/// Each step is read from its beginning. A hint stands at the end, and comes into sight when the reader asks for it.
+#[component]
+fn TextArea(TextAreaProps { step, hint, children }: &TextAreaProps) -> Html {
+    let node = use_node_ref();
+    let area = node.clone();
+    use_effect_with((*step, hint.clone()), move |(_, hint)| {
+        if let Some(area) = area.cast::<Element>() {
+            area.set_scroll_top(if hint.is_some() { area.scroll_height() } else { 0 });
+        }
+    });
+    html! { <div class="lesson-text" ref={node}>{ children.clone() }</div> }
+}
