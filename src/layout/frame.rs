@@ -88,12 +88,12 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
 /// The numbers from which `www/styles/panels/planned.css` works out the one layout of a lesson.
 fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
     let player = cx.player;
-    // The inspector says more below the logs than any step does.
-    let of_inspector = if cx.screen.has_inspector(player) { logs::foot_lines(cx) } else { 0 };
+    // The inspector has its own words below the logs.
+    let foot_lines = if cx.screen.has_inspector(player) { logs::foot_lines(cx) } else { logs.foot_lines };
     format!(
         "--rows:{};--foot-lines:{};--pointer-rows:{};--below-rows:{}px;--needed-lines:{};--wanted-lines:{}",
         stage.servers.union(all_servers(player.world())).len(),
-        logs.foot_lines.max(of_inspector),
+        foot_lines,
         logs.pointed.len(),
         stage.below_rows_px(),
         text.needed,

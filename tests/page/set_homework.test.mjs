@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { test } from "./test.mjs";
-import { axeFindings, chooseFile, control, drawn, holds, look, newPage, pass, saved, start, state, until } from "./visit.mjs";
+import { axeFindings, chooseFile, control, holds, look, newPage, pass, saved, start, state, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -431,10 +431,11 @@ test("a remote gets through the plan for a lecture, and a reload comes back to t
   await page.getByRole("button", { name: "does it fit?" }).dispatchEvent("click");
   await lesson("log-you-append");
   await page.locator(".desk").getByRole("rowheader", { name: "Your log" }).waitFor({ state: "attached" });
-  const told = () => drawn(page).then(() => look(page, (root) => root.querySelector(".app").innerText));
+  // A reload ends the full screen, and the order of the labels in the picture depends on its size.
+  const told = () => look(page, (root) => root.querySelector(".app").innerText.split("\n").sort());
   const before = await told();
   await page.reload();
   await lesson("log-you-append");
-  assert.equal(await told(), before);
+  assert.deepEqual(await told(), before);
   assert.deepEqual(errors, []);
 });

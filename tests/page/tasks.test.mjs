@@ -152,12 +152,12 @@ test("beside the logs on a phone, a reader cuts and heals links from a server's 
 });
 
 test("a step that is too long for its area is read from its beginning, and a hint comes into sight", async () => {
-  const long = "The leader sends each new entry to all of its followers. ".repeat(8);
-  const task = `say ${long}\ngoal S1 is crashed\nhint Crash the leader.\nsolution\ncrash S1`;
-  const { page } = await open("", { viewport: { width: 358, height: 380 }, firstVisit: true });
-  await page.evaluate((text) => document.querySelector("raft-playground").open(text), `elect S1\nsay ${long}\nwait 1ms\n${task}`);
+  const long = "The leader sends each new entry to all of its followers. ".repeat(14);
+  const task = `say ${long}\ngoal S1 is crashed\nhint Crash S1.\nsolution\ncrash S1`;
+  const { page } = await open("", { viewport: { width: 320, height: 330 }, firstVisit: true });
+  await page.evaluate((text) => document.querySelector("raft-playground").open(text), `say ${long}\nwait 1ms\n${task}`);
   const area = page.locator(".lesson-text");
-  await appears(page, control(page, "next-sentence"));
+  await appears(page, page.locator(".planned .sentence", { hasText: "The leader sends" }));
   await area.evaluate((area) => area.scrollTo(0, area.scrollHeight));
   assert.ok(0 < (await area.evaluate((area) => area.scrollTop)));
   await control(page, "next-sentence").click();

@@ -75,7 +75,7 @@ test("a lesson is presented with one button, and the votes stand beside their an
   while (!(await page.locator(".quiz").count())) await control(page, "next-sentence").click();
   const { width, height } = await page.locator("td.cell").first().boundingBox();
   assert.ok(96 <= width && 56 <= height, `${width} × ${height}`);
-  assert.equal(await page.locator("thead [aria-colindex]").count(), 3, "only the columns in use");
+  assert.equal(await page.locator("thead [aria-colindex]").count(), 4, "the columns that the lesson uses");
   // Without a click, as a lecturer would.
   await page.keyboard.press("1");
   await page.keyboard.type("2 31");

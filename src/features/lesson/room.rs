@@ -63,7 +63,11 @@ fn of_task(scenario: &Scenario) -> usize {
         before().filter(|statement| matches!(statement, Statement::Goal(_) | Statement::Never(_))).count();
     let instruction =
         before().filter_map(Statement::prose).next_back().map_or(0, |text| lines(text, SENTENCE));
-    let rows = scenario.all_buttons().count().div_ceil(BUTTONS_IN_A_ROW).max(1);
+    let rows = match scenario.all_buttons().count() {
+        // The tools for the network, and the actions that the solution needs.
+        0 => 2,
+        buttons => buttons.div_ceil(BUTTONS_IN_A_ROW),
+    };
     let hint =
         |statement: &Statement| if let Statement::Hint(hint) = statement { lines(hint, SENTENCE) } else { 0 };
     let hint = before().map(hint).max().unwrap_or(0);

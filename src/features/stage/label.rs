@@ -148,6 +148,10 @@ impl Label {
             plates.extend(self.forms.iter().map(|words| Plate::line(words, layout).indented(dots)));
         }
         plates.extend(self.forms.iter().map(|words| Plate::line([self.tone.sign(), words].concat(), layout)));
+        // Beside a long log, a refusal may have room only for this.
+        if layout.shape == Shape::Column && self.tone == Tone::No && self.anchor.way().is_some() {
+            plates.push(Plate::line([self.tone.sign(), translated("No")].concat(), layout));
+        }
         plates
     }
 

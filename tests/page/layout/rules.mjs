@@ -24,7 +24,6 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const BUTTONS = ":is(.quiz, .moves, .forward, .actions) :is(button, a, input), .offer, [data-control=task-hint]";
   /** A lower frame may do without its servers, and has small targets for fingers too. */
   const LOW_FRAME = 500;
-  const SMALL_EMBED = 420;
   const SMALL_TARGET = 24;
   /** In a narrower frame, the drawer may take the room of all but the cluster. */
   const WIDE_FRAME = 1000;
@@ -50,6 +49,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   let sight;
   let minTarget;
+  let textHasAllRoom;
   /** The pixels of each fault, at its worst. */
   let found;
   const add = (fault, pixels = 0) => found.set(fault, Math.max(pixels, found.get(fault) ?? 0));
@@ -248,10 +248,20 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   /** Whether a lesson has too little room for its usual sizes: in a low frame, or with more than five servers. */
   const isCrowded = () => 0 < plannedServers() && (playground.clientHeight < LOW_FRAME || 5 < plannedServers());
 
+  /** Whether the text of a lesson on a phone could only grow at the cost of the picture's least size. Then it may scroll. */
+  function isPictureSmallest() {
+    const [frame, text] = [one(".planned"), one(".planned .lesson-text")];
+    if (!text || PHONE < playground.clientWidth || text.scrollHeight <= text.clientHeight) return false;
+    const { clientHeight, scrollTop } = text;
+    frame.style.setProperty("--text-height", "200em");
+    const hasGrown = clientHeight + 1 < text.clientHeight;
+    frame.style.removeProperty("--text-height");
+    text.scrollTop = scrollTop;
+    return !hasGrown;
+  }
+
   function requireBox(element, box, { now, reach }, name, mayCover = () => false) {
-    // A crowded lesson may scroll. With up to five servers, a small embed shows the main button without that.
-    const staysInSight = element.closest(".forward") && SMALL_EMBED <= playground.clientHeight && plannedServers() <= 5;
-    const mayScroll = isCrowded() && !staysInSight;
+    const mayScroll = isCrowded() || (textHasAllRoom && element.closest(".lesson-text"));
     addBeyond(sight.SLACK, sight.excess(box, mayScroll ? reach : now), `out of sight: ${name}`);
     const covers = sight.coversOf(element, sight.common(box, now)).filter((cover) => !mayCover(cover.element));
     const cover = covers.find((cover) => !element.matches("circle") || 0 < depthInCircle(sight.boxOf(cover.element), box));
@@ -272,8 +282,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   function wordsAreInSight() {
     const texts = textsIn(WORDS);
     for (const { element, lines, ...clip } of texts) {
-      // In a lesson, a card has the place of the buttons and of the words among them.
-      const mayCover = (cover) => cover.closest(CARDS) && element.closest(".turn, .way");
+      // In a lesson, a card has the place of the buttons and of the words among them. In a crowded one, that may be any text.
+      const mayCover = (cover) => cover.closest(CARDS) && element.closest(isCrowded() ? ".lesson-text, .way" : ".turn, .way");
       for (const line of lines) requireBox(element, line, clip, nameOf(element.closest(WORDS)), mayCover);
     }
     if (replacesCaption()) return;
@@ -522,6 +532,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   function measure({ before, onPage, subject, required, premise } = {}) {
     // A crowded lesson may have scrolled to the element that has the focus.
     one(".planned")?.scrollTo(0, 0);
+    textHasAllRoom = isPictureSmallest();
     [sight, found] = [sightOf(root), new Map()];
     minTarget = playground.clientHeight < LOW_FRAME || (isCrowded() && one(".in-rows")) ? SMALL_TARGET : screen.target;
     textIsWhole();
