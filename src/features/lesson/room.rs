@@ -1,7 +1,7 @@
 //! How many lines the text of a lesson needs on a phone. The browser can't be asked: the answers must not be in the page before
 //! their time, and the prerendered picture is drawn without a browser. If a font is wider than this estimate, the text scrolls.
 
-use scenario::{AnswerKind, QuizQuestion, Scenario, Statement, Text};
+use scenario::{AnswerKind, QuizLine, QuizQuestion, Scenario, Statement, Text};
 
 use super::question::has_long_choices;
 use crate::features::prelude::*;
@@ -16,18 +16,27 @@ const BUTTONS: usize = 2;
 /// The buttons of a task that fit side by side.
 const BUTTONS_IN_A_ROW: usize = 3;
 
-/// `summary` is what the reader knows at the end.
-pub(crate) fn text_plan(scenario: &Scenario, summary: &str) -> TextPlan {
+/// `summary` is what the reader knows at the end. With `has_toolbar`, a task may also have the tools for the network.
+pub(crate) fn text_plan(scenario: &Scenario, summary: &str, has_toolbar: bool) -> TextPlan {
     let sentences = || scenario.statements().filter_map(Statement::prose).map(|text| lines(text, SENTENCE));
     let longest = sentences().max().unwrap_or(0);
     let questions = scenario.questions().map(|question| with_answers(&question).max(with_verdict(&question)));
     // The summary begins with three words of ours, and a task's ending says who has solved it.
     let credit = if scenario.has_solution() { 2 } else { 0 };
-    let ending =
-        sentences().last().unwrap_or(0) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
-    let needed = questions.chain([longest, ending, of_task(scenario)]).max().unwrap_or(0);
+    let ending = last_step(scenario) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
+    let needed = questions.chain([longest, ending, of_task(scenario, has_toolbar)]).max().unwrap_or(0);
     // A sentence can be the premise of a question.
     TextPlan { needed, wanted: needed + longest }
+}
+
+/// The last sentence, or the last verdict if no sentence follows it.
+fn last_step(scenario: &Scenario) -> usize {
+    let of_statement = |statement: &Statement| match statement {
+        Statement::Say(text) => Some(lines(text, SENTENCE)),
+        Statement::Quiz(QuizLine::Decide(_)) => scenario.questions().last().as_ref().map(with_verdict),
+        _ => None,
+    };
+    scenario.lines.iter().rev().find_map(|line| of_statement(&line.statement)).unwrap_or(0)
 }
 
 fn lines(text: &Text, letters: usize) -> usize {
@@ -57,19 +66,15 @@ fn with_verdict(question: &QuizQuestion) -> usize {
 }
 
 /// The instruction, the buttons, the goals and the longest hint.
-fn of_task(scenario: &Scenario) -> usize {
+fn of_task(scenario: &Scenario, has_toolbar: bool) -> usize {
     let before = || scenario.lines[..scenario.solution()].iter().map(|line| &line.statement);
     let goals =
         before().filter(|statement| matches!(statement, Statement::Goal(_) | Statement::Never(_))).count();
     let instruction =
         before().filter_map(Statement::prose).next_back().map_or(0, |text| lines(text, SENTENCE));
-    let rows = match scenario.all_buttons().count() {
-        // The tools for the network, and the actions that the solution needs.
-        0 => 2,
-        buttons => buttons.div_ceil(BUTTONS_IN_A_ROW),
-    };
+    let rows = scenario.all_buttons().count().div_ceil(BUTTONS_IN_A_ROW).max(1) + usize::from(has_toolbar);
     let hint =
         |statement: &Statement| if let Statement::Hint(hint) = statement { lines(hint, SENTENCE) } else { 0 };
     let hint = before().map(hint).max().unwrap_or(0);
-    if scenario.has_solution() { instruction + BUTTONS * rows + goals + hint + 1 } else { 0 }
+    if scenario.has_solution() { instruction + BUTTONS * rows + goals + hint + 2 } else { 0 }
 }

@@ -13,6 +13,9 @@ use super::{reasons, subject};
 use crate::features::prelude::*;
 use crate::features::shared::plan::LogsPlan;
 
+/// A state machine with more letters needs the room of two more narrow columns.
+const SHORT_STATE_LETTERS: usize = 8;
+
 /// Makes room for the logs of one step.
 pub(crate) fn include(plan: &mut LogsPlan, player: &Player) {
     let screen = Screen::default();
@@ -67,7 +70,12 @@ pub(crate) fn choose_widths(plan: &mut LogsPlan) {
     }
     // With one more column than the lesson fills, the room says nothing about entries to come.
     let count = (plan.last + u64::from(plan.last <= MIN_COLUMNS)).max(MIN_COLUMNS);
-    let room = MAX_UNFOLDED - if plan.is_about_values { 2 } else { 0 };
+    let of_values = match (plan.is_about_values, plan.state_letters) {
+        (false, _) => 0,
+        (true, ..=SHORT_STATE_LETTERS) => 2,
+        (true, _) => 4,
+    };
+    let room = MAX_UNFOLDED - of_values;
     let are_short = plan.commands.iter().all(|(_, letters)| *letters <= MAX_TIGHT_LETTERS);
     let width = match room / count {
         WIDE.. => WIDE,

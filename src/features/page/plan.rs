@@ -30,11 +30,7 @@ fn make(player: &Player) -> Option<Plan> {
     });
     logs::choose_widths(&mut logs);
     let summary = player.reading().text().map(|text| lessons::translated_known(text)).unwrap_or_default();
-    Some(Plan {
-        text: lesson::text_plan(&scenario, &summary),
-        desk: lesson::desk::kind(player),
-        scenario,
-        stage,
-        logs,
-    })
+    let text =
+        lesson::text_plan(&scenario, &summary, !player.has_own_buttons() && !player.is_for_beginners());
+    Some(Plan { text, desk: lesson::desk::kind(player), scenario, stage, logs })
 }
