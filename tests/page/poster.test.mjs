@@ -229,6 +229,15 @@ test("the page loads each byte once", async () => {
   ]);
 });
 
+test("Write Raft doesn't download the style that its page already has", async () => {
+  const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
+  const asked = [];
+  page.on("request", (request) => request.url().endsWith("/playground.css") && asked.push(request.url()));
+  await page.goto(`${site.url}?write=1`);
+  await page.locator(".servers.loaded").waitFor();
+  assert.deepEqual(asked, []);
+});
+
 test("a page that was slow to arrive asks for the program before its scripts are there", async () => {
   const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
   await page.addInitScript(() => (performance.now = () => 1_000));

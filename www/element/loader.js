@@ -24,6 +24,11 @@ class Cached {
     return this.#result;
   }
 
+  /** Saves the work, unless it has begun. @param {T} result */
+  provide(result) {
+    this.#result ??= Promise.resolve(result);
+  }
+
   /** Discards the result of an attempt, unless another caller has done so. */
   discard(attempt = this.attempt) {
     if (attempt !== this.attempt) return;

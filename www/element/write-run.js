@@ -57,7 +57,9 @@ export class WriteRun extends Run {
     await upgrade(this, false);
     signal.throwIfAborted();
     const view = await WRITE_IN[language]();
-    const [style, ownStyle] = await Promise.all([pictureStyle ?? loader.style.get(), view.sheet(), documentParsed()]);
+    // The element with the learner's servers needs the same style, and would otherwise download it again.
+    if (pictureStyle) loader.style.provide(pictureStyle);
+    const [style, ownStyle] = await Promise.all([loader.style.get(), view.sheet(), documentParsed()]);
     // Nothing has observed the attribute so far.
     if (!signal.aborted && this.#task !== settings.get("write")) restart();
     signal.throwIfAborted();
