@@ -15,6 +15,6 @@ export function inAdvance(signal, download) {
   if (/** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
   const begin = () => signal.aborted || download();
   // Safari has no requestIdleCallback.
-  const whenIdle = () => (globalThis.requestIdleCallback ? requestIdleCallback(begin, { timeout: MAX_WAIT_MS }) : begin());
+  const whenIdle = () => ("requestIdleCallback" in globalThis ? requestIdleCallback(begin, { timeout: MAX_WAIT_MS }) : begin());
   setTimeout(whenIdle, DELAY_MS);
 }

@@ -69,10 +69,11 @@ export class PlaygroundRun extends Run {
   }
 
   get state() {
-    if (!this.playground) return null;
+    const state = this.playground?.state();
+    if (!state) return null;
     // The headline depends on the layout, so it is read from the page, which is drawn after every change.
     const headline = this.context.root.querySelector("[data-caption]")?.textContent ?? null;
-    return { ...JSON.parse(this.playground.state()), headline };
+    return { ...JSON.parse(state), headline };
   }
 
   /** Saves the session before an action, in case that leads to a panic. */

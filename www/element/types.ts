@@ -74,7 +74,7 @@ export interface Playground {
   holds(condition: string): boolean;
   value(name: string): string;
   adapt(name: string, query: string): void;
-  keep_shape(width: number, height: number): void;
+  keep_shape(width: number, height: number, isInRows: boolean): void;
   show(isInView: boolean): void;
   key(event: KeyboardEvent): boolean;
   prefetch(): void;
