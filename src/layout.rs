@@ -16,6 +16,7 @@ mod inspector;
 mod lesson;
 mod more;
 mod narrator;
+mod planned;
 mod playing;
 mod requests;
 mod run;

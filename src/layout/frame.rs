@@ -1,11 +1,8 @@
 //! The one frame for the start page, lessons, free play, presenting and embedding. Its children are the areas of one grid, which
 //! `www/styles/playground/frame.css` arranges by the room that it has.
 
-use player::servers::all_servers;
-
 use super::drawings::{Drawings, PaneSlot, has_account};
-use super::requests;
-use super::{screens, spoken};
+use super::{planned, requests, screens, spoken};
 use crate::features::lesson::desk::{self, deciding};
 use crate::features::lesson::step::live;
 use crate::features::prelude::*;
@@ -38,7 +35,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     // A server doesn't see the other logs, and they would give its decision away.
     let has_logs = shows_logs(cx) && deciding(player).is_none();
     let size = match cx.screen.plan_of_frame(player) {
-        Some(plan) => lengths_of(plan, cx),
+        Some(plan) => planned::lengths_of(plan, cx),
         None => {
             let deleted_rows = if has_logs { logs::deleted_rows(player).len() } else { 0 };
             format!(
@@ -83,22 +80,6 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
             }
         </div>
     }
-}
-
-/// The numbers from which `www/styles/panels/planned.css` works out the one layout of a lesson.
-fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
-    let player = cx.player;
-    // The inspector has its own words below the logs.
-    let foot_lines = if cx.screen.has_inspector(player) { logs::foot_lines(cx) } else { logs.foot_lines };
-    format!(
-        "--rows:{};--foot-lines:{};--pointer-rows:{};--below-rows:{}px;--needed-lines:{};--wanted-lines:{}",
-        stage.servers.union(all_servers(player.world())).len(),
-        foot_lines,
-        logs.pointed.len(),
-        stage.below_rows_px(),
-        text.needed,
-        text.wanted
-    )
 }
 
 /// The kind of screen, and the areas that it has.

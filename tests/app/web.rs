@@ -333,7 +333,7 @@ async fn define_once() {
     let load = Closure::<dyn Fn() -> Promise>::new(move || Promise::resolve(&program));
     let how = Object::new();
     // The stage draws only the messages that it has room for.
-    set(&how, "style", &"data:text/css,.size-probe{height:400px}".into());
+    set(&how, "style", &"data:text/css,.size-probe{height:400px}.rows-probe{display:none}".into());
     set(&how, "panels", &"data:text/css,".into());
     set(&how, "load", &load.into_js_value());
     let module = element_module().await;

@@ -219,6 +219,28 @@ expect   violation durability
     assert_eq!(answers(text), ["A"]);
 }
 
+/// A scenario with two questions at every other moment that has a step. All moments together would exceed the budget of a scenario.
+fn with_questions(text: &str, first_moment: usize) -> String {
+    let mut asked = String::new();
+    // What follows the buttons of a task can be a replay, which has no questions.
+    let mut is_task = false;
+    let mut moments = 0;
+    let mut lines = text.lines().filter(|line| !line.starts_with('#')).peekable();
+    while let Some(line) = lines.next() {
+        asked += &format!("{line}\n");
+        is_task |= line.starts_with("button ");
+        // Steps in a row are one moment.
+        if line.starts_with("say") && !is_task && !lines.peek().is_some_and(|next| next.starts_with("say")) {
+            if moments % 2 == first_moment {
+                asked += "ask Q\nreply S1: No.\ndecide which servers could win\n";
+                asked += "ask Q\nchoice a leader: A\nchoice no leader: B\ndecide\n";
+            }
+            moments += 1;
+        }
+    }
+    asked
+}
+
 #[test]
 #[ignore = "slow"]
 fn questions_change_no_run() {
@@ -227,26 +249,11 @@ fn questions_change_no_run() {
         fs::read_dir(folder).expect("the folder is there").map(|file| file.expect("it has a name").path());
     for file in files.filter(|file| file.extension().is_some_and(|extension| extension == "raft")) {
         let text = fs::read_to_string(&file).expect("a scenario is text");
-        let mut asked = String::new();
-        // What follows the buttons of a task can be a replay, which has no questions.
-        let mut is_task = false;
-        let mut lines = text.lines().filter(|line| !line.starts_with('#')).peekable();
-        while let Some(line) = lines.next() {
-            asked += &format!("{line}\n");
-            is_task |= line.starts_with("button ");
-            // Steps in a row are one moment, and the questions of a scenario have a budget.
-            if line.starts_with("say")
-                && !is_task
-                && !lines.peek().is_some_and(|next| next.starts_with("say"))
-            {
-                asked += "ask Q\nreply S1: No.\ndecide which servers could win\n";
-                asked += "ask Q\nchoice a leader: A\nchoice no leader: B\ndecide\n";
-            }
-        }
-        let (without, with) = (outcome(&text), outcome(&asked));
-        assert!(!with.questions.is_empty());
+        let without = outcome(&text);
+        let with = [0, 1].map(|first_moment| outcome(&with_questions(&text, first_moment)));
+        assert!(!with[0].questions.is_empty());
         let end = |outcome: &Outcome| (outcome.digest, outcome.events, outcome.time, outcome.is_success());
-        assert_eq!(end(&with), end(&without), "{}", file.display());
+        assert_eq!(with.each_ref().map(end), [end(&without); 2], "{}", file.display());
     }
 }
 
