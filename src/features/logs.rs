@@ -65,3 +65,19 @@ pub(crate) fn draw(cx: &ViewContext, on: &Callback<crate::features::Command>) ->
     let table = Rc::new(Table::new(&cx.for_feature()));
     html! { <Logs {table} {on} /> }
 }
+
+/// What stands out in the logs, for the record of all pictures.
+#[cfg(test)]
+pub(crate) fn emphasized(cx: &ViewContext) -> Vec<String> {
+    let table = Table::new(&cx.for_feature());
+    let mut all = Vec::new();
+    for row in table.rows.iter().filter(|row| !row.named.is_empty()) {
+        all.push(format!("{} {:?}", row.server, row.named));
+    }
+    all.extend(table.pointers.iter().map(|pointer| format!("{} ▲ {}", pointer.server, pointer.words)));
+    all.extend(table.copies.iter().map(|copies| format!("TALLY {}: {}", copies.name, copies.words())));
+    all.extend(table.roster.iter().map(|roster| format!("ROSTER {}", roster.in_words())));
+    all.extend(table.deleted.iter().map(|deleted| format!("DELETED {:?} {}", deleted.servers, deleted.in_words())));
+    all.extend(table.is_about_values.then(|| "VALUES".to_owned()));
+    all
+}

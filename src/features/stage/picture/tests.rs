@@ -14,6 +14,8 @@ mod planned;
 #[cfg(not(target_arch = "wasm32"))]
 mod properties;
 #[cfg(not(target_arch = "wasm32"))]
+mod record;
+#[cfg(not(target_arch = "wasm32"))]
 mod subjects;
 
 fn view(page: &Page) -> PictureView {
