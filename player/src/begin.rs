@@ -30,6 +30,12 @@ impl Player {
         self.begin_reading(run, Reading::with_text(text));
     }
 
+    /// Starts a copy of another player's run, with the text and so the pictures of its scenario.
+    pub fn begin_like(&mut self, other: &Player) {
+        let opened = other.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
+        self.begin_reading(other.run.clone(), Reading { opened, ..Reading::default() });
+    }
+
     fn begin_reading(&mut self, run: Experiment, reading: Reading) {
         self.stop();
         self.release();

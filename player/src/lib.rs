@@ -112,9 +112,10 @@ pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarant
 pub use origin::Origin;
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
+pub use reading::named::argument;
 pub use reading::{
-    ANSWER_FIRST, Callout, Mention, Named, NamedVariable, Pointer, Prompt, QUESTIONS_FIRST, Quiz, QuizStage,
-    Reading, Target, TaskLine, TaskState, link_steps,
+    ANSWER_FIRST, Callout, Named, Pointer, Prompt, QUESTIONS_FIRST, Quiz, QuizStage, Reading, Target,
+    TaskLine, TaskState, link_steps,
 };
 pub use refusal::{LOCKED, Unavailable};
 pub use replay::TurningPoint;
@@ -123,7 +124,7 @@ pub use run::{fresh, is_by_page};
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};
-pub use session::MAX_NOTE_LENGTH;
+pub use session::{MAX_NOTE_LENGTH, comments_for_view, printed_with};
 pub use taps::Tap;
 pub use things_to_try::ThingsToTry;
 

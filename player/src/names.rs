@@ -21,9 +21,9 @@ impl Names<'_> {
         self.0.names().next().is_some()
     }
 
-    /// Whether a step has these words, so that the reader knows them.
-    fn says(self, words: &str) -> bool {
-        self.0.statements().filter_map(Statement::prose).any(|text| text.as_str().contains(words))
+    /// Whether a step has the paper's name for a joint configuration, so that the reader knows it.
+    fn has_joint_name(self) -> bool {
+        self.0.statements().filter_map(Statement::prose).any(|text| text.as_str().contains("C-old,new"))
     }
 
     /// The first key that has a named value.
@@ -141,8 +141,7 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
             )
         }
         _ if let Some(words) = names.entry(command) => words,
-        Command::Noop if names.says("empty entry") && !names.says("no-op") => tr!("empty"),
-        Command::Configure(members) if names.says("C-old,new") => {
+        Command::Configure(members) if names.has_joint_name() => {
             if members.is_joint() { "C-old,new" } else { "C-new" }.to_owned()
         }
         Command::Configure(members) if members.is_joint() => tr!("old + new"),

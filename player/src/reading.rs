@@ -2,17 +2,19 @@
 
 mod aside;
 mod completion;
-mod named;
+pub(crate) mod named;
 mod position;
 mod questions;
 mod task;
 mod text;
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use experiment::Experiment;
 use lessons::Practice;
 use raft::ServerSet;
+use scenario::focus::Comments;
 use scenario::{QuizAnswer, QuizQuestion, Scenario, Sentence};
 use sim::{BranchId, Moment};
 
@@ -24,10 +26,9 @@ use crate::undo::Undo;
 
 pub(crate) use completion::Attempt;
 pub use completion::QUESTIONS_FIRST;
-pub use named::focus::{Callout, Target};
+pub use named::pointers::Pointer;
 pub use named::step::link_steps;
-pub use named::variables::{NamedVariable, Pointer};
-pub use named::{Mention, Named};
+pub use named::{Callout, Named, Target};
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
 pub(crate) use questions::link_reasons;
@@ -75,6 +76,8 @@ pub(crate) struct OpenScenario {
     /// Its name, if it is a lesson.
     pub(crate) name: Option<&'static str>,
     pub(crate) text: Rc<str>,
+    /// The `# focus` comments in the text, once a picture has needed them.
+    pub(crate) comments: OnceCell<Rc<Comments>>,
     /// The parsed text. It has the solution, which the running scenario lacks.
     pub(crate) whole: Option<Rc<Scenario>>,
     /// The line number of each statement, if the scenario was read from another text.
@@ -96,7 +99,11 @@ pub(crate) struct OpenScenario {
 impl OpenScenario {
     /// For a scenario without a text of its own, such as one from a link.
     fn printed(scenario: &Scenario) -> OpenScenario {
-        let text = scenario.to_string();
+        OpenScenario::of_printed_text(scenario.to_string())
+    }
+
+    /// For a scenario that was printed, and perhaps given its comments back.
+    pub(crate) fn of_printed_text(text: String) -> OpenScenario {
         let whole = Scenario::parse(&text).ok().map(Rc::new);
         let numbers = whole.as_ref().map(|whole| whole.lines.iter().map(|line| line.number).collect());
         OpenScenario { text: text.into(), whole, numbers, ..OpenScenario::default() }
@@ -133,6 +140,12 @@ impl Reading {
     /// The number that the reader is typing as an answer.
     pub fn typed_answer(&self) -> &str {
         &self.answers.typed
+    }
+
+    /// Its `# focus` comments.
+    pub fn comments(&self) -> Option<&Comments> {
+        let opened = self.opened.as_ref()?;
+        Some(opened.comments.get_or_init(|| Rc::new(Comments::parse(&opened.text))))
     }
 
     /// The text of the open scenario.

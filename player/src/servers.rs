@@ -1,7 +1,10 @@
 //! Questions about all servers and links of a world.
 
 use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
+use scenario::connected_with;
 use sim::{Host, Links, World};
+
+pub use scenario::latest_membership as membership;
 
 /// All servers, including crashed ones.
 pub fn all_servers(world: &World) -> ServerSet {
@@ -28,13 +31,6 @@ pub fn cut(world: &World) -> impl Iterator<Item = (ServerId, ServerId)> {
 /// Whether any link is cut.
 pub fn is_any_cut(world: &World) -> bool {
     cut(world).next().is_some()
-}
-
-/// The leader's configuration; without a leader, the latest one in any log.
-pub fn membership(world: &World) -> Membership {
-    let leader = world.leader().and_then(|leader| world.host(leader));
-    let latest = || world.hosts().iter().max_by_key(|host| host.log().end());
-    leader.or_else(latest).map(Host::membership).unwrap_or_default()
 }
 
 /// The configuration of the leader that a server follows, or of the latest leader, or else its own.
@@ -73,28 +69,11 @@ pub fn halves(servers: ServerSet, members: Membership) -> Option<[(u32, u32); 2]
 pub fn sides(world: &World) -> Vec<ServerSet> {
     let (mut rest, mut sides) = (all_servers(world), Vec::new());
     while let Some(first) = rest.iter().next() {
-        let side = reached_from(world, first);
+        let side = connected_with(world, first);
         sides.push(side);
         rest = rest.difference(side);
     }
     if sides.len() < 2 { Vec::new() } else { sides }
-}
-
-/// All servers that are connected with this one, directly or through others.
-pub(crate) fn reached_from(world: &World, first: ServerId) -> ServerSet {
-    let mut reached: ServerSet = [first].into_iter().collect();
-    loop {
-        let linked = |server: &ServerId| {
-            reached.iter().any(|other| {
-                other == *server || !world.link(other, *server).cut || !world.link(*server, other).cut
-            })
-        };
-        let more: ServerSet = all_servers(world).iter().filter(linked).collect();
-        if more == reached {
-            return reached;
-        }
-        reached = more;
-    }
 }
 
 /// Those of the servers that run and aren't paused.
@@ -116,7 +95,7 @@ pub fn has_quorum(world: &World, servers: ServerSet) -> bool {
 
 /// Whether a majority of the servers runs and can reach each other.
 pub(crate) fn can_elect(world: &World) -> bool {
-    all_servers(world).iter().any(|server| has_quorum(world, reached_from(world, server)))
+    all_servers(world).iter().any(|server| has_quorum(world, connected_with(world, server)))
 }
 
 /// Whether a server is crashed or paused.

@@ -3,18 +3,24 @@
 use experiment::{Session, SessionError};
 use lessons::Lesson;
 use raft::{ClientId, LogIndex, ServerId};
+use scenario::focus::{Placed, placed_in, with_comments};
 use scenario::{Question, Scenario};
 use sim::MessageId;
 
 use crate::Player;
 use crate::event::{PlayerEvent, SessionSource};
 use crate::playback::{Motion, Speed};
+use crate::reading::OpenScenario;
 use crate::scene::Scene;
 use crate::selection::{LogCell, Selected};
 use crate::servers::all_servers;
 
 /// The maximum number of characters in the sender's note.
 pub const MAX_NOTE_LENGTH: usize = 200;
+
+/// How the lines of a view begin that carry comments (`docs/sessions.md`).
+const FOCUS_LINE: &str = "focus ";
+const SUMMARY_LINE: &str = "summary ";
 
 impl Player {
     /// The session as text, for links, files and reloads. `view` has the lines that the player's views add; see
@@ -39,7 +45,11 @@ impl Player {
         view.extend(self.current_stop().map(|step| format!("step {step}")));
         view.extend(self.is_presenting.then(|| "presents".to_owned()));
         view.extend((self.scene != Scene::Frame).then(|| format!("scene {}", self.scene.name())));
-        let text = Session::of(self.run_aside().unwrap_or(self.lesson_run()), view)?.to_string();
+        let run = self.run_aside().unwrap_or(self.lesson_run());
+        view.extend(
+            self.reading.text().map(|text| comments_for_view(text, run.scenario())).unwrap_or_default(),
+        );
+        let text = Session::of(run, view)?.to_string();
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
     }
 
@@ -53,6 +63,23 @@ impl Player {
         all_servers(self.world()).iter().find(|server| server.number().to_string() == number)
     }
 
+    /// Gives the printed scenario of a session its comments back.
+    fn restore_comments(&mut self, view: &[String]) {
+        let placed = |line: &String| {
+            let (step, words) = line.strip_prefix(FOCUS_LINE)?.split_once(' ')?;
+            Some(Placed::new(step.parse().ok()?, words))
+        };
+        let comments: Vec<Placed> = view.iter().filter_map(placed).collect();
+        let summary = view.iter().find_map(|line| line.strip_prefix(SUMMARY_LINE)).unwrap_or_default();
+        if self.has_scenario() && !(comments.is_empty() && summary.is_empty()) {
+            let opened = OpenScenario::of_printed_text(printed_with(self.run.scenario(), &comments, summary));
+            // With its comments, the text may be longer than a scenario can be.
+            if opened.whole.is_some() {
+                self.reading.opened = Some(opened);
+            }
+        }
+    }
+
     /// Restores the view from the lines of a session. Unknown lines are ignored, because the view does not change the run.
     pub fn restore_view(&mut self, lines: Vec<String>, source: SessionSource) {
         let has_scene = restores_scene(&lines, source);
@@ -60,6 +87,7 @@ impl Player {
         (self.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = Scene::Frame;
         self.is_presenting &= !source.is_restore();
+        self.restore_comments(&lines);
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("speed", speed) => self.set_speed(Speed::parse(speed).unwrap_or(self.speed())),
@@ -98,6 +126,27 @@ impl Player {
         }
         self.events.push(PlayerEvent::Reopened(source, lines));
     }
+}
+
+/// The lines of a view that carry a text's `# focus` comments and its closing summary. A solution that the session's scenario
+/// lacks has its comments left out, too.
+pub fn comments_for_view(text: &str, scenario: &Scenario) -> Vec<String> {
+    let steps = scenario.statements().filter(|statement| statement.is_step()).count();
+    let comments = placed_in(text).into_iter().filter(|comment| comment.step <= steps);
+    let mut lines: Vec<String> =
+        comments.map(|comment| format!("{FOCUS_LINE}{} {}", comment.step, comment.words)).collect();
+    let summary = lessons::known(text).replace(char::is_control, " ");
+    lines.extend((steps > 0 && !summary.is_empty()).then(|| format!("{SUMMARY_LINE}{summary}")));
+    lines
+}
+
+/// The text of a scenario with comments, and with a closing summary unless that is empty.
+pub fn printed_with(scenario: &Scenario, comments: &[Placed], summary: &str) -> String {
+    let mut text = with_comments(&scenario.to_string(), comments);
+    if !summary.is_empty() {
+        text.extend([lessons::KNOWN, " ", &summary.replace(char::is_control, " "), "\n"]);
+    }
+    text
 }
 
 /// Whether the lesson and the scene of a session come back with its run. A host page names its panels itself.

@@ -6,6 +6,7 @@ mod command;
 mod copies;
 mod deleted;
 mod foot;
+mod marks;
 mod matches;
 pub(crate) mod panel;
 mod plan;
@@ -75,9 +76,5 @@ pub(crate) fn emphasized(cx: &ViewContext) -> Vec<String> {
         all.push(format!("{} {:?}", row.server, row.named));
     }
     all.extend(table.pointers.iter().map(|pointer| format!("{} ▲ {}", pointer.server, pointer.words)));
-    all.extend(table.copies.iter().map(|copies| format!("TALLY {}: {}", copies.name, copies.words())));
-    all.extend(table.roster.iter().map(|roster| format!("ROSTER {}", roster.in_words())));
-    all.extend(table.deleted.iter().map(|deleted| format!("DELETED {:?} {}", deleted.servers, deleted.in_words())));
-    all.extend(table.is_about_values.then(|| "VALUES".to_owned()));
     all
 }

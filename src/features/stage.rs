@@ -15,6 +15,7 @@ mod geometry;
 mod inputs;
 mod label;
 mod legend;
+mod marks;
 mod messages;
 mod needs;
 mod network;

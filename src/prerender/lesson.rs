@@ -273,11 +273,11 @@ fn answer(page: &Page, quiz: &Quiz) -> Html {
     };
     html! {
         <>
-            <p class="right"><small>{ translated("The answer") }</small>{ " " }{ question::right_answer(quiz) }</p>
+            <p class="right"><small>{ translated("The answer") }</small>{ " " }{ question::right_answer(&page.player, quiz) }</p>
             { page.player.reason_of_lesson().map(|reason| html! { <p>{ reason }</p> }) }
             { question::rule(&page.player, quiz).filter(|_| !page.player.is_for_beginners()) }
             for (_, given, reply) in wrong {
-                <p class="wrong"><b>{ tr!("Why not “{}”?", question::words(question, *given)) }</b>{ gap() }{ detour(*given) }{ lesson_line(reply.as_str()) }</p>
+                <p class="wrong"><b>{ tr!("Why not “{}”?", question::words(&page.player, question, *given)) }</b>{ gap() }{ detour(*given) }{ lesson_line(reply.as_str()) }</p>
             }
         </>
     }

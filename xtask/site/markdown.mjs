@@ -4,7 +4,7 @@ import Slugger from "github-slugger";
 import { Marked, Renderer } from "marked";
 import { escaped } from "./html.mjs";
 
-/** Stands before a block of HTML that is shown at work, too. */
+/** Stands before a block of HTML or a scenario that is shown at work, too. */
 const LIVE = "<!-- live -->";
 /** Where the examples say that the playground is. */
 const EXAMPLE_SITE = /https:\/\/raft\.example\/|(?<=src=")raft-playground\//g;
@@ -71,8 +71,8 @@ export function htmlOf(markdown, root) {
       isLive = text.trim() === LIVE;
       return text.replace(/<!--[^]*?-->/g, "");
     },
-    code({ text }) {
-      const example = isLive ? live(text, root) : "";
+    code({ text, lang }) {
+      const example = isLive ? live(lang === "raft" ? playgroundWith(text) : text, root) : "";
       isLive = false;
       return `<pre tabindex="0"><code>${escaped(text)}</code></pre>\n${example}`;
     },
@@ -84,6 +84,16 @@ export function htmlOf(markdown, root) {
     },
   };
   return new Marked({ renderer }).parse(markdown, { async: false });
+}
+
+/**
+ * The HTML that embeds a scenario, at its last step.
+ *
+ * @param {string} scenario
+ */
+function playgroundWith(scenario) {
+  const script = '<script type="module" src="raft-playground/raft-playground.js"></script>';
+  return `${script}<raft-playground start="end"><script type="text/raft">${scenario}</script></raft-playground>`;
 }
 
 /**

@@ -11,6 +11,7 @@
 //!   it expected, for error messages and for completion (`complete`).
 //! * `instruction` turns a line into actions, and `conditions` evaluates conditions. `director` runs a scenario: it returns
 //!   the next action and is given the result.
+//! * [`focus`] reads the comments that say what the picture of a step shows.
 //! * `aside` makes a scenario of its own from an `if` block, or from `again`.
 //! * `crates/trace` reads the `trace` lines. A [`sim::Trace`] keeps its lines, so that links and sessions contain them.
 //! * `narrate` turns events into sentences. [`weigh`] rates how important an event is, and [`Topic`] groups events.
@@ -33,6 +34,7 @@ mod syntax;
 mod aside;
 mod error;
 mod file;
+pub mod focus;
 mod names;
 mod nearest;
 mod parse;
@@ -45,6 +47,7 @@ mod trace_coverage;
 
 mod complete;
 
+mod cluster;
 mod conditions;
 mod could;
 mod decide;
@@ -59,6 +62,7 @@ mod foresee;
 mod holders;
 mod why_not;
 
+pub use cluster::{connected_with, latest_membership};
 pub use complete::{Completion, complete};
 pub use could::could_win;
 pub use director::{Director, Next};

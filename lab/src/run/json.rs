@@ -128,9 +128,9 @@ pub(super) fn run(
     answers: &mut AnswerInput<'_>,
     terminal: &mut Terminal<'_>,
 ) -> bool {
-    let scenario = read(file, answers.input).map_err(|problem| vec![problem]).and_then(|text| parse(&text));
-    let report = match scenario {
-        Ok(scenario) => run_report(options, file, &scenario, answers),
+    let text = read(file, answers.input).map_err(|problem| vec![problem]);
+    let report = match text.and_then(|text| Ok((parse(&text)?, text))) {
+        Ok((scenario, text)) => run_report(options, file, &scenario, &text, answers),
         Err(problems) => error_report(file, problems),
     };
     // Serializing numbers and strings never fails.
@@ -148,11 +148,12 @@ fn run_report<'a>(
     options: &Options,
     file: &'a str,
     scenario: &Scenario,
+    text: &str,
     answers: &mut AnswerInput<'_>,
 ) -> FileJson<'a> {
     let title = scenario.title.as_ref().map(ToString::to_string);
     let mut happenings = Vec::new();
-    let Played { outcome, gaps, why } = play(scenario, |now, item| {
+    let Played { outcome, gaps, why } = play(scenario, text, |now, item| {
         if options.prints_events() && matches!(item.news, News::Explained(..) | News::Happened(_)) {
             happenings.extend(sentence_json(now.feed(), item, options.all));
         }

@@ -22,7 +22,8 @@ With --json, each object has:
   file, title, passed,
   failures    [{line?, column?, message, why?}]: errors in the text or in the run; why
               explains a failed expectation: [{headline, detail, section?, rule?}]
-  warnings?   [{line, message}]: lines that ran, but describe an impossible state
+  warnings?   [{line, message}]: lines that ran, but describe an impossible state, and
+              mistakes in # focus comments
   violations  [{property, detail, at_us, servers, term, index?, events, expected}]
   unchecked?  [{properties, message}]: what was not checked, and the properties that it
               could have broken unnoticed
@@ -171,8 +172,8 @@ struct Played {
     why: Option<(Question, Vec<Sentence>)>,
 }
 
-/// Runs a scenario to its end, and passes on each item of its feed.
-fn play(scenario: &Scenario, mut on_item: impl FnMut(&Experiment, &Item)) -> Played {
+/// Runs a scenario to its end, and passes on each item of its feed. Its `text` has the comments, which can get warnings.
+fn play(scenario: &Scenario, text: &str, mut on_item: impl FnMut(&Experiment, &Item)) -> Played {
     let mut why = None;
     let result = experiment::run_with_gaps(scenario, &mut |now, item| {
         if let News::Failed(..) = item.news {
@@ -186,5 +187,6 @@ fn play(scenario: &Scenario, mut on_item: impl FnMut(&Experiment, &Item)) -> Pla
         let message = "this scenario has no statements, so nothing ran: add one, such as “until a leader”";
         outcome.failures.push(Failure { line: 0, message: message.to_owned() });
     }
+    outcome.warnings.extend(experiment::focus_warnings(text));
     Played { outcome, gaps, why }
 }

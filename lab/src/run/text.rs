@@ -51,7 +51,7 @@ fn play_and_print(
     let separator = if title.is_empty() { "" } else { ": " };
     terminal.print(&terminal.paint(Style::Title, format!("{}{separator}{title}", sanitize(name))));
     let mut given = None;
-    let played = play(scenario, |now, item| match &item.news {
+    let played = play(scenario, text, |now, item| match &item.news {
         News::Line(moment, line) => {
             print_line(line, moment.at, terminal);
             match (&line.statement, now.director().question_of(line.number)) {

@@ -1,7 +1,7 @@
 //! What has happened since the step before, or in free play since the visitor's latest action. The picture marks it, because the state
 //! of the servers doesn't show it.
 
-use experiment::{Experiment, Response};
+use experiment::{Experiment, News, Response};
 use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
 use sim::{Host, Moment, Status};
 
@@ -85,6 +85,42 @@ impl Marks<'_> {
     /// Whether something that has happened at a moment is marked.
     pub fn is_news(self, moment: Moment) -> bool {
         moment.events >= self.first_event
+    }
+
+    /// The decisions that are news, the latest first, without routine ones.
+    pub fn decisions(self) -> impl Iterator<Item = (ServerId, Reason)> {
+        let items = self.run.feed().latest(false).take_while(move |item| self.is_news(item.moment()));
+        items.filter_map(|item| match item.news {
+            News::Explained(_, server, reason) => Some((server, reason)),
+            _ => None,
+        })
+    }
+
+    /// The index and the term of the client's entry that was added, copied or committed last.
+    pub fn latest_entry(self) -> Option<(LogIndex, Term)> {
+        self.decisions().find_map(|(server, reason)| {
+            let (Reason::AppendedCommand { index, .. }
+            | Reason::AppendedEntries { last: index, .. }
+            | Reason::Committed { index, .. }) = reason
+            else {
+                return None;
+            };
+            let entry = self.run.world().host(server)?.log().entry(index)?;
+            (entry.command != raft::Command::Noop).then_some((index, entry.term))
+        })
+    }
+
+    /// The leader whose entries a server has copied, with the first and the last index.
+    pub fn copied(self, host: &Host) -> Option<(ServerId, LogIndex, LogIndex)> {
+        let copies = self.decisions().filter_map(|(server, reason)| match reason {
+            Reason::AppendedEntries { leader, first, last } if server == host.id() => {
+                Some((leader, first, last))
+            }
+            _ => None,
+        });
+        copies.reduce(|(leader, first, last), (other, earlier, _)| {
+            (leader, if other == leader { earlier.min(first) } else { first }, last)
+        })
     }
 
     /// What a server has lost from its log, and hasn't got back.

@@ -5,9 +5,7 @@ use language::{tr, translated};
 use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, Status, World};
 
-use crate::servers::{
-    all_servers, available, can_elect, has_quorum, is_any_cut, listeners, reached_from, sides,
-};
+use crate::servers::{all_servers, available, can_elect, has_quorum, is_any_cut, listeners, sides};
 use crate::text;
 
 /// The most important fact about a cluster.
@@ -61,7 +59,7 @@ impl Situation {
     pub fn of(world: &World) -> Situation {
         let all = all_servers(world);
         let with = |status| world.hosts().iter().filter(move |host| host.status() == status);
-        let has_majority = |host: &Host| has_quorum(world, reached_from(world, host.id()));
+        let has_majority = |host: &Host| has_quorum(world, scenario::connected_with(world, host.id()));
         let leader = world.leader().and_then(|leader| world.host(leader));
         let is_ahead = |host: &&Host| {
             !host.is_paused() && leader.is_none_or(|leader| leader.term() < host.term()) && has_majority(host)

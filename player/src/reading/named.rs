@@ -1,183 +1,153 @@
-//! What a text names. For the current `step`, that is the focus of the picture.
+//! What a step names. That is the focus of its picture.
 //!
-//! *S3* and *entry 4* are names, which a scenario writes in the same way in every language (docs/scenario-language.md).
+//! It comes from the step's `# focus` comments and from the exact names in its sentence (`scenario::focus`). `step` finds those
+//! texts, `pointers` gives the variables their values, and `argument` works out the marks.
 
-pub(super) mod focus;
+pub mod argument;
+pub(super) mod pointers;
 pub(super) mod step;
-pub(super) mod variables;
 
 use raft::{ClientId, ServerSet};
-use sim::World;
+use scenario::focus::{self, Actor, Comment, Focus, Keyword, Label, Mark, Names, Variable};
+use sim::{Endpoint, Span, World};
 
 use crate::servers::all_servers;
-use focus::Callout;
-use variables::NamedVariable;
+use pointers::NamedIndex;
 
-/// What a text names.
+/// What a step names.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Named {
     /// The servers, as in *S7*.
     pub servers: ServerSet,
     /// The entries, as in *entry 10* or *entries 2 to 4*: in the logs of the servers that the same text names, or else in all.
     pub entries: Vec<(ServerSet, u64)>,
-    /// The variables of Figure 2, as in *S2's commitIndex*.
-    pub variables: Vec<NamedVariable>,
-    /// What else it speaks of.
-    pub mentions: Vec<Mention>,
+    /// The entries that it names by the labels of their cells, as in *x = 1*.
+    pub commands: Vec<String>,
+    /// The variables of the paper, as in *S2's commitIndex*.
+    variables: Vec<NamedIndex>,
+    /// The messages of the paper, such as *RequestVote*.
+    pub messages: Vec<&'static str>,
     /// The clients, as in *client 2*.
     pub clients: Vec<ClientId>,
-    /// The labels that its `# focus` comments have.
+    /// The keywords of its comments.
+    pub keywords: Vec<Keyword>,
+    /// The labels that its author has written.
     pub callouts: Vec<Callout>,
-    /// Whether it has a `# focus` comment. Then the picture doesn't guess what else it may be about.
+    marks: Vec<(Mark, Option<Label>)>,
+    /// Whether a comment says what to draw. Otherwise the picture shows what has happened since the previous step.
     pub has_focus: bool,
-    /// All its words, in lowercase.
-    words: String,
-    /// The words of its `# focus` comments, and the `option` lines that lead to it. They name settings as the scenario language does.
-    settings: String,
+    /// The settings that `option` lines have changed since the previous step.
+    changed_settings: Vec<Keyword>,
 }
 
-/// Something that the picture can label, if a text speaks of it.
+/// A label whose words the author has written, as in `# focus S3: Lies`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Callout {
+    /// What it points at.
+    pub target: Target,
+    /// Its sign and its words, not yet translated.
+    pub label: Label,
+}
+
+/// What a [`Callout`] points at in this run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "`MENTIONS` has the words of each")]
-pub enum Mention {
-    Heartbeat,
-    Vote,
-    Election,
-    Refusal,
-    Entry,
-    Answer,
-    StepDown,
-    Restart,
-    Redirect,
-    Timer,
-    Side,
-    Loss,
-    Snapshot,
-    Client,
-    Delay,
+pub enum Target {
+    /// A server or a client.
+    One(Endpoint),
+    /// A message.
+    Message {
+        /// The sender.
+        from: Endpoint,
+        /// The receiver.
+        to: Endpoint,
+    },
+    /// A bar below the cluster.
+    Duration(Span),
+    /// A note below the cluster.
+    Cluster,
 }
-
-/// How the English words for each begin. A text without any of them, as in another language, gets the labels of the servers that it names.
-const MENTIONS: [(Mention, &str); 15] = [
-    (Mention::Heartbeat, "heartbeat,appendentries"),
-    (Mention::Vote, "vot,pre-vot,elected,wins,won ,requestvote"),
-    (Mention::Election, "vot,pre-vot,elect,candidate,requestvote"),
-    (Mention::Refusal, "refus,reject,ignor,says no,say no,said no"),
-    (Mention::Entry, "send,sent,copy,copies,stor,sav,confirm,message,reply,replie,replicat"),
-    (Mention::Answer, "answer,read,told,tells"),
-    (Mention::StepDown, "steps down,stepped down,step down,resign,becomes a follower,gives up,depos"),
-    (Mention::Restart, "restart,is back,comes back,returns"),
-    (Mention::Redirect, "redirect,not the leader,sends the client"),
-    (Mention::Timer, "ring,timer"),
-    (Mention::Side, "side,split,partition,minority"),
-    (Mention::Loss, "lost,lose,drop,never arrive,hear"),
-    (Mention::Snapshot, "snapshot"),
-    (Mention::Client, "client"),
-    (Mention::Delay, "delay,held,on its way,on their way,late ,late."),
-];
-
-/// A range in a text marks no more entries than this, however long it is.
-const MAX_RANGE: usize = 20;
 
 impl Named {
-    /// Whether it has a word that begins with one of these, which commas separate.
-    pub fn says(&self, beginnings: &str) -> bool {
-        has_word(&self.words, beginnings)
+    /// A focus with only these keywords.
+    pub fn about(keywords: &[Keyword]) -> Named {
+        Named { keywords: keywords.to_vec(), ..Named::default() }
+    }
+
+    /// Whether one of its comments has a keyword.
+    pub fn has(&self, keyword: Keyword) -> bool {
+        self.keywords.contains(&keyword)
     }
 
     /// Whether it asks for a setting, such as `election-timeout`, or follows a line that changes it.
-    pub fn asks_for(&self, setting: &str) -> bool {
-        has_word(&self.settings, setting)
+    pub fn asks_for(&self, setting: Keyword) -> bool {
+        self.has(setting) || self.changed_settings.contains(&setting)
     }
 
-    /// Adds what a step names. Its `# focus` comments have labels, or other words to read instead of its own.
-    fn read_step(&mut self, text: &str, comments: &[&str], world: &World) {
-        let mut instead = String::new();
+    /// Whether it names a variable of the paper.
+    pub fn has_variable(&self, variable: Variable) -> bool {
+        self.variables.iter().any(|named| named.variable() == variable)
+    }
+
+    /// Whether the picture is to show what has happened, because the step asks for nothing else.
+    pub fn leaves_choice_to_run(&self) -> bool {
+        !self.has_focus && self.keywords.is_empty() && self.variables.is_empty()
+    }
+
+    /// Adds what a step names. Names in its comments replace those in its sentence, except for the servers.
+    fn add_step(&mut self, sentence: &str, comments: &[&Comment], world: &World) {
+        let in_sentence = Names::in_sentence(sentence);
+        let mut in_comments = Vec::new();
         for comment in comments {
-            match focus::callouts(comment, world) {
-                Some(callouts) => self.callouts.extend(callouts),
-                None => instead.extend([comment, ". "]),
+            match &comment.focus {
+                Focus::Subjects(names, keywords) => {
+                    in_comments.push(names);
+                    self.keywords.extend(keywords);
+                }
+                Focus::Label(targets, label) => self.add_callouts(targets, label, world),
+                Focus::Mark(mark, label) => self.add_mark(mark, label.as_ref(), world),
+                _ => {}
             }
+            self.has_focus |= !matches!(comment.focus, Focus::Sentences(..));
         }
-        let mentions = self.mentions.len();
-        self.read(if instead.is_empty() { text } else { &instead }, all_servers(world));
-        // A server that the sentence names is always highlighted.
-        self.servers = self.servers.union(servers_named_in(text, all_servers(world)));
-        if instead.is_empty() && !comments.is_empty() {
-            // The author's labels replace those that the sentence would get.
-            self.mentions.truncate(mentions);
+        let texts = if in_comments.is_empty() { vec![&in_sentence] } else { in_comments };
+        let all = all_servers(world);
+        let nearby = texts
+            .iter()
+            .fold(ServerSet::EMPTY, |nearby, names| nearby.union(names.servers))
+            .intersection(all);
+        for names in texts {
+            let own = names.servers.intersection(all);
+            let holders = [own, nearby].into_iter().find(|servers| !servers.is_empty()).unwrap_or(all);
+            self.entries.extend(names.entries.iter().map(|index| (holders, *index)));
+            self.variables.extend(names.variables.iter().map(|variable| NamedIndex::new(*variable, nearby)));
+            self.commands.extend_from_slice(&names.commands);
+            self.messages.extend(&names.messages);
+            self.clients.extend(&names.clients);
         }
-        self.settings.extend([" ", &instead]);
-        self.has_focus |= !comments.is_empty();
+        self.servers = self.servers.union(nearby).union(in_sentence.servers.intersection(all));
     }
 
-    /// Adds what a text names of these servers and their logs.
-    fn read(&mut self, text: &str, servers: ServerSet) {
-        let (named, mut indexes) = (servers_named_in(text, servers), Vec::<u64>::new());
-        let mut is_about_entries = false;
-        let mut before = "";
-        for word in words(text) {
-            match (word, word.parse::<u64>()) {
-                (_, Ok(index)) if is_about_entries => {
-                    let from = indexes
-                        .last()
-                        .filter(|_| before == "to")
-                        .map_or(index, |last| last.saturating_add(1));
-                    indexes.extend((from..=index).take(MAX_RANGE));
+    fn add_callouts(&mut self, targets: &[focus::Target], label: &Label, world: &World) {
+        let callout = |target: &focus::Target| {
+            let target = match *target {
+                focus::Target::One(actor) => Target::One(actor.endpoint(world)?),
+                focus::Target::Message(from, to) => {
+                    Target::Message { from: from.endpoint(world)?, to: to.endpoint(world)? }
                 }
-                (_, Ok(number @ 1..=9)) if before.eq_ignore_ascii_case("client") => {
-                    self.clients.push(ClientId(number as u32));
-                }
-                ("and" | "or" | "to", _) => {}
-                _ => is_about_entries = matches!(word, "entry" | "Entry" | "entries" | "Entries" | "index"),
-            }
-            before = word;
-        }
-        let lowercase = text.to_ascii_lowercase();
-        let mentioned = MENTIONS.iter().filter(|(_, words)| has_word(&lowercase, words));
-        self.mentions.extend(mentioned.map(|(mention, _)| mention));
-        self.words.extend([" ", &lowercase]);
-        self.variables.extend(variables::read(text, servers));
-        self.servers = self.servers.union(named);
-        let holders = if named.is_empty() { servers } else { named };
-        self.entries.extend(indexes.into_iter().map(|index| (holders, index)));
-    }
-}
-
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
-}
-
-/// Those of these servers that a text names.
-pub(super) fn servers_named_in(text: &str, servers: ServerSet) -> ServerSet {
-    let numbers = words(text).filter_map(|word| word.strip_prefix('S')?.parse::<u8>().ok());
-    numbers.filter_map(|number| servers.iter().find(|server| server.number() == number)).collect()
-}
-
-/// Whether a text has a word that begins with one of these, which commas separate.
-fn has_word(text: &str, beginnings: &str) -> bool {
-    let begins_word = |(start, _): (usize, &str)| start == 0 || text[..start].ends_with([' ', '(']);
-    beginnings.split(',').any(|beginning| text.match_indices(beginning).any(begins_word))
-}
-
-#[cfg(test)]
-mod tests {
-    use raft::ServerId;
-
-    use super::*;
-
-    #[test]
-    fn a_text_names_servers_by_name_and_entries_by_number() {
-        let check = |text, servers: &[u8], indexes: &[u64]| {
-            let mut named = Named::default();
-            named.read(text, ServerSet::first(7));
-            let servers = servers.iter().copied().map(ServerId::new).collect();
-            let entries = indexes.iter().map(|index| (servers, *index)).collect();
-            assert_eq!(named, Named { servers, entries, ..named.clone() }, "{text}");
+                focus::Target::Duration(span) => Target::Duration(span),
+                _ => Target::Cluster,
+            };
+            Some(Callout { target, label: label.clone() })
         };
-        check("S7's entry 10 is from term 3.", &[7], &[10]);
-        check("Entries 2 and 4 reach S1, but not S9 or S0.", &[1], &[2, 4]);
-        check("S2 sends entries 2 to 4 to 3 servers", &[2], &[2, 3, 4]);
-        check("An entry of term 2", &[], &[]);
+        self.callouts.extend(targets.iter().filter_map(callout));
+    }
+
+    /// A value has no room for words, so its label stands at the named servers.
+    fn add_mark(&mut self, mark: &Mark, label: Option<&Label>, world: &World) {
+        if let (Mark::Value(actors, _), Some(label)) = (mark, label) {
+            let targets: Vec<_> = actors.iter().map(|actor: &Actor| focus::Target::One(*actor)).collect();
+            self.add_callouts(&targets, label, world);
+        }
+        self.marks.push((mark.clone(), label.cloned()));
     }
 }

@@ -6,10 +6,8 @@ use raft::ServerId;
 use scenario::{AnswerKind, Line, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement, Weight};
 use sim::Moment;
 
-use super::named::servers_named_in;
 use super::{Phase, Quiz, QuizStage};
 use crate::refusal::Unavailable;
-use crate::servers::all_servers;
 use crate::{Player, text};
 
 /// Why time does not go on.
@@ -241,7 +239,7 @@ impl Player {
         let asked = question.line;
         let items = self.run.told_since(self.asked_at(asked)?);
         let condition = question.decided_by();
-        let about = servers_named_in(&condition, all_servers(world));
+        let about = self.servers_named_in(&condition);
         // Any server can be the leader that a condition speaks of.
         let concerns =
             |server: &ServerId| about.is_empty() || about.contains(*server) || condition.contains("leader");

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lessons::{Lesson, Practice};
+use scenario::focus::Word;
 use scenario::{Scenario, Statement};
 
 use super::OpenScenario;
@@ -93,8 +94,13 @@ impl Player {
 
     /// Whether the scenario asks for the ticket shop, with the comment `# focus shop`, and has named the values of its seat.
     pub fn has_shop(&self) -> bool {
-        let is_request = |line: &str| line.trim().strip_prefix(lessons::FOCUS) == Some("shop");
-        self.names().key().is_some() && self.reading.text().is_some_and(|text| text.lines().any(is_request))
+        self.names().key().is_some() && self.reading.comments().is_some_and(|comments| comments.has_shop)
+    }
+
+    /// The author's replacement for words that the page adds to the scenario.
+    pub fn own_word(&self, word: Word) -> Option<&str> {
+        let replaced = self.reading.comments()?.words.iter().rfind(|(other, _)| *other == word)?;
+        Some(&replaced.1)
     }
 
     /// Whether the scenario says what is to happen.

@@ -88,7 +88,7 @@ pub(crate) fn hands(cx: &FeatureContext<State>, on: &Callback<Command>) -> Optio
 /// The votes of the class, once the question is closed.
 pub(crate) fn votes(cx: &FeatureContext<State>) -> Html {
     let Some(Votes { typed, counted, .. }) = cx.state.votes(cx.player) else { return Html::default() };
-    let right = cx.player.quiz().and_then(|quiz| question::right_answer(&quiz));
+    let right = cx.player.quiz().and_then(|quiz| question::right_answer(cx.player, &quiz));
     let one = |(answer, votes): &(String, u32)| {
         let is_right = Some(answer) == right.as_ref();
         html! { <span class={is_right.then_some("safe")}>{ is_right.then_some("✓ ") }{ answer }{ " " }<b class="count">{ votes }</b></span> }

@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use lessons::Lesson;
 use player::servers::all_servers;
 use player::{Quiz, QuizStage};
+use scenario::focus::Word;
 use scenario::{AnswerKind, Decision, Measure, Quantity, QuizAnswer, QuizQuestion};
 use sim::Operation;
 
@@ -97,8 +98,12 @@ fn can_be_none(question: &QuizQuestion) -> bool {
 }
 
 /// An answer as the reader sees it.
-pub(crate) fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
+pub(crate) fn words(player: &Player, question: &QuizQuestion, answer: QuizAnswer) -> String {
+    let own = |word| player.own_word(word).map(str::to_owned);
     match answer {
+        QuizAnswer::Yes if let Some(words) = own(Word::Yes) => words,
+        QuizAnswer::No if let Some(words) = own(Word::No) => words,
+        QuizAnswer::None if let Some(words) = own(Word::None) => words,
         QuizAnswer::Choice(index) => {
             let choice = question.choices.get(usize::from(index));
             choice.map_or_else(String::new, |(_, text)| text::capitalize(&lesson_line(text.as_str())))
@@ -114,12 +119,12 @@ pub(crate) fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
 
 /// The words on the buttons.
 pub(crate) fn labels(player: &Player, question: &QuizQuestion) -> Vec<String> {
-    buttons(player, question).into_iter().map(|answer| words(question, answer)).collect()
+    buttons(player, question).into_iter().map(|answer| words(player, question, answer)).collect()
 }
 
 /// The right answer in the same words, once the run has decided.
-pub(crate) fn right_answer(quiz: &Quiz) -> Option<String> {
-    right(quiz).map(|right| words(&quiz.question, right))
+pub(crate) fn right_answer(player: &Player, quiz: &Quiz) -> Option<String> {
+    right(quiz).map(|right| words(player, &quiz.question, right))
 }
 
 /// What to do after *Try it*.
@@ -145,8 +150,11 @@ pub(crate) fn asked(quiz: &Quiz) -> Html {
     html! { <p class="asked" aria-atomic="true">{ unmarked(&words) }</p> }
 }
 
-/// The rule that has decided the question.
+/// The rule that has decided the question. An author who words the verdict may write in a language that the page lacks.
 pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
+    if player.own_word(Word::Answer).is_some() {
+        return None;
+    }
     let reason = right(quiz).and(player.reason_of_answer())?;
     Some(html! {
         <p class="rule">
@@ -169,14 +177,26 @@ fn has_many_choices(question: &QuizQuestion) -> bool {
 }
 
 /// The reader's answer, unless it has turned out to be right. The reply that follows it may refer to it as *that*.
-fn given(quiz: &Quiz) -> String {
+fn given(player: &Player, quiz: &Quiz) -> String {
     let given = quiz.given.filter(|given| Some(*given) != right(quiz));
-    given.map_or_else(String::new, |given| tr!("You said: {}. ", quoted(&quiz.question, given)))
+    let Some(answer) = given.map(|given| quoted(player, &quiz.question, given)) else { return String::new() };
+    own_sentence(player, Word::Said, &answer).unwrap_or_else(|| tr!("You said: {}. ", answer))
+}
+
+/// The author's own sentence about an answer, followed by a space.
+fn own_sentence(player: &Player, word: Word, answer: &str) -> Option<String> {
+    const HOLE: &str = "{answer}";
+    let words = player.own_word(word)?;
+    Some(if words.contains(HOLE) { words.replace(HOLE, answer) + " " } else { format!("{words} {answer}. ") })
+}
+
+fn the_answer_is(player: &Player, answer: &str) -> String {
+    own_sentence(player, Word::Answer, answer).unwrap_or_else(|| tr!("The answer is {answer}. "))
 }
 
 /// An answer as a part of a sentence.
-fn quoted(question: &QuizQuestion, answer: QuizAnswer) -> String {
-    let words = words(question, answer);
+fn quoted(player: &Player, question: &QuizQuestion, answer: QuizAnswer) -> String {
+    let words = words(player, question, answer);
     match answer {
         QuizAnswer::Number(_) | QuizAnswer::Servers(_) => words,
         _ => ["“", words.trim_end_matches(['.', '。']), "”"].concat(),
@@ -184,9 +204,9 @@ fn quoted(question: &QuizQuestion, answer: QuizAnswer) -> String {
 }
 
 /// A question that the run has decided, followed by its answer.
-pub(crate) fn with_answer(question: &QuizQuestion) -> Option<String> {
-    let answer = quoted(question, question.answer?);
-    Some(lesson_line(question.text.as_str()) + language::gap() + &tr!("The answer is {answer}. "))
+pub(crate) fn with_answer(player: &Player, question: &QuizQuestion) -> Option<String> {
+    let answer = quoted(player, question, question.answer?);
+    Some(lesson_line(question.text.as_str()) + language::gap() + &the_answer_is(player, &answer))
 }
 
 /// What to do until the run has decided.
@@ -198,26 +218,29 @@ pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     } else {
         translated(CHANGE)
     };
-    html! { <p class="said-reply" aria-atomic="true">{ given(quiz) }{ advice }</p> }
+    html! { <p class="said-reply" aria-atomic="true">{ given(player, quiz) }{ advice }</p> }
 }
 
 /// The right answer and whether the reader gave it, then the reply to theirs, or else the reason for the right one.
 pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
     let why = player.reply().or_else(|| player.reason_of_lesson()).unwrap_or_default();
     let opening = right(quiz).map(|right| {
-        let answer = quoted(&quiz.question, right);
-        let (class, grade) = if quiz.given == Some(right) {
-            ("safe", translated("Right: "))
+        let answer = quoted(player, &quiz.question, right);
+        let (class, word, usual) = if quiz.given == Some(right) {
+            ("safe", Word::Right, translated("Right: "))
         } else {
-            ("broken", translated("Not quite: "))
+            ("broken", Word::Wrong, translated("Not quite: "))
         };
-        let (grade, answer) = match quiz.given {
-            Some(_) => (grade, tr!("the answer is {answer}. ")),
-            None => ("", tr!("The answer is {answer}. ")),
+        let grade = quiz
+            .given
+            .map(|_| player.own_word(word).map_or_else(|| usual.to_owned(), |own| format!("{own} ")));
+        let answer = match player.own_word(word).or(player.own_word(Word::Answer)) {
+            None if grade.is_some() => tr!("the answer is {answer}. "),
+            _ => the_answer_is(player, &answer),
         };
         html! { <b class="graded"><span {class}>{ grade }</span>{ unmarked(&answer) }</b> }
     });
-    html! { <p class="said-reply" aria-atomic="true">{ opening }{ unmarked(&given(quiz)) }<span class="because">{ unmarked(&why) }</span></p> }
+    html! { <p class="said-reply" aria-atomic="true">{ opening }{ unmarked(&given(player, quiz)) }<span class="because">{ unmarked(&why) }</span></p> }
 }
 
 /// The answers to choose from, each with its votes.
@@ -243,7 +266,7 @@ pub(super) fn answers(
                 }
             }
             for (index, given) in buttons.into_iter().enumerate() {
-                { answer(Answer(given), html! { <>{ unmarked(&words(question, given)) }{ votes.get(index).map(count) }</> }, None, on) }
+                { answer(Answer(given), html! { <>{ unmarked(&words(player, question, given)) }{ votes.get(index).map(count) }</> }, None, on) }
             }
             if question.kind == AnswerKind::Servers {
                 <div class="enter">{ button(EnterAnswer, missing, on) }</div>
@@ -302,7 +325,7 @@ mod tests {
                         page.update(Command::Lesson(lesson::Command::ShowMe), &mut Vec::new());
                     }
                     Some((Some(right), quiz)) if !buttons.is_empty() => {
-                        let answer = words(&quiz.question, right);
+                        let answer = words(&page.player, &quiz.question, right);
                         assert!(buttons.contains(&answer), "{}: {answer} of {buttons:?}", lesson.name);
                         tried += 1;
                         buttons.clear();

@@ -49,7 +49,7 @@ pub(crate) enum Verdict {
     Unknown,
 }
 
-/// The entry whose copies the step speaks of. When the visitor plays, it is that of their request, or else the leader's last one, or
+/// The entry that the step names. When the visitor plays, it is that of their request, or else the leader's last one, or
 /// the latest one. Where the members change, a leader's open entry is counted in any case.
 pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let world = player.world();
@@ -77,12 +77,8 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         let index = subject::by_command(&step, player).pop().unwrap_or(host.log().last_index().0);
         (ServerSet::from_iter([host.id()]), index)
     });
-    // The words that speak of copies are English, as all lessons are. The lists of members count in any case.
-    let has_to_count = player.current_lesson().is_some() && !changes_members(player);
-    let (named, index) = subject::counted(&step, has_to_count)
-        .or(requested)
-        .or(changing)
-        .or_else(|| plays.then(latest).flatten())?;
+    let (named, index) =
+        step.entries.last().copied().or(requested).or(changing).or_else(|| plays.then(latest).flatten())?;
     let index = LogIndex(index);
     let term_in = |host: &Host| host.log().entry(index).map(|entry| entry.term);
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
@@ -90,7 +86,7 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     // A step in which an entry is replaced may be about the old one.
     let has_lost_it =
         |host| Deletion::marked(host, player).is_some_and(|lost| lost.indexes.contains(&index.0));
-    let is_unclear = has_to_count && !plays && world.hosts().iter().any(has_lost_it);
+    let is_unclear = player.lesson().is_some() && !plays && world.hosts().iter().any(has_lost_it);
     // A count can answer a question.
     (!player.waits_for_answer() && !is_unclear).then(|| count(index, term, player, screen))
 }

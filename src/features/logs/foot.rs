@@ -1,4 +1,4 @@
-//! The height that the logs need besides their rows.
+//! The height that the logs need besides their rows, in free play and beside the tools. A lesson has its `plan`.
 
 use scenario::Symbol;
 
@@ -22,11 +22,10 @@ pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
 }
 
 /// How many lines to keep free below the logs: for the lesson's table, or else for the tally.
-pub(super) fn lines_below(player: &Player, screen: &Screen) -> usize {
+fn lines_below(player: &Player, screen: &Screen) -> usize {
     match () {
         () if screen.detail(player) == Detail::Values || player.has_guests() => 0,
         () if player.shows(Symbol::Disks) => 4,
-        () if player.shows(Symbol::Majorities) => 3,
         () if player.shows(Symbol::Serials) => 2,
         () => super::roster::lines(player),
     }

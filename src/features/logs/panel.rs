@@ -9,6 +9,7 @@ use super::LogView;
 use super::cells::{CHOSEN_ID, indexes, log_row};
 use super::columns::width_of;
 use super::copies::{Copies, draw_count};
+use super::marks::Grid;
 use super::matches::Matches;
 use super::pointers;
 use super::reasons::Reason;
@@ -160,14 +161,21 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let letters =
         table.reserved.filter(|_| table.known().is_none()).map_or(letters, |reserved| reserved.state_letters);
     let rows = table.reserved.map_or(table.rows.len(), |reserved| reserved.rows as usize);
-    let has_values = table.reserved.map_or(table.is_about_values, |reserved| reserved.has_values);
-
+    let reserved = table.reserved.filter(|_| table.known().is_none());
+    let grid = Grid {
+        columns: &table.columns,
+        servers: table.rows.iter().map(|row| row.server).collect(),
+        pointed: reserved.map_or(ServerSet::EMPTY, |reserved| reserved.pointed),
+        has_terms: table.rows.iter().all(|row| !row.is_plain),
+    };
+    let foot = steps::marks(&table.argument, grid).or_else(|| table.matches.as_ref().map(Matches::draw));
     let class = classes!(
-        table.matches.is_some().then_some("with-matches"),
+        foot.is_some().then_some("with-foot"),
         (12 < width).then_some("many"),
-        has_values.then_some("with-values"),
-        table.is_about_values.then_some("about-values"),
-        (letters == 0 && !has_values).then_some("stateless")
+        reserved.is_some_and(|reserved| reserved.has_values).then_some("with-values"),
+        reserved.is_some_and(|reserved| reserved.has_ghost).then_some("with-ghost"),
+        table.argument.values.is_some().then_some("about-values"),
+        (letters == 0 || reserved.is_some_and(|reserved| reserved.hides_state)).then_some("stateless")
     );
     let lines = |row: &Rc<Row>| {
         let log = keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone()));
@@ -186,7 +194,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
             aria-colcount={(table.last() + 2).to_string()} {onkeydown} {onclick}>
             { indexes(&table.columns, table.rows.first(), table.has_long_headers, table.key.as_deref()) }
             <tbody>{ for table.rows.iter().flat_map(lines).flatten() }</tbody>
-            { table.matches.as_ref().map(Matches::draw) }
+            { foot }
         </table>
     }
 }

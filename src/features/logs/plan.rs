@@ -4,17 +4,13 @@ use raft::LogIndex;
 use scenario::Symbol;
 
 use super::columns::{Column, WIDE};
-use super::copies::copies;
-use super::deleted::deleted_rows;
-use super::foot::lines_below;
-use super::roster::Roster;
 use super::table::{Cell, MAX_TIGHT, MAX_TIGHT_LETTERS, MAX_UNFOLDED, MIN_COLUMNS, has_long_words, machine};
-use super::{reasons, subject};
+use super::{marks, reasons, subject};
 use crate::features::prelude::*;
 use crate::features::shared::plan::LogsPlan;
 
-/// A state machine with more letters needs the room of two more narrow columns.
-const SHORT_STATE_LETTERS: usize = 8;
+/// In rows, the values of a mark take the room of so many narrow columns.
+const VALUE_COLUMNS: u64 = 2;
 
 /// Makes room for the logs of one step.
 pub(crate) fn include(plan: &mut LogsPlan, player: &Player) {
@@ -23,35 +19,31 @@ pub(crate) fn include(plan: &mut LogsPlan, player: &Player) {
         return;
     }
     let (named, pointers) = (player.named(), player.pointers());
+    let argument = player.argument();
     let pointed = || pointers.iter().filter_map(|pointer| pointer.index);
     let ends = player.world().hosts().iter().map(|host| host.log().last_index().0);
     // The reader may add an entry that the solution doesn't have.
     let of_task = u64::from(player.is_hands_on_task() && player.expects_entries());
-    plan.last = ends.chain(pointed()).fold(plan.last.max(of_task), u64::max);
-    plan.named
-        .extend(named.entries.iter().map(|(_, index)| *index).chain(subject::by_command(&named, player)));
+    plan.last = ends.chain(pointed()).chain(subject::reach(&argument)).fold(plan.last.max(of_task), u64::max);
+    plan.named.extend(subject::cells(&named, &argument, player).into_iter().map(|(_, index)| index));
     plan.pointed = plan.pointed.union(pointers.iter().map(|pointer| pointer.server).collect());
-    plan.is_about_values |= subject::key(&named).is_some();
-    plan.foot_lines = plan.foot_lines.max(foot_lines(player, &screen));
+    plan.foot_lines = plan.foot_lines.max(reasons::reason(player).map_or(0, |reason| reason.lines()));
+    plan.mark_lines = plan.mark_lines.max(marks::lines(&argument)).max(player.shows(Symbol::Matches).into());
+    plan.has_ghost |= !argument.ghosts.is_empty();
+    if argument.values.is_some() && !plan.has_values {
+        (plan.has_values, plan.state_letters) = (true, 0);
+    }
     for host in player.world().hosts() {
-        plan.state_letters = plan.state_letters.max(language::width(&machine(host, player.names())));
+        let state = match argument.value_of(host.id()) {
+            Some(value) => value.short.clone(),
+            None if plan.has_values => String::new(),
+            None => machine(host, player.names()),
+        };
+        plan.state_letters = plan.state_letters.max(language::width(&state));
         for index in 1..=host.log().last_index().0.min(MAX_UNFOLDED) {
             include_command(plan, host, index, player);
         }
     }
-}
-
-/// The lines that this step uses below the logs. In a task, the reader's moves can bring the tally at any time.
-fn foot_lines(player: &Player, screen: &Screen) -> usize {
-    let copies = copies(player, screen);
-    let is_used = copies.is_some()
-        || reasons::reason(player).is_some()
-        || Roster::of(copies.as_ref(), player).is_some()
-        || player.shows(Symbol::Matches)
-        || player.is_hands_on_task() && player.expects_entries();
-    // A row of deleted entries is a third higher than a line.
-    let deleted = (4 * deleted_rows(player).len()).div_ceil(3);
-    deleted + if is_used { lines_below(player, screen) } else { 0 }
 }
 
 fn include_command(plan: &mut LogsPlan, host: &Host, index: u64, player: &Player) {
@@ -70,12 +62,7 @@ pub(crate) fn choose_widths(plan: &mut LogsPlan) {
     }
     // With one more column than the lesson fills, the room says nothing about entries to come.
     let count = (plan.last + u64::from(plan.last <= MIN_COLUMNS)).max(MIN_COLUMNS);
-    let of_values = match (plan.is_about_values, plan.state_letters) {
-        (false, _) => 0,
-        (true, ..=SHORT_STATE_LETTERS) => 2,
-        (true, _) => 4,
-    };
-    let room = MAX_UNFOLDED - of_values;
+    let room = MAX_UNFOLDED - if plan.has_values { VALUE_COLUMNS } else { 0 };
     let are_short = plan.commands.iter().all(|(_, letters)| *letters <= MAX_TIGHT_LETTERS);
     let width = match room / count {
         WIDE.. => WIDE,

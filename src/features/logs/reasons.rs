@@ -10,8 +10,6 @@ use crate::features::prelude::*;
 pub(crate) struct Reason {
     /// The first cell of each is its heading.
     rows: Vec<Vec<Fact>>,
-    /// The backup takes turns with the list of members, so it gets the same room.
-    is_backup: bool,
 }
 
 #[derive(PartialEq, Eq, Debug)]
@@ -38,11 +36,10 @@ fn servers(world: &World, columns: usize) -> Vec<Fact> {
 pub(crate) fn reason(player: &Player) -> Option<Reason> {
     let rows = match () {
         () if player.shows(Symbol::Disks) => disks(player.world()),
-        () if player.shows(Symbol::Majorities) => majorities(player)?,
         () if player.shows(Symbol::Serials) => serials(player)?,
-        () => return Some(Reason { rows: backup(player)?, is_backup: true }),
+        () => backup(player)?,
     };
-    Some(Reason { rows, is_backup: false })
+    Some(Reason { rows })
 }
 
 /// The persistent state of Figure 2. What only the memory has is marked, because a crash erases it.
@@ -70,23 +67,6 @@ fn disks(world: &World) -> Vec<Vec<Fact>> {
         row(tr!("memory"), hosts().flat_map(in_memory)),
         row(tr!("disk"), hosts().flat_map(on_disk).map(|saved| fact(saved, false))),
     ]
-}
-
-/// The servers with the newest entry, and the voters of the latest candidate. Those in both groups are marked (§5.4.3).
-fn majorities(player: &Player) -> Option<Vec<Vec<Fact>>> {
-    let hosts = || player.world().hosts().iter();
-    let (term, index) = hosts().map(|host| (host.log().last_term(), host.log().last_index())).max()?;
-    let candidate = hosts().filter(|host| host.vote() == Some(host.id())).max_by_key(|host| host.term())?;
-    let has = |host: &Host| host.log().term_at(index) == Some(term);
-    let voted = |host: &Host| (host.term(), host.vote()) == (candidate.term(), Some(candidate.id()));
-    let dots = |heading, is_in: &dyn Fn(&Host) -> bool| {
-        row(heading, hosts().map(|host| fact(if is_in(host) { "●" } else { "–" }, has(host) && voted(host))))
-    };
-    Some(vec![
-        servers(player.world(), 1),
-        dots(tr!("has entry {index}"), &has),
-        dots(tr!("voted for {}", candidate.id()), &voted),
-    ])
 }
 
 /// The latest serial number that each server has applied for the first client (§8).
@@ -135,6 +115,10 @@ fn backup(player: &Player) -> Option<Vec<Vec<Fact>>> {
 }
 
 impl Reason {
+    pub(super) fn lines(&self) -> usize {
+        self.rows.len()
+    }
+
     pub(crate) fn draw(&self) -> Html {
         let cell = |(place, Fact { words, is_marked, columns }): (usize, &Fact)| match place {
             0 if !words.is_empty() => html! { <th scope="row">{ words }</th> },
@@ -144,7 +128,7 @@ impl Reason {
         };
 
         html! {
-            <table class={classes!("reason", self.is_backup.then_some("of-backup"))}><tbody>
+            <table class="reason"><tbody>
                 for facts in &self.rows {
                     <tr>{ for facts.iter().enumerate().map(cell) }</tr>
                 }

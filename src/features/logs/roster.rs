@@ -23,8 +23,6 @@ enum Counted {
     /// Those that have an entry, so that a majority decides something.
     Copies,
     Running,
-    /// Those that go by this list. A majority of them means nothing.
-    Users,
 }
 
 #[derive(PartialEq, Eq, Debug)]
@@ -48,7 +46,7 @@ pub(super) fn lines(player: &Player) -> usize {
 }
 
 impl Roster {
-    /// It counts the copies of the entry in focus. Without one, it shows which list each server goes by, or else who runs.
+    /// It counts the copies of the entry in focus. Without one, it shows who runs.
     pub(super) fn of(copies: Option<&Copies>, player: &Player) -> Option<Roster> {
         if lines(player) == 1 {
             return None;
@@ -66,11 +64,10 @@ impl Roster {
             }
             false => vec![list(tr!("voters"), members.voters, counted)],
         };
-        let rivals = rival_lists(world);
         let is_named = !player.named().entries.is_empty();
-        if let Some(copies) = copies.filter(|copies| {
-            copies.members.is_joint() || is_named || rivals.is_none() && !player.is_hands_on_task()
-        }) {
+        if let Some(copies) =
+            copies.filter(|copies| copies.members.is_joint() || is_named || !player.is_hands_on_task())
+        {
             let words = match copies.verdict {
                 _ if !copies.members.is_joint() => copies.words(),
                 Some(Verdict::Committed) => tr!("committed"),
@@ -84,22 +81,6 @@ impl Roster {
             });
         }
         let term = Term::ZERO;
-        if let Some([old, new]) = rivals {
-            let users = |voters| {
-                world.servers_where(&|host| host.server().is_some() && host.membership().voters == voters)
-            };
-            let lists = vec![list(tr!("old"), old, users(old)), list(tr!("new"), new, users(new))];
-            return Some(Roster {
-                title: if counts {
-                    [tr!("Who uses"), tr!("which list")]
-                } else {
-                    [tr!("Two lists"), String::new()]
-                },
-                term,
-                lists,
-                counted: Counted::Users,
-            });
-        }
         let running = || world.hosts().iter().filter(|host| host.server().is_some());
         let newest =
             running().max_by_key(|host| (host.cluster(), host.leading().is_some(), host.log().end()));
@@ -129,22 +110,6 @@ impl Roster {
     }
 }
 
-/// The two latest lists, the older one first, if running voters disagree and no joint configuration binds them.
-fn rival_lists(world: &World) -> Option<[ServerSet; 2]> {
-    let hosts = || {
-        world.hosts().iter().filter(|host| host.server().is_some() && !host.membership().voters.is_empty())
-    };
-    let age = |host: &&Host| {
-        let index = host.server().map(|server| server.state().log().membership_index()).unwrap_or_default();
-        (host.cluster(), host.log().term_at(index), index)
-    };
-    let new = hosts().max_by_key(age)?.membership();
-    let is_rival =
-        |host: &&Host| host.membership().voters != new.voters && host.membership().is_voter(host.id());
-    let old = hosts().filter(is_rival).max_by_key(age)?.membership();
-    (!new.is_joint()).then_some([old.voters, new.voters])
-}
-
 impl List {
     fn in_words(&self) -> String {
         let voters = tr!("{}: {}", self.name, text::servers(self.voters));
@@ -162,7 +127,7 @@ impl List {
             let class = classes!(
                 counted.contains(voter).then_some("yes"),
                 self.counted.is_none().then_some("uncounted"),
-                (self.counted.is_some() && kind != Counted::Users && place == majority).then_some("enough")
+                (self.counted.is_some() && place == majority).then_some("enough")
             );
             html! { <i {class}>{ voter.to_string() }</i> }
         };

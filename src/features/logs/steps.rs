@@ -1,8 +1,10 @@
 //! What the logs have only for the steps of a scenario. Its code arrives with the lessons, so free play doesn't download it.
 
 use player::Pointer;
+use player::argument::Argument;
 
 use super::columns::{self, Column};
+use super::marks::{self, Grid};
 use super::matches::{self, Matches};
 use super::pointers;
 use super::reasons::{self, Reason};
@@ -15,6 +17,7 @@ struct Parts {
     columns: fn(&LogsPlan, u64) -> Option<Vec<Column>>,
     reason: fn(&Player) -> Option<Reason>,
     matches: fn(&Player, &[Column]) -> Option<Matches>,
+    marks: fn(&Argument, Grid<'_>) -> Option<Html>,
 }
 
 player::linked! {
@@ -24,6 +27,7 @@ player::linked! {
         columns: columns::planned,
         reason: reasons::reason,
         matches: matches::matches,
+        marks: marks::foot,
     };
     fn parts();
     /// Lets the logs follow the steps of a scenario.
@@ -50,4 +54,8 @@ pub(super) fn reason(player: &Player) -> Option<Reason> {
 
 pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
     (parts()?.matches)(player, columns)
+}
+
+pub(super) fn marks(argument: &Argument, grid: Grid<'_>) -> Option<Html> {
+    (parts()?.marks)(argument, grid)
 }

@@ -1,6 +1,7 @@
 //! The logs in a figure. All its steps have the same columns, so that the eye finds what has changed.
 
 use player::Pointer;
+use player::argument::Argument;
 use player::servers::{is_any_cut, sides};
 use player::sight::Sight;
 use raft::Term;
@@ -11,6 +12,7 @@ use super::cells::{indexes, label, log_row};
 use super::columns::{Column, MarkedLog, Wanted, columns, width_of};
 use super::copies::copies;
 use super::deleted::{Deletion, merged};
+use super::marks::{self, Grid};
 use super::roster::Roster;
 use super::sight::KnownLog;
 use super::table::{self, Cell, FollowerProgress, MAX_UNFOLDED, MIN_COLUMNS, Row};
@@ -24,8 +26,6 @@ const MAX_WIDE: usize = 4;
 const MAX_WIDE_UNFOLDED: usize = 6;
 /// Beyond this many narrow columns, old terms share a fold.
 const ROOM: u64 = 16;
-/// A longer state machine is left out.
-const MAX_STATE_LETTERS: usize = 14;
 /// The room for matchIndex and nextIndex, or for the name of a compared cell.
 const SIGHT_LETTERS: usize = 9;
 
@@ -39,7 +39,11 @@ pub(crate) struct StillLogs {
     has_cut_link: bool,
     /// The indexes that the step of a lesson names.
     named: Vec<u64>,
+    /// The cells that stand out, each with the servers in whose logs it does.
+    cells: Vec<(ServerSet, u64)>,
     pointers: Vec<Pointer>,
+    /// The marks of a scenario's step. A recorded run has none, but a roster and the deleted entries.
+    argument: Option<Argument>,
     roster: Option<Roster>,
     /// What one server knows, if the step shows only that.
     sight: Option<Rc<Sight>>,
@@ -53,7 +57,6 @@ struct Log {
     marks: Vec<u64>,
     /// One for each entry after the snapshot.
     cells: Vec<Cell>,
-    machine: String,
     progress: Option<FollowerProgress>,
     /// What the page marks as deleted, for a picture that has no step before it.
     marked: Option<Deletion>,
@@ -77,21 +80,7 @@ impl Log {
         marks.extend(sight.and_then(|sight| Some(sight.knowledge.follower(host.id())?.match_index.0)));
         let cell = |index| Cell::new(host, Column::single(index), player, false);
         let cells = (base + 1..=host.log().last_index().0).map_while(cell).collect();
-        let has_state =
-            player.lesson().is_some() && !player.is_for_beginners() && !table::hides_commits(player);
-        let mut machine = table::machine(host, player.names());
-        if !has_state || host.server().is_none() || MAX_STATE_LETTERS < language::width(&machine) {
-            machine.clear();
-        }
-        Log {
-            host: host.clone(),
-            base,
-            marks,
-            cells,
-            machine,
-            progress,
-            marked: Deletion::marked(host, player),
-        }
+        Log { host: host.clone(), base, marks, cells, progress, marked: Deletion::marked(host, player) }
     }
 
     fn cell(&self, index: u64) -> Option<&Cell> {
@@ -124,24 +113,33 @@ impl StillLogs {
         let named = player.named();
         let pointers = if sight.is_some() { Vec::new() } else { player.pointers() };
         let pointed = pointers.iter().filter_map(|pointer| pointer.index);
-        let entries =
-            named.entries.iter().map(|(_, index)| *index).chain(subject::by_command(&named, player));
+        let argument = (sight.is_none() && player.current_line().is_some()).then(|| player.argument());
+        let cells =
+            argument.as_ref().map(|argument| subject::cells(&named, argument, player)).unwrap_or_default();
+        let entries = cells.iter().map(|(_, index)| *index).chain(argument.as_ref().and_then(subject::reach));
         StillLogs {
             is_torn,
             has_cut_link: is_any_cut(player.world()) && sides(player.world()).is_empty(),
             logs: player.world().hosts().iter().map(|host| Log::of(host, sight.as_deref(), player)).collect(),
             sides: sides(player.world()),
             named: entries.chain(compared).chain(pointed).collect(),
+            cells,
             pointers,
-            roster: if sight.is_some() {
+            roster: if sight.is_some() || argument.is_some() {
                 None
             } else {
                 Roster::of(copies(player, &Screen::default()).as_ref(), player)
             },
+            argument,
             is_lesson: player.lesson().is_some(),
             is_plain: player.is_for_beginners(),
             sight,
         }
+    }
+
+    /// The marks of the step in words.
+    pub(crate) fn marks_in_words(&self) -> String {
+        self.argument.as_ref().map(Argument::in_words).unwrap_or_default()
     }
 
     /// The term and the index at which each log ends.
@@ -166,10 +164,11 @@ impl StillLogs {
         let wide = columns.iter().filter(|column| column.is_wide).count();
         let folded = columns.iter().filter(|column| column.is_fold()).count();
         let sizes = format!(
-            "--wide:{wide};--folded:{folded};--slim:{};--digits:{};--command:{command};--letters:{letters};--sides:{}",
+            "--wide:{wide};--folded:{folded};--slim:{};--digits:{};--command:{command};--letters:{letters};--sides:{};--ghosts:{}",
             columns.len() - wide - folded,
             columns.last().map_or(1, |column| column.to.to_string().len()),
             u8::from(all().any(|row| row.side.is_some())),
+            u8::from(steps.iter().any(|step| step.argument.as_ref().and_then(subject::reach).is_some())),
         );
         let draw = |(step, rows): (&&StillLogs, &Vec<Rc<Row>>)| {
             let cuts = if is_alone { step.cuts() } else { Vec::new() };
@@ -179,14 +178,23 @@ impl StillLogs {
                     pointers::line(&step.pointers, row.server, &columns),
                 ]
             };
+            let grid = Grid {
+                columns: &columns,
+                servers: rows.iter().map(|row| row.server).collect(),
+                pointed: step.pointers.iter().map(|pointer| pointer.server).collect(),
+                has_terms: !step.is_plain,
+            };
+            let marks = step.argument.as_ref().and_then(|argument| marks::foot(argument, grid));
+            let mark_rows = step.argument.as_ref().map_or(0, Argument::rows_below_logs);
             let table = html! {
                 <div class={classes!("logs", step.sight.is_some().then_some("as-known"))}>
                     <table>
                         { indexes(&columns, rows.first(), true, None) }
                         <tbody>{ for rows.iter().flat_map(lines).flatten() }</tbody>
+                        { marks }
                     </table>
                     for below in cuts {
-                        <div class="still-cut" ~style={style(format!("--below:{below};--pointer-lines:{}", step.pointer_lines(below)))}>{ zigzag(3 * width_of(&columns) as usize + 4) }</div>
+                        <div class="still-cut" ~style={style(format!("--below:{below};--mark-rows:{mark_rows};--pointer-lines:{}", step.pointer_lines(below)))}>{ zigzag(3 * width_of(&columns) as usize + 4) }</div>
                     }
                 </div>
             };
@@ -312,7 +320,8 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     let start = logs().map(|log| log.base).min().unwrap_or(0) + 1;
     let end = |log: &Log| log.host.log().last_index().0.max(log.progress.map_or(0, |marks| marks.next));
     let pointed = steps.iter().flat_map(|step| &step.pointers).filter_map(|pointer| pointer.index);
-    let last = logs().map(end).chain(pointed).fold(start, u64::max);
+    let ghosts = steps.iter().filter_map(|step| subject::reach(step.argument.as_ref()?));
+    let last = logs().map(end).chain(pointed).chain(ghosts).fold(start, u64::max);
     let has_label =
         |index: &u64| logs().filter_map(|log| log.cell(*index)).any(|cell| !cell.label.is_empty());
     let is_contested = |index: &u64| {
@@ -348,6 +357,9 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
     let sight = now.sight.as_deref();
     let viewer = sight.and_then(|sight| now.logs.iter().find(|log| log.host.id() == sight.knowledge.server));
     let deleted_in = |log: &Log| {
+        if now.argument.is_some() {
+            return None;
+        }
         if steps.len() == 1 {
             return log.marked.clone();
         }
@@ -358,6 +370,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
     let row = |log: &Log| {
         let Log { host, base, .. } = log;
         let known = sight.map(|sight| KnownLog::of(host.id(), sight));
+        let value = now.argument.as_ref().and_then(|argument| argument.value_of(host.id()));
         let cell = |column: &Column| {
             // A leader takes a follower's log for its own, up to matchIndex.
             let source = match (viewer, &known) {
@@ -377,7 +390,9 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
                 Some(peer) => peer.role.unwrap_or(Status::Follower),
                 None => host.status(),
             },
-            machine: Some(log.machine.clone()),
+            // A cluster has the values beside its servers.
+            machine: Some(value.filter(|_| is_alone).map(|value| value.words.clone()).unwrap_or_default()),
+            named: subject::in_log(&now.cells, host.id()),
             deleted: deleted_in(log),
             progress: log.progress,
             is_plain: now.is_plain,

@@ -1,37 +1,36 @@
-//! The entries and the values that a step is about.
+//! The entries that a step is about.
 
+use player::Named;
+use player::argument::Argument;
 use player::names::label;
-use player::{Named, NamedVariable};
 
 use crate::features::prelude::*;
 
 /// The indexes of the entries that a step names by their commands, as in *x = 1*. Of several equal ones, it means the latest.
 pub(super) fn by_command(named: &Named, player: &Player) -> Vec<u64> {
-    let latest = |variable: &NamedVariable| {
-        let NamedVariable::Command(words) = variable else { return None };
+    let latest = |words: &String| {
         let entries = player.world().hosts().iter().flat_map(|host| host.log().iter());
         let is_meant = |entry: &&raft::Entry| {
-            label(entry, None, player.names()) == *words || text::entry_label(&entry.command) == *words
+            label(entry, None, player.names()) == *words || text::assignment(&entry.command) == *words
         };
         entries.filter(is_meant).map(|entry| entry.index.0).max()
     };
-    named.variables.iter().filter_map(latest).collect()
+    named.commands.iter().filter_map(latest).collect()
 }
 
-/// The key whose value a step speaks of.
-pub(super) fn key(named: &Named) -> Option<char> {
-    named
-        .variables
-        .iter()
-        .find_map(|variable| if let NamedVariable::Key(key) = variable { Some(*key) } else { None })
+/// The cells that stand out, each with the servers in whose logs it does.
+pub(super) fn cells(named: &Named, argument: &Argument, player: &Player) -> Vec<(ServerSet, u64)> {
+    let all = player::servers::all_servers(player.world());
+    let of_commands = by_command(named, player).into_iter().map(|index| (all, index));
+    named.entries.iter().copied().chain(of_commands).chain(argument.cells()).collect()
 }
 
-/// The entry whose copies a step speaks of, with the servers that it names. Unless it `has_to_count`, any named entry will do.
-pub(super) fn counted(named: &Named, has_to_count: bool) -> Option<(ServerSet, u64)> {
-    let copies =
-        named.variables.iter().rev().find_map(|variable| {
-            if let NamedVariable::Copies(index) = variable { Some(*index) } else { None }
-        });
-    let index = if has_to_count { copies? } else { copies.flatten() };
-    named.entries.iter().rev().find(|(_, named)| index.is_none_or(|index| index == *named)).copied()
+/// The indexes of those cells in one log.
+pub(super) fn in_log(cells: &[(ServerSet, u64)], server: ServerId) -> Vec<u64> {
+    cells.iter().filter(|(servers, _)| servers.contains(server)).map(|(_, index)| *index).collect()
+}
+
+/// The last index that a ghost row needs a column for.
+pub(super) fn reach(argument: &Argument) -> Option<u64> {
+    argument.ghosts.iter().filter_map(|ghost| Some(ghost.cells.last()?.index)).max()
 }

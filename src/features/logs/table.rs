@@ -1,17 +1,19 @@
 //! The content of the table of logs: a row for each server, with a cell in each of the `columns`.
 
 use experiment::{Fate, Harm};
-use player::sight::{Count, Sight};
-
+use player::argument::Argument;
 use player::names::{Names, key_name, label};
+use player::sight::{Count, Sight};
 use player::{Commits, LogCell, Pointer};
 use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
+use scenario::focus::Variable;
 use sim::Status;
 
 use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
 use super::copies::{Copies, copies, rival};
 use super::deleted::{Deletion, deleted_rows};
+use super::marks::GHOST_LINES;
 use super::matches::Matches;
 use super::reasons::Reason;
 use super::roster::Roster;
@@ -51,8 +53,8 @@ pub(crate) struct Table {
     pub(crate) deleted: Vec<Deletion>,
     /// The variables that the step names.
     pub(crate) pointers: Vec<Pointer>,
-    /// Whether the step speaks of the values in the state machines.
-    pub(crate) is_about_values: bool,
+    /// The marks of the step.
+    pub(crate) argument: Argument,
 }
 
 /// What the table keeps room for in all steps of a lesson.
@@ -62,8 +64,11 @@ pub(crate) struct Reserved {
     /// The servers that have a line of pointers in some step.
     pub(crate) pointed: ServerSet,
     pub(crate) state_letters: usize,
-    /// Whether some step speaks of the values in the state machines.
+    /// Whether some step has values as its mark.
     pub(crate) has_values: bool,
+    /// Whether the state machines have no column. In rows, it still has the values of a mark.
+    pub(crate) hides_state: bool,
+    pub(crate) has_ghost: bool,
 }
 
 /// The log and the state machine of a server.
@@ -91,8 +96,9 @@ pub(crate) struct Row {
     pub(crate) progress: Option<FollowerProgress>,
     /// What the selected server knows about it.
     pub(crate) known: Option<KnownLog>,
-    /// Whether the current step names its server, and which of its entries.
+    /// Whether the step's values stand out for its server.
     pub(crate) is_named: bool,
+    /// Its entries that the step names.
     pub(crate) named: Vec<u64>,
     /// The indexes in focus, in any log. Each has a frame.
     pub(crate) framed: Vec<u64>,
@@ -159,11 +165,18 @@ impl Table {
         let (is_plain, has_tools) = (detail == Detail::Values, detail == Detail::Tools);
         let sight = cx.player.sight.as_deref();
         let named = if sight.is_some() { player::Named::default() } else { player.named() };
-        let copies = copies(player, cx.screen).filter(|_| !is_plain && sight.is_none());
+        let plan = cx.screen.plan_of_frame(player);
+        // A lesson has marks instead of the counts and the deleted entries below the logs, unless the tools are open.
+        let has_marks = plan.is_some() && sight.is_none();
+        let mut argument = if has_marks { player.argument() } else { Argument::default() };
+        // The reader's own moves may delete entries in a lesson that has no room for their row.
+        argument.ghosts.truncate(plan.map_or(0, |plan| plan.logs.mark_lines / GHOST_LINES));
+        let has_counts = !has_marks && !is_plain && sight.is_none();
+        let copies = copies(player, cx.screen).filter(|_| has_counts);
         let pointers = pointers(&cx.view);
         let pointed = || pointers.iter().filter_map(|pointer| pointer.index);
-        let key = subject::key(&named).filter(|_| !is_plain);
-        let framed = named.entries.iter().map(|(_, index)| *index).chain(subject::by_command(&named, player));
+        let cells = subject::cells(&named, &argument, player);
+        let framed = cells.iter().map(|(_, index)| *index);
         let framed: Vec<u64> =
             copies.as_ref().map(|copies| copies.index.0).into_iter().chain(framed).collect();
         let in_focus: Vec<u64> = match sight {
@@ -190,38 +203,32 @@ impl Table {
             .map(|progress| progress.next)
             .max()
             .filter(|_| !has_tools || sight.is_some())
-            .max(pointed().max());
-        let plan = cx.screen.plan_of_frame(player);
+            .max(pointed().max())
+            .max(subject::reach(&argument));
         let wanted = wanted(&logs, &in_focus, reach, cx);
         let used = logs.iter().map(|log| log.host.log().last_index().0).fold(reach.unwrap_or(0), u64::max);
         let planned = plan.filter(|_| sight.is_none()).and_then(|plan| steps::columns(&plan.logs, used));
         let columns: Rc<[Column]> = planned.unwrap_or_else(|| columns(&logs, &wanted)).into();
         let shown = if plan.is_some() { used.max(MIN_COLUMNS) } else { u64::MAX };
-        let by_command = subject::by_command(&named, player);
         let framed: Vec<u64> =
             framed.into_iter().filter(|index| columns.iter().any(|column| column.has(*index))).collect();
 
         let needs_terms = player.current_lesson().is_none()
             || world.hosts().iter().any(|host| host.log().last_term() > Term(1));
-        let is_meant = |host: &Host| named.servers.is_empty() || named.servers.contains(host.id());
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {
             let cell =
                 |column: &Column| Cell::new(host, *column, player, has_tools).filter(|_| base < column.to);
-            let own = named.entries.iter().filter(|(holders, _)| holders.contains(host.id()));
             let row = Row {
                 cells: columns.iter().map(cell).collect(),
                 // Beginners see it at each server.
-                machine: host
-                    .server()
-                    .filter(|_| !is_plain)
-                    .map(|_| shown_machine(host, key.filter(|_| is_meant(host)), player)),
+                machine: host.server().filter(|_| !is_plain).map(|_| shown_machine(host, &argument, player)),
                 snapshot: player.names().snapshot(host).or_else(|| snapshot(host, player)),
                 harmed: host.disk().corrupt().map(|index| index.0).or_else(|| harmed(host, player)),
                 is_plain,
                 needs_terms,
                 progress: progress(host),
-                is_named: named.servers.contains(host.id()),
-                named: own.map(|(_, index)| *index).chain(by_command.iter().copied()).collect(),
+                is_named: argument.values.as_ref().is_some_and(|values| values.named.contains(host.id())),
+                named: subject::in_log(&cells, host.id()),
                 shown,
                 framed: framed.clone(),
                 is_selected: player.selected_server() == Some(host.id()),
@@ -235,18 +242,19 @@ impl Table {
         };
 
         let reason = reason(player).filter(|_| sight.is_none());
+        let has_free_foot = reason.is_none() && sight.is_none() && argument.rows_below_logs() == 0;
+        let key = argument.values.as_ref().map(|values| values.key.clone());
         Table {
             rows: logs.iter().map(row).collect(),
             has_long_headers: cx.state.room >= HALF_A_PHONE,
-            deleted: deleted_rows(player),
-            matches: if reason.is_none() && sight.is_none() { matches(player, &columns) } else { None },
+            deleted: if has_marks { Vec::new() } else { deleted_rows(player) },
+            matches: if has_free_foot { matches(player, &columns) } else { None },
             columns,
             pointers,
-            is_about_values: key.is_some(),
             view: *cx.state,
-            key: player.names().key().map(key_name),
+            key: key.or_else(|| player.names().key().map(key_name)),
             chosen: player.cell,
-            roster: Roster::of(copies.as_ref(), player).filter(|_| sight.is_none() && !is_plain),
+            roster: Roster::of(copies.as_ref(), player).filter(|_| has_counts),
             rival: copies.as_ref().and_then(|own| rival(own, player, cx.screen)),
             copies,
             count: sight.and_then(|sight| sight.count.clone()),
@@ -256,8 +264,11 @@ impl Table {
                 rows: plan.stage.servers.len().max(logs.len() as u32),
                 pointed: plan.logs.pointed,
                 state_letters: plan.logs.state_letters,
-                has_values: plan.logs.is_about_values,
+                has_values: plan.logs.has_values,
+                hides_state: plan.logs.has_values || player.lesson().is_some(),
+                has_ghost: plan.logs.has_ghost,
             }),
+            argument,
             is_paused: !player.is_moving(),
         }
     }
@@ -416,7 +427,7 @@ pub(super) fn hides_commits(player: &Player) -> bool {
 /// The last index that a server knows to be committed, unless a question asks about that.
 fn known(host: &Host, player: &Player) -> Option<u64> {
     // A crashed server keeps its colors, unless the step is about the commitIndex that it has lost.
-    if host.server().is_none() && player.named().says("commitindex") {
+    if host.server().is_none() && player.named().has_variable(Variable::CommitIndex) {
         return Some(0);
     }
     (!hides_commits(player)).then(|| Commits::of(&player.run).known_at(host).0)
@@ -555,13 +566,12 @@ fn snapshot(host: &Host, player: &Player) -> Option<String> {
     pairs.next().is_none().then(|| tr!("snapshot ({})", format!("{key}={value}")))
 }
 
-/// The state machine beside a log. It says so if a question hides it, or if it lacks the `key` that the step speaks of.
-fn shown_machine(host: &Host, key: Option<char>, player: &Player) -> String {
-    let values = machine(host, player.names());
-    match key {
-        _ if hides_commits(player) => "?".to_owned(),
-        Some(key) if values.is_empty() => tr!("no {key}"),
-        _ => values,
+/// The state machine beside a log: the value that the step is about, or else all of it. It says so if a question hides it.
+fn shown_machine(host: &Host, argument: &Argument, player: &Player) -> String {
+    match argument.value_of(host.id()) {
+        Some(value) => value.short.clone(),
+        None if hides_commits(player) => "?".to_owned(),
+        None => machine(host, player.names()),
     }
 }
 

@@ -6,7 +6,7 @@ use web_sys::HtmlTextAreaElement;
 use crate::features::prelude::*;
 use crate::platform::focus;
 
-/// An error: its line, the column where it starts, from 1, and the message.
+/// An error: its line, the column where it starts, from 1, and the message. The column of a warning is 0.
 pub(crate) type TextError = (u32, u32, String);
 
 /// The errors that the parser has found.
@@ -48,7 +48,7 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
             drawn.set_scroll_top(text.scroll_top());
         }
     };
-    let has_errors = !errors.is_empty();
+    let has_errors = errors.iter().any(|(_, column, _)| *column > 0);
     html! {
         <div class="editor">
             <div class="drawn" aria-hidden="true">
@@ -58,7 +58,7 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
             </div>
             <textarea ref={node} aria-label={*label} spellcheck="false" autocomplete="off"
                 autocapitalize="off" value={text.to_string()} aria-invalid={has_errors.to_string()}
-                aria-describedby={has_errors.then_some("text-errors")} {oninput} {onscroll} />
+                aria-describedby={(!errors.is_empty()).then_some("text-errors")} {oninput} {onscroll} />
         </div>
     }
 }
@@ -71,7 +71,8 @@ fn draw(line: &str, error: Option<&TextError>, is_current: bool) -> Html {
 
 /// Splits a line in three. The second part is the word at a column, or the whole line if there is none.
 fn word_at(line: &str, column: u32) -> (&str, &str, &str) {
-    let at = line.char_indices().nth(column.saturating_sub(1) as usize).map(|(at, _)| at);
+    let at =
+        column.checked_sub(1).and_then(|before| line.char_indices().nth(before as usize)).map(|(at, _)| at);
     match at.map(|at| line.split_at(at)) {
         Some((before, rest)) => {
             let (word, after) = rest.split_at(rest.find(char::is_whitespace).unwrap_or(rest.len()));

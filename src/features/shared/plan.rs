@@ -29,8 +29,8 @@ pub(crate) struct StagePlan {
     /// Whether beginners see values at the servers.
     pub(crate) has_values: bool,
     pub(crate) has_shop: bool,
-    /// Whether some step says below the last log which entries match.
-    pub(crate) has_matches: bool,
+    /// In rows, the height of the table's foot, in pixels.
+    pub(crate) below_logs_px: u32,
     /// The most rows in the panel of facts.
     pub(crate) facts: usize,
 }
@@ -48,12 +48,15 @@ pub(crate) struct LogsPlan {
     pub(crate) named: Vec<u64>,
     /// The servers that have a line of pointers below their log.
     pub(crate) pointed: ServerSet,
-    /// The lines below the logs.
+    /// The lines below the logs: for a table that `show` asks for, and for the marks.
     pub(crate) foot_lines: usize,
+    pub(crate) mark_lines: usize,
+    /// Whether some step has a ghost row, whose heading needs a wide first column.
+    pub(crate) has_ghost: bool,
     /// The letters of the longest state machine.
     pub(crate) state_letters: usize,
-    /// Whether some step speaks of the values in the state machines.
-    pub(crate) is_about_values: bool,
+    /// Whether some step has values as its mark. Then the state machines show nothing else.
+    pub(crate) has_values: bool,
 }
 
 /// The desk at which the reader decides as a server.
@@ -83,12 +86,7 @@ impl Plan {
 impl StagePlan {
     /// In rows, the height of what is below the servers, in pixels. The style sheet needs it to align the logs with the servers.
     pub(crate) fn below_rows_px(&self) -> u32 {
-        self.matches_px() + self.clients_px() + self.facts_px()
-    }
-
-    /// In rows, the height of the line that says which entries match.
-    pub(crate) fn matches_px(&self) -> u32 {
-        if self.has_matches { 22 } else { 0 }
+        self.below_logs_px + self.clients_px() + self.facts_px()
     }
 
     /// In rows, the height of the strip with the clients.

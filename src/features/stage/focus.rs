@@ -7,7 +7,7 @@
 //! | a step of a lesson or a figure | `step` and `sentence`, and the author's own from `callouts` |
 //! | a key moment, in the picture of a recorded run | `still` |
 //!
-//! `facts` chooses the durations and options below the cluster.
+//! `facts` chooses the durations and options below the cluster. The marks of a step have labels of their own (`stage/marks`).
 
 mod callouts;
 pub(super) mod counters;

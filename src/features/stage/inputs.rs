@@ -1,5 +1,6 @@
 //! Everything that the stage depends on, and what its parts share.
 
+use player::argument::Argument;
 use player::marks::Marks;
 use player::servers::needs_leader;
 use player::sight::Sight;
@@ -63,8 +64,6 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) routine: Routine,
     /// Whether votes, copies and the servers of a side are counted. That could answer an open question.
     pub(crate) has_counts: bool,
-    /// Whether the sides of a partition have labels.
-    pub(crate) labels_sides: bool,
     /// Whether slow and lossy links have labels.
     pub(crate) labels_faults: bool,
     pub(crate) has_clients: bool,
@@ -166,7 +165,6 @@ impl<'a> StageInputs<'a> {
             contents: Contents::Term,
             routine: if player.has_scenario() { Routine::Dots } else { Routine::WithoutReplies },
             has_counts: !player.waits_for_answer(),
-            labels_sides: true,
             labels_faults: true,
             visitor: (can_send && !player.has_guests() && !player.world().is_replaying())
                 .then_some(player.request.client),
@@ -195,7 +193,6 @@ impl<'a> StageInputs<'a> {
         let (is_plain, has_tools) = (screen.is_plain(player), detail == Detail::Tools);
         let (is_welcome, has_guests) = (player.scene == Scene::Welcome, player.has_guests());
         let plays_freely = player.is_free() && !has_guests && !player.shows_trace();
-        let is_story = !has_tools && !player.has_taught_entries() && player.names().are_given();
         let contents = if is_welcome {
             Contents::SafeValue
         } else if is_plain {
@@ -246,7 +243,6 @@ impl<'a> StageInputs<'a> {
             inspector: has_inspector.then_some(state.covered),
             seated_by: Some(&state.seated_by),
             glides: state.glides && !screen.motion.is_reduced,
-            labels_sides: !has_guests && !is_story && (has_tools || sight.is_none()),
             labels_faults: !has_guests,
             sends_taps: player.is_free_play()
                 && screen.mode(player) == Mode::Playing
@@ -291,6 +287,12 @@ impl<'a> StageInputs<'a> {
             Some(step) => Some(Marks::since(self.run, step)),
             None => self.player.marks(self.run),
         }
+    }
+
+    /// The marks of the step. They belong to the player's own run, as an onlooker sees it.
+    pub(super) fn argument(self) -> Argument {
+        let is_onlooker = self.sight.is_none() && std::ptr::eq(self.run, &self.player.run);
+        if is_onlooker { self.player.argument() } else { Argument::default() }
     }
 
     /// The server whose decision this step of a figure is.

@@ -13,6 +13,7 @@ use crate::ui::point::{Rect, Vector, px, translate, vector};
 
 /// More labels can't be read at a glance.
 const MAX_LABELS: usize = 4;
+const MAX_AT_A_STEP: usize = 3;
 const MAX_ON_A_PHONE: usize = 2;
 const MAX_DIFFERENT: usize = 2;
 /// In em: the distance between two dots of a counter.
@@ -34,8 +35,6 @@ pub(crate) struct Label {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Anchor {
     Server(ServerId),
-    /// One side of a partition.
-    Side(ServerSet),
     Client(ClientId),
     /// A message that has arrived, or was lost. Its arrow stays.
     Arrow {
@@ -75,7 +74,6 @@ impl Anchor {
         let server = |end| if let Endpoint::Server(server) = end { Some(server) } else { None };
         match self {
             Anchor::Server(server) => ServerSet::from_iter([server]),
-            Anchor::Side(servers) => servers,
             Anchor::Client(_) => ServerSet::EMPTY,
             Anchor::Arrow { from, to } | Anchor::Flight { from, to, .. } => {
                 [from, to].into_iter().filter_map(server).collect()
@@ -102,12 +100,21 @@ impl Anchor {
             Anchor::Arrow { from, to } | Anchor::Flight { from, to, .. } => {
                 layout.has(from) && layout.has(to)
             }
-            Anchor::Server(_) | Anchor::Side(_) => self.servers().difference(layout.servers).is_empty(),
+            Anchor::Server(server) => layout.servers.contains(server),
         }
     }
 }
 
 impl Tone {
+    /// The tone of ✓, of ✕, or of no sign.
+    pub(crate) fn of(sign: Option<bool>) -> Tone {
+        match sign {
+            None => Tone::Neutral,
+            Some(true) => Tone::Yes,
+            Some(false) => Tone::No,
+        }
+    }
+
     pub(crate) fn class(self) -> Option<&'static str> {
         match self {
             Tone::Neutral => None,
@@ -144,7 +151,7 @@ impl Label {
     fn plates(&self, layout: Layout) -> Vec<Plate> {
         let mut plates = Vec::new();
         if let Some(counter) = self.counter {
-            let dots = (f64::from(counter.total) + 0.9) * PITCH * layout.font_size;
+            let dots = counter.width(layout.font_size);
             plates.extend(self.forms.iter().map(|words| Plate::line(words, layout).indented(dots)));
         }
         plates.extend(self.forms.iter().map(|words| Plate::line([self.tone.sign(), words].concat(), layout)));
@@ -170,8 +177,12 @@ impl Label {
 }
 
 impl Counter {
+    pub(super) fn width(self, em: f64) -> f64 {
+        (f64::from(self.total) + 0.9) * PITCH * em
+    }
+
     /// The dots, with a stroke after the majority.
-    fn draw(self, left: f64, em: f64) -> Html {
+    pub(super) fn draw(self, left: f64, em: f64) -> Html {
         let majority = self.total / 2 + 1;
         let x = |dot: f64| left + (1.1 + dot) * PITCH * em;
         let dot = |index: u32| {
@@ -214,14 +225,20 @@ pub(crate) enum Reliance {
     All,
 }
 
-/// Places the first labels that find room.
-pub(crate) fn place(labels: &[Label], reliance: Reliance, space: &mut Space) -> Placed {
+/// How many labels a picture can have at a step.
+pub(super) fn most_at_a_step(layout: Layout) -> usize {
+    if layout.is_phone { MAX_ON_A_PHONE } else { MAX_AT_A_STEP }
+}
+
+/// Places the first labels that find room. The marks of the step have `taken` some of the places.
+pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &mut Space) -> Placed {
     let layout = space.layout;
     let must_show = reliance != Reliance::None;
     let (max, max_different) = match reliance {
         Reliance::All => (labels.len(), labels.len()),
-        _ if layout.is_phone => (MAX_ON_A_PHONE, MAX_DIFFERENT),
-        _ => (MAX_LABELS, MAX_DIFFERENT),
+        Reliance::First => (most_at_a_step(layout).saturating_sub(taken), MAX_DIFFERENT),
+        Reliance::None if layout.is_phone => (MAX_ON_A_PHONE, MAX_DIFFERENT),
+        Reliance::None => (MAX_LABELS, MAX_DIFFERENT),
     };
     let fits = match (must_show, layout.shape) {
         // The gaps between the logs are as high as a label.
@@ -317,9 +334,7 @@ fn find_room(
         Some((at?, Some(server)))
     };
     match anchor {
-        Anchor::Server(_) | Anchor::Side(_) => {
-            anchor.servers().iter().find_map(|server| at_server(server, space))
-        }
+        Anchor::Server(server) => at_server(server, space),
         Anchor::Client(client) => Some((space.beside_client(client, size)?, None)),
         Anchor::Flight { from, to, .. } if layout.has_way(from, to) => {
             space.on(layout.way(from, to), size).map(|at| (at, None)).or_else(|| match from {

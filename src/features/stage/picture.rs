@@ -8,6 +8,7 @@ use super::focus::StageFocus;
 use super::geometry::{Layout, Shape, Space, rectangle};
 use super::inputs::StageInputs;
 use super::label::{self, Placed, Reliance};
+use super::marks::{self, DrawnMarks};
 use super::messages::arrow::arrow;
 use super::messages::causes;
 use super::messages::flights::{self, Placement};
@@ -34,8 +35,9 @@ use crate::ui::{keyed, memo, moving, use_size};
 #[derive(Clone, PartialEq)]
 pub(crate) struct Background {
     layout: Layout,
-    /// The sides of a partition, if there is one.
+    /// The outlines of groups, and the sides of a partition.
     islands: Html,
+    hides_idle_links: bool,
     links: LinksView,
     servers: Vec<ServerView>,
     /// Whether drawn lines cut links.
@@ -47,7 +49,7 @@ pub(crate) struct Background {
     seen_by: Option<ServerId>,
     focus: StageFocus,
     placed: Placed,
-    /// The clients, and the notes on links.
+    /// The clients, the notes on links, and the labels of the marks.
     notes: Html,
     /// The shop and the facts of a lesson, the wires of the clients, and the arrows of one-way cuts.
     wires: Html,
@@ -112,10 +114,11 @@ pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
 struct PlannedCode {
     layout: fn(&StagePlan, StageInputs<'_>, Vector) -> Layout,
     scenery: fn(&mut Space, StageInputs<'_>) -> Html,
+    marks: fn(&mut Space, StageInputs<'_>) -> DrawnMarks,
 }
 
 player::linked! {
-    static PLANNED: PlannedCode = PlannedCode { layout: planned::layout, scenery: planned::scenery };
+    static PLANNED: PlannedCode = PlannedCode { layout: planned::layout, scenery: planned::scenery, marks: marks::draw };
     fn planned_code();
     /// Lets the picture follow the plan of a scenario.
     pub(super) fn link_planned();
@@ -157,16 +160,19 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
     for corner in partition.tears.into_iter().filter(|_| focus.reliance == Reliance::None) {
         space.reserve(Rect::new(corner, vector(1.0, 1.0)));
     }
-    let placed = label::place(&focus.labels, focus.reliance, &mut space);
+    let marks =
+        inputs.plan.and(planned_code()).map(|code| (code.marks)(&mut space, inputs)).unwrap_or_default();
+    let placed = label::place(&focus.labels, focus.reliance, marks.labels, &mut space);
     let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs));
     Rc::new(Background {
         layout,
-        islands: partition.ground,
+        islands: html! { <>{ marks.below }{ partition.ground }</> },
+        hides_idle_links: marks.hides_idle_links,
         links,
         servers,
         focus,
         placed,
-        notes: html! { <><g>{ faults }</g><g>{ for figures }</g></> },
+        notes: html! { <><g>{ faults }</g><g>{ for figures }</g>{ marks.above }</> },
         wires: html! { <>{ scenery.unwrap_or_default() }{ cuts }{ for wires }</> },
         offers,
         you,
@@ -325,7 +331,7 @@ fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) 
             if background.has_inspector {
                 <g class="backdrop" onclick={click(look::Command::Deselect, on)}>{ rectangle("hit", layout.view, 0.0) }</g>
             }
-            <g id={is_main.then_some(LINKS)} class={background.focus.is_about_reach.then_some("about-reach")}>
+            <g id={is_main.then_some(LINKS)} class={classes!(background.focus.is_about_reach.then_some("about-reach"), background.hides_idle_links.then_some("behind-groups"))}>
                 { memo(links::draw_links, (background.links.clone(), layout, on.clone())) }
             </g>
             <g>{ background.wires.clone() }</g>

@@ -26,9 +26,17 @@ pub(crate) fn include(plan: &mut StagePlan, player: &Player) {
     plan.has_values |=
         world.hosts().iter().any(has_values) || player.is_hands_on_task() && player.expects_entries();
     plan.has_shop = player.has_shop() && (1..=2).contains(&plan.clients.len());
-    plan.has_matches |= player.shows(Symbol::Matches);
+    plan.below_logs_px = plan.below_logs_px.max(below_logs_px(player));
     plan.facts = plan.facts.max(focus::facts::of_step(inputs).len());
     include_split(plan, world);
+}
+
+/// In rows, the height of what stands below the last log: ghost rows, a comparison, or the line that says which entries match.
+fn below_logs_px(player: &Player) -> u32 {
+    match player.argument().rows_below_logs() as u32 {
+        0 if player.shows(Symbol::Matches) => 22,
+        rows => 34 * rows,
+    }
 }
 
 /// Lets the servers of each side sit together, if earlier splits allow that.
@@ -48,7 +56,7 @@ pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) 
         fit(pixels - vector(0.0, facts_px)).with_room_below(facts_px / pixels.x)
     };
     if inputs.rows.is_some() {
-        let (gap_px, strip_px) = (plan.matches_px().into(), plan.clients_px().into());
+        let (gap_px, strip_px) = (plan.below_logs_px.into(), plan.clients_px().into());
         let rows = with_facts(plan.facts_px().into(), &|pixels| needs.rows(pixels, gap_px, strip_px));
         return if plan.has_shop { rows.with_shop_in_strip() } else { rows };
     }
@@ -108,15 +116,19 @@ fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     let pointers = player.pointers();
     let has_outgrown = hosts.iter().any(|host| (plan.widths.len() as u64) < host.log().last_index().0);
     let has_desk = player.you().is_some() && player.waits_for_answer();
-    let is_full = has_outgrown || plan.is_about_values;
+    let argument = inputs.argument();
+    let is_full = has_outgrown || argument.values.is_some();
+    // The column of values takes about a fifth of the table.
+    let share = if plan.has_values { 0.8 } else { 1.0 };
     for host in hosts {
         let filled = width_up_to(host.log().last_index().0) / width_up_to(u64::MAX).max(1.0);
-        space.reserve(layout.cells(host.id(), if is_full { 1.0 } else { filled }));
-        let has_matches =
-            player.shows(Symbol::Matches) && hosts.last().is_some_and(|last| last.id() == host.id());
-        if has_matches || pointers.iter().any(|pointer| pointer.server == host.id()) {
+        space.reserve(layout.cells(host.id(), if is_full { 1.0 } else { share * filled }));
+        if pointers.iter().any(|pointer| pointer.server == host.id()) {
             space.reserve(layout.below_cells(host.id()).inflated(-2.0));
         }
+    }
+    if let Some(last) = layout.servers.iter().last().filter(|_| below_logs_px(player) > 0) {
+        space.reserve(layout.below_rows(last, below_logs_px(player).into()));
     }
     let Some(first) = hosts.first().map(|host| layout.cells(host.id(), 1.0)) else { return };
     // The indexes stand above the first log, and a desk takes the place of all logs.

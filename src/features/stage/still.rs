@@ -84,7 +84,6 @@ fn inputs<'a>(player: &'a Player, step: Option<&'a StillStep>, highlight: &'a Hi
         contents: if is_plain { Contents::Cells } else { Contents::Term },
         routine: Routine::WithoutReplies,
         has_clients,
-        labels_sides: is_told && !is_plain,
         has_timers: player.shows(Symbol::Timers) || step.is_some() && waits_for_timer(player.world()),
         has_delays: player.shows(Symbol::Delays),
         min_zoom: 1.0,

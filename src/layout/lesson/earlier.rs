@@ -36,7 +36,7 @@ pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
     let text = |line: &Line| match &line.statement {
         Statement::Say(text) => Some(lesson_line(text.as_str())),
         Statement::Quiz(QuizLine::Decide(_)) if shown_verdict != Some(line.number) => {
-            question::with_answer(&player.run.director().question_of(line.number)?)
+            question::with_answer(player, &player.run.director().question_of(line.number)?)
         }
         _ => None,
     };

@@ -27,6 +27,7 @@ pub(super) fn credit(player: &Player) -> &'static str {
 pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let known = player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
+    let heading = player.own_word(scenario::focus::Word::Summary).unwrap_or(translated("You now know"));
     // The caption has the reader's own success.
     let has_credit = player.is_hands_on_task() && player.shows_solution();
     let related = task::related(cx).map(|related| related.draw(cx, on));
@@ -37,7 +38,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 if has_credit {
                     <p class="credit">{ credit(player) }</p>
                 }
-                { memo(moral, step::Prose::of(cx, known)) }
+                { memo(moral, (heading.to_owned(), step::Prose::of(cx, known))) }
             }
             <p class="related">{ related }{ up_next }</p>
             // The site says it on its start page, on the map, and below each lesson.
@@ -48,10 +49,10 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-fn moral(text: &step::Prose) -> Html {
+fn moral((heading, text): &(String, step::Prose)) -> Html {
     html! {
         <Explained>
-            <p class="known"><b>{ translated("You now know") }{ translated(": ") }</b>{ text.draw() }</p>
+            <p class="known"><b>{ heading }{ translated(": ") }</b>{ text.draw() }</p>
         </Explained>
     }
 }

@@ -14,7 +14,7 @@ export function missingMarks() {
     [
       "a vote",
       /\b(voted (for|again)|(?<!refuse[sd] to |Its )votes? for S\d|with the votes? of)/,
-      () => has(".plate", /voted|^✓ (Yes|Vote)|counts once/i) || has(".reason", /vote/),
+      () => has(".plate", /voted|^✓ (Yes|Vote)|counts once/i) || has(".of-group", /vot|elect/i) || has(".reason", /vote/),
     ],
     [
       "a refusal",
@@ -25,12 +25,12 @@ export function missingMarks() {
       "a deletion",
       /\b(deleted|replace[sd]|lost (entry|its copy))\b/,
       // A snapshot stands in the place of the entries that it has replaced.
-      () => has(".logs del, td.snapshot") || has(".plate", /Deleted|Replaced/),
+      () => has(".ghost.deleted, td.snapshot") || has(".plate", /Deleted|Replaced/),
     ],
     ["nextIndex", /nextIndex|matchIndex|one entry earlier/, () => has(".logs .pointers") || has(".logs .next")],
     ["a serial number", /serial number|#\d|(same|command a) number/, () => has(".logs", /#\d/)],
     ["a snapshot", /\bsnapshot\b/, () => has("td.snapshot", /t(erm )?\d/) || has(".plate", /Snapshot/)],
-    ["the members", /\b(members?|voter|(old|new) list|configurations?|C-old|C-new)\b/, () => has(".roster")],
+    ["the members", /\b(members?|voter|(old|new) list|configurations?|C-old|C-new)\b/, () => has(".marks .group")],
   ];
 
   if (["asked", "task"].includes(root.querySelector(".frame")?.dataset.mode) || root.querySelector(".with-inspector")) return [];

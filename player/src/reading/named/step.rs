@@ -1,17 +1,25 @@
 //! Which texts choose the focus of the picture at each step, question and answer.
 
 use raft::ServerSet;
+use scenario::focus::{Comment, Focus, Keyword, Names};
 use scenario::{AnswerKind, Instruction, Line, QuizLine, Statement, Text};
 
-use super::focus::{self, Target};
-use super::{Named, servers_named_in};
+use super::argument::Argument;
+use super::{Named, Target};
 use crate::Player;
 use crate::reading::Prompt;
 use crate::servers::all_servers;
 
+/// The code that only a scenario needs.
+#[derive(Clone, Copy)]
+pub(super) struct StepReader {
+    named: fn(&Player, Prompt) -> Named,
+    pub(super) argument: fn(&Player) -> Argument,
+}
+
 crate::linked! {
-    static READ_STEP: fn(&Player, Prompt) -> Named = Player::named_by;
-    fn step_reader();
+    static READ_STEP: StepReader = StepReader { named: Player::named_by, argument: Player::work_out_argument };
+    pub(super) fn step_reader();
     /// Lets players read what a step names. Free play has no steps.
     pub fn link_steps();
 }
@@ -31,13 +39,13 @@ impl Player {
             let entries = Vec::from_iter(point.entry.map(|index| (point.servers, index.0)));
             return Named { servers: point.servers, entries, ..Named::default() };
         }
-        step_reader().map(|read| read(self, self.prompt())).unwrap_or_default()
+        step_reader().map(|reader| (reader.named)(self, self.prompt())).unwrap_or_default()
     }
 
     /// What the latest step names, also while the cluster moves on from it.
     pub fn named_by_latest_step(&self) -> Named {
         let prompt = if self.is_at_question() { Prompt::StepBefore } else { Prompt::Step };
-        step_reader().map(|read| read(self, prompt)).unwrap_or_default()
+        step_reader().map(|reader| (reader.named)(self, prompt)).unwrap_or_default()
     }
 
     fn named_by(&self, prompt: Prompt) -> Named {
@@ -50,12 +58,9 @@ impl Player {
             let reason = || self.quiz().and_then(|quiz| quiz.question.reason);
             let text = step.statement.prose().cloned().or_else(reason);
             let comments = self.focus_of(step);
-            named.read_step(text.as_ref().map_or("", Text::as_str), &comments, self.world());
-            let has_only_labels = comments.iter().all(|comment| focus::is_label(comment));
-            if has_only_labels {
-                named
-                    .settings
-                    .extend(self.options_before(step).map(|option| format!(" {}", option.statement)));
+            named.add_step(text.as_ref().map_or("", Text::as_str), &comments, self.world());
+            if !comments.iter().any(|comment| matches!(comment.focus, Focus::Subjects(..))) {
+                named.changed_settings.extend(self.options_before(step).flat_map(settings_in));
             }
         }
         if !self.is_at_step() {
@@ -65,8 +70,7 @@ impl Player {
         if prompt == Prompt::StepBefore
             && let Some(premise) = self.premise().and_then(|line| line.statement.prose())
         {
-            named.servers =
-                named.servers.union(servers_named_in(premise.as_str(), all_servers(self.world())));
+            named.servers = named.servers.union(self.servers_named_in(premise.as_str()));
         }
         named.servers = named.servers.union(self.you().into_iter().collect());
         // What is expected after a question would answer it.
@@ -78,7 +82,25 @@ impl Player {
         {
             named.servers = self.expected_of(step.number);
         }
+        if !steps.is_empty()
+            && named.leaves_choice_to_run()
+            && named.entries.is_empty()
+            && named.commands.is_empty()
+        {
+            named.entries.extend(self.entry_in_the_news());
+        }
         named
+    }
+
+    /// The entry that was added, copied or committed last since the previous step, with the servers that have it.
+    fn entry_in_the_news(&self) -> Option<(ServerSet, u64)> {
+        self.step_before(&self.run).filter(|_| self.is_at_step())?;
+        let (index, term) = self.marks(&self.run)?.latest_entry()?;
+        Some((self.world().servers_where(&|host| host.log().term_at(index) == Some(term)), index.0))
+    }
+
+    pub(crate) fn servers_named_in(&self, text: &str) -> ServerSet {
+        Names::in_sentence(text).servers.intersection(all_servers(self.world()))
     }
 
     /// The steps whose words choose the focus, the most important first.
@@ -89,7 +111,7 @@ impl Player {
         let Some(here) = self.current_line() else { return Vec::new() };
         let steps = match here.statement {
             Statement::Say(_) if prompt == Prompt::Event => vec![],
-            _ if !self.focus_of(here).is_empty() => vec![Some(here)],
+            _ if self.has_focus(here) => vec![Some(here)],
             Statement::Quiz(QuizLine::Decide(_)) => return self.steps_of_answer(here),
             Statement::Quiz(_) if prompt == Prompt::StepBefore => vec![self.premise(), Some(here)],
             _ => vec![Some(here)],
@@ -106,7 +128,7 @@ impl Player {
         }
         let next = self.stops().find(|line| line.number > answer.number);
         let explanation = next.filter(|line| is_sentence(line) && self.has_more_to_read());
-        let has_focus = |line: &&Line| !self.focus_of(line).is_empty();
+        let has_focus = |line: &&Line| self.has_focus(line);
         if let Some(explanation) = explanation.filter(has_focus) {
             return vec![explanation];
         }
@@ -126,19 +148,27 @@ impl Player {
     }
 
     /// The `# focus` comments after a step.
-    fn focus_of(&self, step: &Line) -> Vec<&str> {
-        let Some(text) = self.reading.text().filter(|text| text.contains(lessons::FOCUS)) else {
+    fn focus_of(&self, step: &Line) -> Vec<&Comment> {
+        let Some((comments, whole)) = self.reading.comments().zip(self.whole_scenario()) else {
             return Vec::new();
         };
-        let number = self.line_in_text(step.number) as usize;
-        let words = step.statement.prose().map_or("", Text::as_str);
-        let is_step = |line: &str| line.trim_end().ends_with(words);
+        if comments.of_steps.is_empty() {
+            return Vec::new();
+        }
+        let all = whole
+            .lines
+            .iter()
+            .flat_map(|line| [line].into_iter().chain(line.statement.block().unwrap_or_default()));
         // A detour is a scenario of its own, so its steps may have other numbers.
-        let number = match text.lines().nth(number.saturating_sub(1)) {
-            Some(line) if is_step(line) => number,
-            _ => text.lines().position(is_step).map_or(usize::MAX, |index| index + 1),
-        };
-        focus::comments(text.lines().skip(number))
+        let number = self.line_in_text(step.number);
+        let written =
+            all.filter(|line| line.statement == step.statement).min_by_key(|line| line.number != number);
+        comments.of_step(written.map_or(number, |line| line.number)).collect()
+    }
+
+    /// Whether a comment says what a step draws.
+    fn has_focus(&self, step: &Line) -> bool {
+        self.focus_of(step).iter().any(|comment| !matches!(comment.focus, Focus::Sentences(..)))
     }
 
     /// The `option` lines between a step and the one before it. Before the first step, they only set the scene.
@@ -174,7 +204,7 @@ impl Player {
         if code.split(' ').any(|word| GROUPS.contains(&word)) {
             return ServerSet::EMPTY;
         }
-        servers_named_in(&code, all_servers(self.world()))
+        self.servers_named_in(&code)
     }
 
     /// Whether only the messages of the named servers have words: not if the reader has to choose among all.
@@ -186,4 +216,9 @@ impl Player {
 
 fn is_sentence(line: &Line) -> bool {
     matches!(line.statement, Statement::Say(_))
+}
+
+/// The setting that an `option` line changes, if the picture can show it.
+fn settings_in(option: &Line) -> Vec<Keyword> {
+    option.statement.to_string().split_whitespace().filter_map(Keyword::named).collect()
 }

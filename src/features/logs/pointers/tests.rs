@@ -50,11 +50,11 @@ const AHEAD: &str = "servers 3; option sessions off; option no-op off; elect S1;
 fn a_variable_points_into_the_log_of_the_server_that_the_sentence_means() {
     let cases: [(&str, &[&str]); 9] = [
         ("S2's commitIndex is behind.", &["S2: commitIndex 1"]),
-        ("S1 sends to S2. Its commitIndex is ahead.", &["S1: commitIndex 2"]),
-        ("S1 leads. Its matchIndex for S3 is lower than for S2.", &["S3: S1's matchIndex 1"]),
+        ("S2 hört, dass S1 commitIndex erhöht hat.", &["S1: commitIndex 2"]),
+        ("S1 leads. Its matchIndex for S3 is low.", &["S3: S1's matchIndex 1"]),
         ("S2 has confirmed it, so matchIndex grows.", &["S2: S1's matchIndex 2"]),
         ("Watch commitIndex.", &["S1: commitIndex 2"]),
-        ("S2 waits for the leader's lastApplied.", &["S1: lastApplied 2"]),
+        ("S2 waits.; # focus leader lastApplied", &["S1: lastApplied 2"]),
         ("S3's lastLogIndex and lastLogTerm are low.", &["S3: lastLogIndex 1", "S3: lastLogTerm 1"]),
         (
             "Look.; # focus S2 commitIndex, S1 matchIndex for S2",
@@ -214,30 +214,33 @@ fn a_figure_has_the_pointers_of_its_step_also_in_words() {
 }
 
 #[test]
-fn the_copies_of_figure_8_are_those_of_the_entry_that_the_question_is_about() {
+fn the_group_of_figure_8_has_the_copies_of_the_entry_that_the_question_is_about() {
     let mut counted = Vec::new();
     each_step("log-figure-8", |page| {
-        let table = table(page);
         if page.player.is_at_decision() {
-            counted.push(table.copies.as_ref().map(|copies| (copies.index.0, copies.share)));
+            counted.extend(table(page).argument.groups.iter().map(|group| (group.entry, group.dots)));
         }
-        let is_replaced = |index| table.deleted.iter().any(|deletion| deletion.indexes.contains(&index));
-        assert!(table.copies.as_ref().is_none_or(|copies| !is_replaced(copies.index.0)));
     });
-    assert_eq!(counted, [Some((2, (3, 5)))]);
+    assert_eq!(counted, [(Some(2), Some((3, 5)))]);
 }
 
 #[test]
-fn a_lesson_counts_no_copies_in_a_step_about_something_else() {
-    each_step("log-skip-term", |page| assert_eq!(table(page).copies, None));
+fn a_lesson_has_no_counter_and_no_row_of_deleted_entries_below_its_logs() {
+    for lesson in ["log-figure-8", "membership-joint"] {
+        each_step(lesson, |page| {
+            let table = table(page);
+            assert!(table.copies.is_none() && table.roster.is_none() && table.deleted.is_empty());
+        });
+    }
 }
 
 #[test]
-fn an_entry_that_is_named_by_its_value_has_a_frame_and_a_named_key_shows_the_values() {
-    let by_value = table(&at_end(&format!("{AHEAD}; say S3 lacks x = 2.")));
-    assert_eq!((&by_value.rows[0].framed[..], by_value.is_about_values), (&[2][..], false));
-    let by_key = table(&at_end(&format!("{AHEAD}; crash S3; restart S3; say S3 has lost x.")));
-    assert_eq!((by_key.rows[2].machine.as_deref(), by_key.is_about_values), (Some("no x"), true));
+fn an_entry_that_is_named_by_its_value_stands_out_and_only_a_mark_shows_the_values() {
+    let by_value = table(&at_end(&format!("{AHEAD}; say S3 lacks x = 2, and so x is old.")));
+    assert_eq!((&by_value.rows[0].named[..], by_value.argument.values), (&[2][..], None));
+    let by_mark = table(&at_end(&format!("{AHEAD}; crash S3; restart S3; say Look.; # focus value S3 x")));
+    let values: Vec<_> = by_mark.argument.values.unwrap().all.into_iter().map(|value| value.words).collect();
+    assert_eq!(values, ["x = 2", "x = 1", "no x"]);
 }
 
 #[test]
@@ -265,13 +268,10 @@ fn cells_say_what_they_are_in_the_words_of_their_lesson() {
 }
 
 #[test]
-fn a_no_op_is_called_empty_where_the_steps_call_it_so() {
-    for (sentence, words) in
-        [("It adds an empty entry.; # focus no-op", "empty"), ("It adds a no-op.", "no-op")]
-    {
+fn a_no_op_stands_out_if_the_sentence_or_the_focus_has_its_name() {
+    for sentence in ["It adds an empty entry.; # focus no-op", "It adds a no-op."] {
         let table =
             table(&at_end(&format!("servers 3; option no-op on; elect S1; until S1 log 1; say {sentence}")));
-        let row = &table.rows[0];
-        assert_eq!((row.cells[0].as_ref().unwrap().label.as_str(), &row.framed[..1]), (words, &[1][..]));
+        assert_eq!(table.rows[0].named, [1]);
     }
 }

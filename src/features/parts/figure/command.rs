@@ -186,12 +186,12 @@ impl Command {
                 editor.asking = Some(index);
                 screen.focus(Focus::Control("figure-question-text"));
             }
-            Command::Link(copies) => match script::session(editor.scenario()) {
+            Command::Link(copies) => match script::session(&editor.text()) {
                 Ok(session) => screen.then(share::Command::OpenFigure(session, copies)),
                 Err(error) => player.notify(error.to_string()),
             },
-            Command::Embed => screen.then(embed::Command::OpenFigure(editor.scenario().to_string())),
-            Command::SaveFile => screen.then(embed::Command::SaveFigure(editor.scenario().to_string())),
+            Command::Embed => screen.then(embed::Command::OpenFigure(editor.text())),
+            Command::SaveFile => screen.then(embed::Command::SaveFigure(editor.text())),
             Command::Save(format) => screen.effects.push(outputs.sheet(editor).save(format)),
             Command::SaveAnimation => screen.effects.push(
                 Sheet { is_animated: true, fit: Fit::Cropped, ..outputs.sheet(editor) }

@@ -17,8 +17,9 @@ const MAX_OTHER_BYTES: usize = 50_000;
 
 /// What a draft has besides the figure.
 pub(super) struct Draft {
-    /// How the lines of this scenario can begin. New lines get the first.
-    prefixes: Vec<String>,
+    /// The `SOURCE` of this scenario: its hash, and if it is a lesson, its name.
+    hash: String,
+    lesson: Option<&'static str>,
     /// The lines of other runs.
     pub(super) others: Vec<String>,
     /// Steps have been proposed up to here, and aren't proposed again.
@@ -42,7 +43,13 @@ const NONE: &str = "-";
 impl Draft {
     /// Reads the lines. The figure has those that apply to this run.
     pub(super) fn read(lines: &[String], recording: &mut Recording) -> (Draft, Figure) {
-        let mut draft = Draft { prefixes: prefixes(recording), others: Vec::new(), proposed: None, id: None };
+        let mut draft = Draft {
+            hash: hash(&recording.source.to_string()).to_string(),
+            lesson: recording.lesson,
+            others: Vec::new(),
+            proposed: None,
+            id: None,
+        };
         let mut figure = Figure::default();
         let mut bytes = 0;
         for line in lines {
@@ -56,7 +63,13 @@ impl Draft {
     }
 
     fn parse<'a>(&self, line: &'a str, recording: &mut Recording) -> Option<Line<'a>> {
-        let mut words = self.prefixes.iter().find_map(|prefix| line.strip_prefix(prefix))?.splitn(7, ' ');
+        let mut words = line.strip_prefix(FIGURE_LINE)?.splitn(8, ' ');
+        let source = words.next()?;
+        let stops_then = match source.split_once('/') {
+            Some((name, stops)) if Some(name) == self.lesson => stops.parse().ok()?,
+            None if source == self.hash => recording.stops.len(),
+            _ => return None,
+        };
         let mut number = || words.next()?.parse::<u64>().ok();
         let moment = Moment { events: number()?, at: Time::from_micros(number()?) };
         if recording.digest_at(moment)? != number()? {
@@ -65,7 +78,11 @@ impl Draft {
         Some(Line {
             moment,
             kind: words.next()?,
-            stop: words.next()?.parse().ok(),
+            stop: words
+                .next()?
+                .parse()
+                .ok()
+                .and_then(|stop| todays_stop(stop, stops_then, moment, recording)),
             key: words.next()?,
             text: words.next().unwrap_or_default().replace(BREAK, "\n"),
         })
@@ -99,12 +116,14 @@ impl Draft {
 
     /// The lines for a figure, which has at least one step.
     pub(super) fn write(&mut self, figure: &Figure, recording: &mut Recording) -> Vec<String> {
+        // A lesson can be reworded, so it goes by its name, with the number of its stops, because `STOP` counts them.
+        let source =
+            self.lesson.map_or_else(|| self.hash.clone(), |name| format!("{name}/{}", recording.stops.len()));
         let mut print = |Line { moment, kind, stop, key, text }: Line| {
             let digest = recording.digest_at(moment).unwrap_or_default();
             let stop = stop.map_or(NONE.to_owned(), |stop| stop.to_string());
             format!(
-                "{}{} {} {digest} {kind} {stop} {key} {}",
-                self.prefixes[0],
+                "{FIGURE_LINE}{source} {} {} {digest} {kind} {stop} {key} {}",
                 moment.events,
                 moment.at.as_micros(),
                 text.replace('\n', BREAK)
@@ -165,10 +184,12 @@ fn hash(text: &str) -> u32 {
     text.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }
 
-/// `SOURCE` is a hash of the scenario. A lesson can be reworded, so it also goes by its name, with the number of its stops, because
-/// `STOP` counts them.
-fn prefixes(recording: &Recording) -> Vec<String> {
-    let hash = hash(&recording.source.to_string());
-    let by_name = recording.lesson.map(|name| format!("{FIGURE_LINE}{name}/{} ", recording.stops.len()));
-    by_name.into_iter().chain([format!("{FIGURE_LINE}{hash} ")]).collect()
+/// The index that a stop has now. If the lesson has gained or lost stops, it is the one at the same moment that has moved least.
+fn todays_stop(stop: usize, stops_then: usize, moment: Moment, recording: &Recording) -> Option<usize> {
+    let stops = &recording.stops;
+    if stops.len() == stops_then {
+        return Some(stop);
+    }
+    let at_moment = (0..stops.len()).filter(|index| stops[*index].moment == moment);
+    at_moment.min_by_key(|index| index.abs_diff(stop))
 }

@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use super::model::{Facts, Figure, Step};
 use super::pictures::Still;
-use super::recording::{Outcome, Recording};
+use super::recording::{Outcome, Recording, Stop};
 use super::script;
 use super::step_names::StepNames;
 use crate::features::prelude::*;
@@ -103,16 +103,17 @@ impl Editor {
         })
     }
 
-    /// The English sentence of the scenario that a step comes from.
-    pub(super) fn written(&self, step: &Step) -> Option<&scenario::Text> {
-        self.recording.stops.get(step.stop?)?.line.statement.prose()
+    /// The step of the scenario that a step of the figure comes from.
+    pub(super) fn stop(&self, step: &Step) -> Option<&Stop> {
+        self.recording.stops.get(step.stop?)
     }
 
     pub(super) fn stills(&self) -> Vec<Still> {
         self.facts.iter().map(|facts| facts.still.clone()).collect()
     }
 
-    pub(super) fn scenario(&mut self) -> scenario::Scenario {
+    /// The figure as the text of a scenario.
+    pub(super) fn text(&mut self) -> String {
         script::write(&self.figure, &self.facts, &mut self.recording)
     }
 

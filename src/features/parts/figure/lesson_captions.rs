@@ -1,52 +1,13 @@
 //! The sentences of a lesson as captions. A lesson speaks to a learner who can act, and about the picture on its own page.
 //!
-//! The English text decides about each sentence, and the translation follows by its place. A test checks both for all lessons.
+//! A comment such as `# focus sentence 2 needs logs` says which sentences a figure may have to leave out. A translation has its
+//! sentences in the same order, which a test checks for all lessons.
 
+use scenario::focus::{Comments, Focus, Need};
 use scenario::{Scenario, Statement, Text};
 
 use super::captions::sentences_in;
 use crate::features::prelude::*;
-
-/// How the orders in our lessons begin, in lowercase, perhaps after *Now* or *Then*.
-const ORDERS: [&str; 15] = [
-    "break ",
-    "cause ",
-    "crash ",
-    "cut off ",
-    "elect ",
-    "get ",
-    "keep ",
-    "let ",
-    "lose ",
-    "make ",
-    "sell ",
-    "try ",
-    "watch ",
-    "it's your turn",
-    "your turn",
-];
-
-/// A part of a lesson's page that a sentence can point at.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Place {
-    Cluster,
-    Logs,
-    /// A table below the logs, which no figure has.
-    Table,
-}
-
-/// The words by which our lessons point at something that is drawn.
-const POINTERS: [(&str, Place); 9] = [
-    ("ring around", Place::Cluster),
-    ("It shows how much longer", Place::Cluster),
-    ("red cross", Place::Cluster),
-    ("Each cell", Place::Logs),
-    ("dashed", Place::Logs),
-    ("box is now solid", Place::Logs),
-    ("is marked with the term", Place::Logs),
-    ("the label is shortened", Place::Logs),
-    ("table shows", Place::Table),
-];
 
 /// What the pictures of a figure have.
 #[derive(Clone, Copy)]
@@ -56,53 +17,43 @@ pub(super) struct Drawn {
 }
 
 /// The caption for the step in a line of a lesson: without orders, and with the goals if the step sets a task.
-pub(super) fn caption(text: &Text, line: u32, lesson: &Scenario) -> String {
-    let goals = goals_after(line, lesson);
-    let all = sentences_of(text);
-    let first_order = all.iter().position(|(english, _)| is_order(english));
-    // The rest of a task's text is about how to do it.
-    let end = first_order.filter(|_| !goals.is_empty()).unwrap_or(all.len());
-    let is_kept = |english: &str| !is_order(english) && place_in(english) != Some(Place::Table);
-    let kept = all.into_iter().take(end).filter(|(english, _)| is_kept(english));
+pub(super) fn caption(text: &Text, line: u32, lesson: &Scenario, comments: &Comments) -> String {
+    let all = sentences_of(text, line, comments);
+    let has_order = all.iter().any(|(need, _)| *need == Some(Need::Page));
+    let kept = all.into_iter().filter(|(need, _)| *need != Some(Need::Page));
     let mut sentences: Vec<String> = kept.map(|(_, words)| words).collect();
-    if first_order.is_some() && !goals.is_empty() {
-        let goals: Vec<String> = goals.iter().map(|goal| tr!("{}.", lesson_line(goal.as_str()))).collect();
+    let goals: Vec<String> =
+        goals_after(line, lesson).iter().map(|goal| tr!("{}.", lesson_line(goal.as_str()))).collect();
+    if has_order && !goals.is_empty() {
         sentences.push(tr!("Goal: {}", goals.join(language::gap())));
     }
     sentences.join(language::gap())
 }
 
-/// The title of a lesson, in which *Your turn:* becomes *Task:*.
-pub(super) fn title(title: &Text) -> String {
+/// The title of a lesson. That of a task addresses the reader before its colon, so that part becomes *Task*.
+pub(super) fn title(title: &Text, lesson: &Scenario) -> String {
     let words = lesson_line(title.as_str());
+    let has = |is_such: fn(&Statement) -> bool| lesson.statements().any(is_such);
+    let is_task =
+        has(|line| matches!(line, Statement::Goal(_))) && !has(|line| matches!(line, Statement::You(_)));
     match words.split_once([':', '：']) {
-        Some((_, task)) if title.as_str().starts_with("Your turn:") => tr!("Task: {}", task.trim()),
+        Some((_, task)) if is_task => tr!("Task: {}", task.trim()),
         _ => words,
     }
 }
 
 /// The sentences of a step that point at something which these pictures lack, translated.
-pub(super) fn not_drawn(text: &Text, drawn: Drawn) -> Vec<String> {
-    let is_missing = |english: &str| match place_in(english) {
-        Some(Place::Cluster) => !drawn.cluster,
-        Some(Place::Logs) => !drawn.logs,
-        Some(Place::Table) | None => false,
+pub(super) fn not_drawn(text: &Text, line: u32, comments: &Comments, drawn: Drawn) -> Vec<String> {
+    let is_missing = |need: Option<Need>| match need {
+        Some(Need::Cluster) => !drawn.cluster,
+        Some(Need::Logs) => !drawn.logs,
+        _ => false,
     };
-    sentences_of(text)
+    sentences_of(text, line, comments)
         .into_iter()
-        .filter(|(english, _)| is_missing(english))
+        .filter(|(need, _)| is_missing(*need))
         .map(|(_, words)| words)
         .collect()
-}
-
-fn is_order(sentence: &str) -> bool {
-    let lowercase = sentence.to_ascii_lowercase();
-    let rest = lowercase.trim_start_matches("now ").trim_start_matches("then ");
-    ORDERS.iter().any(|order| rest.starts_with(order))
-}
-
-fn place_in(sentence: &str) -> Option<Place> {
-    POINTERS.iter().find(|(words, _)| sentence.contains(words)).map(|(_, place)| *place)
 }
 
 /// The labels of the task between a line and the next step: what to reach, and then what must never happen.
@@ -121,14 +72,18 @@ fn goals_after(line: u32, lesson: &Scenario) -> Vec<&Text> {
     goals
 }
 
-/// Each English sentence with its translation. A translation that has more or fewer sentences stays whole.
-fn sentences_of(text: &Text) -> Vec<(&str, String)> {
-    let english = sentences_in(text.as_str());
+/// Each sentence of a step, translated, with what it needs. A translation that has more or fewer sentences stays whole.
+fn sentences_of(text: &Text, line: u32, comments: &Comments) -> Vec<(Option<Need>, String)> {
     let translation = lesson_line(text.as_str());
-    let translated = sentences_in(&translation);
-    if english.len() == translated.len() {
-        english.into_iter().zip(translated.into_iter().map(str::to_owned)).collect()
-    } else {
-        vec![("", translation.clone())]
+    let sentences = sentences_in(&translation);
+    if sentences.len() != sentences_in(text.as_str()).len() {
+        return vec![(None, translation.clone())];
     }
+    let need_of = |number: usize| {
+        comments.of_step(line).find_map(|comment| match &comment.focus {
+            Focus::Sentences(numbers, need) if numbers.contains(&number) => Some(*need),
+            _ => None,
+        })
+    };
+    (1..).zip(sentences).map(|(number, words)| (need_of(number), words.to_owned())).collect()
 }

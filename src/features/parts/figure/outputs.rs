@@ -60,21 +60,21 @@ impl Outputs {
         }
         let step = |step: &Step| DiagramStep {
             moment: step.moment,
-            needs_heartbeats: editor.written(step).is_some_and(|text| text.as_str().contains("heartbeat")),
+            needs_heartbeats: editor.stop(step).is_some_and(|stop| stop.has_heartbeats),
         };
         let steps: Vec<DiagramStep> = editor.figure.steps[self.shown(editor)].iter().map(step).collect();
         Some(Rc::new(Diagram::new(editor.recording.at(steps[0].moment), &steps)))
     }
 
-    /// The sentences of a caption from one of our lessons that point at something which the chosen pictures lack.
+    /// The sentences of a caption that point at something which the chosen pictures lack.
     pub(super) fn not_drawn(self, step: &Step, facts: &Facts, editor: &Editor) -> Vec<String> {
-        let Some(text) = editor.written(step).filter(|_| editor.recording.lesson.is_some()) else {
-            return Vec::new();
-        };
+        let Some(stop) = editor.stop(step) else { return Vec::new() };
+        let Some(text) = stop.line.statement.prose() else { return Vec::new() };
         let show = self.show(editor);
         let cluster = matches!(show, Show::ClusterAndLogs | Show::Cluster);
         let drawn = Drawn { cluster, logs: pictures::has_logs(&editor.stills(), show) };
-        let mut sentences = lesson_captions::not_drawn(text, drawn);
+        let mut sentences =
+            lesson_captions::not_drawn(text, stop.line_in_text, &editor.recording.comments, drawn);
         sentences.retain(|sentence| step.caption(facts).contains(sentence));
         sentences
     }

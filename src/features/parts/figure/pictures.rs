@@ -68,7 +68,13 @@ pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
     let (width, height) = stills.iter().map(|still| still.0.size).max().unwrap_or_default();
     let sizes = format!("{};--cluster-width:{width};--cluster-height:{height}", tables.sizes);
     let picture = |(Still(still), (table, in_words)): (&Still, (Html, String))| {
-        let label = [still.roles.as_str(), if has_logs { &*in_words } else { "" }].join(language::gap());
+        let mut parts = vec![
+            still.roles.clone(),
+            if has_logs { in_words } else { String::new() },
+            still.logs.marks_in_words(),
+        ];
+        parts.retain(|part| !part.is_empty());
+        let label = parts.join(language::gap());
         html! {
             <div class={classes!("still-picture", is_alone.then_some("only-logs"))} ~style={style(sizes.clone())} role="img" aria-label={label}>
                 <div inert=true>

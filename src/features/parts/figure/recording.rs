@@ -7,6 +7,7 @@ use player::account::{Account, Episode, KeyMoment};
 use player::decision::Decision;
 use player::traffic::is_routine;
 use raft::{LogIndex, Term};
+use scenario::focus::{Comments, Keyword};
 use scenario::{Line, QuizQuestion, Scenario, Statement};
 use sim::{Action, ServerAction, Status, TimedAction};
 
@@ -33,6 +34,9 @@ pub(super) struct Recording {
     pub(super) source: Scenario,
     /// The name of that scenario, if it is a lesson.
     pub(super) lesson: Option<&'static str>,
+    /// Its text, and the `# focus` comments in that.
+    pub(super) text: Rc<str>,
+    pub(super) comments: Comments,
     pub(super) source_end: Moment,
     pub(super) stops: Vec<Stop>,
     pub(super) deeds: Vec<Deed>,
@@ -63,8 +67,12 @@ pub(super) struct Recording {
 pub(super) struct Stop {
     pub(super) moment: Moment,
     pub(super) line: Line,
-    /// A lesson has its own picture, with the symbols that its sentence is about.
+    /// The number of its line in the scenario's text.
+    pub(super) line_in_text: u32,
+    /// A written step has its own picture, with the marks of its focus.
     pub(super) still: Option<Still>,
+    /// Whether its focus is on the heartbeats.
+    pub(super) has_heartbeats: bool,
     /// Whether it is a step of a figure that shows what one server knows.
     pub(super) is_as_known: bool,
 }
@@ -102,19 +110,27 @@ impl Recording {
             reader.run =
                 Experiment::new(Scenario { setup, ..Scenario::clone(whole) }).map_err(|_| TOO_LONG)?;
         } else {
-            reader.begin(player.run.clone());
+            reader.begin_like(player);
         }
         let author = player;
         let mut places = StillPlaces::default();
-        let is_lesson = reader.lesson().is_some();
-        if is_lesson {
+        let comments = reader.reading().comments().cloned().unwrap_or_default();
+        let text = reader.reading().text().cloned().unwrap_or_default();
+        // The steps of a figure that is opened again get the pictures of a recorded run, as they had before.
+        let has_own_pictures =
+            reader.stops().next().is_some() && (!reader.is_figure() || !comments.of_steps.is_empty());
+        if has_own_pictures {
             play_scenario(&mut reader, &mut |reader| {
                 places.include(reader);
                 None
             })?;
+            if reader.lesson().is_none() {
+                places.include(author);
+            }
         }
-        let stops =
-            play_scenario(&mut reader, &mut |reader| is_lesson.then(|| Still::of(reader, None, &places)))?;
+        let stops = play_scenario(&mut reader, &mut |reader| {
+            has_own_pictures.then(|| Still::of(reader, None, &places))
+        })?;
         let questions = reader.run.director().questions().collect();
         let (source_end, mut run) = (reader.run.moment(), reader.run);
         let actions = run.history().actions(run.branch().id()).map_err(|_| TOO_LONG)?;
@@ -135,6 +151,8 @@ impl Recording {
             player,
             source,
             lesson,
+            text,
+            comments,
             source_end,
             stops,
             questions,
@@ -155,7 +173,7 @@ impl Recording {
         actions.into_iter().for_each(|timed| recording.repeat(timed));
         recording.play_to(run.moment());
         recording.opening = recording.find_opening();
-        if !is_lesson {
+        if !has_own_pictures {
             recording.find_places();
         }
         recording.outcomes = recording.find_outcomes();
@@ -275,7 +293,7 @@ impl Recording {
         // It was possible in the same run.
         let _ = run.act(timed.action.clone());
         self.deeds.push(Deed { told: Told::of(&timed, run), timed });
-        if self.lesson.is_none() {
+        if self.stops.iter().all(|stop| stop.still.is_none()) {
             self.places.include_split(self.player.world());
         }
         self.note_change(true);
@@ -369,8 +387,10 @@ fn play_scenario(
             reader.select_stop(stops.len());
             stops.push(Stop {
                 moment,
+                line_in_text: reader.line_in_text(line.number),
                 line,
                 still: capture(reader),
+                has_heartbeats: reader.named().has(Keyword::Heartbeat),
                 is_as_known: reader.lesson().is_none() && reader.you().is_some(),
             });
         }

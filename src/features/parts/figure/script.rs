@@ -1,6 +1,7 @@
 //! A figure as an ordinary scenario, and the figure of any scenario.
 
 use experiment::{Landmark, Session, SessionError};
+use scenario::focus::{Placed, placed_in};
 use scenario::{Claim, Condition, Fact, QuizLine, Scenario, Statement, Text};
 
 use super::lesson_captions;
@@ -11,8 +12,10 @@ use super::step_names::letter;
 use crate::features::prelude::*;
 use crate::features::shared::screen::WITHOUT_TOOLS;
 
-/// The scenario that repeats the run up to the last step. A line break in a caption becomes a space.
-pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording) -> Scenario {
+/// The text of the scenario that repeats the run up to the last step, with the focus of each step and the closing summary. A line break in a caption becomes a space.
+pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording) -> String {
+    let placed = placed_in(&recording.text);
+    let mut comments: Vec<Placed> = placed.iter().filter(|comment| comment.step == 0).cloned().collect();
     let (setup, mut lines) = (recording.source.setup.clone(), names(&recording.source));
     let (mut now, mut decision) = (recording.changes[0].moment, None);
     for (index, (step, facts)) in figure.steps.iter().zip(facts).enumerate() {
@@ -29,6 +32,8 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
         let viewer = if step.is_as_known { facts.decider } else { None };
         lines.extend(viewer.map(|server| Statement::You(Some(server))));
         lines.extend(Text::new(step.caption(facts)).or_else(|| Text::new(&blank(index))).map(Statement::Say));
+        let number = lines.iter().filter(|line| line.is_step()).count();
+        comments.extend(focus_of(step, &placed, recording).map(|words| Placed::new(number, words)));
         lines.extend(viewer.map(|_| Statement::You(None)));
         if let Some(question) = step.question(facts) {
             let ask = Text::new(&question.text).map(QuizLine::Ask);
@@ -53,19 +58,33 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
             fact: Fact::Violation(violations[index].property),
         }])));
     }
-    Scenario::new(Text::new(figure.title(facts)), setup, lines)
+    let scenario = Scenario::new(Text::new(figure.title(facts)), setup, lines);
+    player::printed_with(&scenario, &comments, &lessons::translated_known(&recording.text))
+}
+
+/// The comments of the step that a figure's step comes from. Those that count its sentences don't fit its caption.
+fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> impl Iterator<Item = &'a str> {
+    let line = step.stop.and_then(|stop| recording.stops.get(stop)).map(|stop| stop.line.number);
+    let source = recording.source.lines.iter();
+    let all = source.flat_map(|line| [line].into_iter().chain(line.statement.block().unwrap_or_default()));
+    let index = all.filter(|line| line.statement.is_step()).position(|other| Some(other.number) == line);
+    let own = placed.iter().filter(move |comment| index.is_some_and(|index| comment.step == index + 1));
+    own.map(|comment| &*comment.words).filter(|words| !words.starts_with("sentence "))
 }
 
 /// The steps of the scenario that was played. A lesson keeps only its ready questions, because the run decides all its answers.
 pub(super) fn read(recording: &mut Recording) -> Figure {
-    let Recording { source, stops, questions, .. } = &*recording;
+    let Recording { source, stops, questions, comments, .. } = &*recording;
+    // An author's steps may be in any language, so they get no proposed caption.
+    let no_caption = || (recording.lesson.is_none() && !stops.is_empty()).then(String::new);
     let title = |title: &Text| match recording.lesson {
-        Some(_) => lesson_captions::title(title),
+        Some(_) => lesson_captions::title(title, source),
         None => lesson_line(title.as_str()),
     };
     let mut figure = Figure { title: source.title.as_ref().map(title), ..Figure::default() };
+    let whole = Scenario::parse(&recording.text).ok();
     let mut asked = Vec::new();
-    for (index, Stop { moment, line, is_as_known, .. }) in stops.iter().enumerate() {
+    for (index, Stop { moment, line, line_in_text, is_as_known, .. }) in stops.iter().enumerate() {
         let question = questions
             .iter()
             .find(|question| [question.line, question.decision.0].contains(&line.number))
@@ -80,7 +99,7 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
                 let has_step = figure.steps.last().is_some_and(|step| step.moment == *moment)
                     && asked.last().is_none_or(|(step, _)| step + 1 < figure.steps.len());
                 if !has_step && recording.lesson.is_none() {
-                    figure.steps.push(Step { stop: Some(index), ..Step::at(*moment) });
+                    figure.steps.push(Step { stop: Some(index), caption: no_caption(), ..Step::at(*moment) });
                 }
                 asked.extend(figure.steps.len().checked_sub(1).zip(question));
                 continue;
@@ -92,15 +111,16 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
             if text.as_str() == blank(figure.steps.len()) {
                 return Some(String::new());
             }
+            let caption =
+                lesson_captions::caption(&text, *line_in_text, whole.as_ref().unwrap_or(source), comments);
             if recording.lesson.is_none() {
-                return Some(lesson_line(text.as_str()));
+                return Some(caption);
             }
-            let caption = lesson_captions::caption(&text, line.number, source);
             (!caption.is_empty())
                 .then(|| question_before(index, &text, recording).unwrap_or_default() + &caption)
         };
         figure.steps.push(Step {
-            caption: text.and_then(words),
+            caption: text.and_then(words).or_else(no_caption),
             stop: Some(index),
             is_as_known: *is_as_known,
             ..Step::at(*moment)
@@ -117,7 +137,7 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
         .last()
         .is_some_and(|last| last.moment < end && last.moment < recording.last_visible_change)
     {
-        figure.steps.push(Step::at(end));
+        figure.steps.push(Step { caption: no_caption(), ..Step::at(end) });
     }
     let facts = figure.facts(recording);
     for (index, asked) in asked {
@@ -151,10 +171,13 @@ fn question_before(stop: usize, text: &Text, recording: &Recording) -> Option<St
 }
 
 /// The session for a link: at the first step, and without the tools.
-pub(super) fn session(scenario: Scenario) -> Result<String, SessionError> {
+pub(super) fn session(text: &str) -> Result<String, SessionError> {
+    let scenario = Scenario::parse(text).map_err(|_| SessionError::TooLong)?;
+    let mut view = player::comments_for_view(text, &scenario);
+    view.insert(0, WITHOUT_TOOLS.to_owned());
     let mut run = Experiment::new(scenario).map_err(|_| SessionError::Damaged)?;
     while run.last(Landmark::Sentence).is_none() && run.step() {}
-    Ok(Session::of(&run, vec![WITHOUT_TOOLS.to_owned()])?.to_string())
+    Ok(Session::of(&run, view)?.to_string())
 }
 
 /// What a step without a caption says, because `say` needs a text.

@@ -84,7 +84,7 @@ fn reload(page: &Page) -> Page {
 }
 
 fn follow_link(page: &mut Page) -> Page {
-    open(SessionSource::Link, script::session(editor(page).scenario()).unwrap())
+    open(SessionSource::Link, script::session(&editor(page).text()).unwrap())
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn follow_link(page: &mut Page) -> Page {
 fn link_and_text_open_at_the_first_step_without_tools_or_notice_and_stop_at_the_end() {
     for calm_ms in [100, 70_000] {
         let (mut page, mut host) = (lost_write(calm_ms), visit(""));
-        update(&mut host, lesson::Command::OpenText(editor(&mut page).scenario().to_string()));
+        update(&mut host, lesson::Command::OpenText(editor(&mut page).text()));
         assert_eq!(host.player.sentence(), None, "a script that opens a text counts its steps");
         update(&mut host, crate::features::cluster::Command::StartAgain);
         arrive(&mut host);
@@ -215,7 +215,7 @@ fn homework_and_locked_pages_have_no_figure() {
 
 /// The scenario reaches the author's own world at each step, has the answers that they saw, and opens as the same figure.
 fn check_figure(page: &mut Page, mut original: Experiment) -> usize {
-    let text = editor(page).scenario().to_string();
+    let text = editor(page).text();
     let mut run = Experiment::new(Scenario::parse(&text).expect(&text)).unwrap();
     let sentences = run.scenario().lines.iter().filter(|line| matches!(line.statement, Statement::Say(_)));
     let lines: Vec<u32> = sentences.map(|line| line.number).collect();
@@ -239,7 +239,7 @@ fn check_figure(page: &mut Page, mut original: Experiment) -> usize {
     assert_eq!(Vec::from_iter(answers), promised, "{text}");
     let mut reader = follow_link(page);
     update(&mut reader, Do::Open);
-    assert_eq!(editor(&mut reader).scenario().to_string(), text);
+    assert_eq!(editor(&mut reader).text(), text);
     promised.len()
 }
 
@@ -294,9 +294,10 @@ fn check_lessons(every: usize) {
         let mut page = visit(&format!("scenario={}", lesson.name));
         update(&mut page, Do::Open);
         let all = captions(&mut page);
+        let comments = scenario::focus::Comments::parse(lesson.text());
         for line in &original.scenario().lines {
             if let Statement::Say(text) = &line.statement {
-                let expected = lesson_captions::caption(text, line.number, original.scenario());
+                let expected = lesson_captions::caption(text, line.number, original.scenario(), &comments);
                 assert!(all.iter().any(|caption| caption.ends_with(&expected)), "{line:?}");
             }
         }

@@ -11,7 +11,7 @@ mod results;
 mod text;
 mod way;
 
-use scenario::ScenarioError;
+use scenario::{Failure, ScenarioError};
 
 use crate::features::prelude::*;
 
@@ -30,6 +30,9 @@ pub struct State {
     pub(in crate::features) edited: Option<Rc<str>>,
     /// The errors in it.
     errors: Vec<ScenarioError>,
+    /// The text whose `# focus` comments were checked last, and the warnings about them.
+    checked: Option<Rc<str>>,
+    warnings: Vec<Failure>,
     /// The text that was replaced by another one.
     pub(in crate::features) kept: Option<Rc<str>>,
     /// The wall-clock time since the last edit; `None` once its errors were announced.
@@ -52,7 +55,10 @@ impl Feature for State {
         }
     }
 
-    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
+        if screen.tab == Tab::Scenario {
+            self.check_focus(player);
+        }
         let here = (player.scene == Scene::Lessons).then_some(player.library_page);
         self.asks_to_reset &= here.is_some();
         // *Back* from a result returns to the page of the search, with the other results.

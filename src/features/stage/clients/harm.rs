@@ -4,6 +4,7 @@ use experiment::Receipt;
 use player::harm::Harm;
 use player::names::Names;
 use raft::ClientId;
+use scenario::focus::Keyword;
 
 use crate::features::prelude::*;
 use crate::features::stage::geometry::figure_of;
@@ -30,7 +31,7 @@ pub(super) fn in_words(client: ClientId, run: &Experiment) -> String {
 }
 
 /// Whether the picture shows a client's harm. In a lesson, that stays only until the cluster moves on, because a later sentence may
-/// be about a cluster that is fine. A write can get lost long after its answer, so a sentence about a loss brings it back.
+/// be about a cluster that is fine. A write can get lost long after its answer, so the keyword `lost` brings it back.
 pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
     let Some(request) = latest_request(client, inputs.run) else { return false };
     let Some(harm) = Harm::of(request, inputs.run) else { return false };
@@ -39,7 +40,7 @@ pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
         return true;
     }
     let named = inputs.player.named();
-    matches!(harm, Harm::Lost) && (!named.has_focus || named.says("lost,lose,gone,delet,replac"))
+    matches!(harm, Harm::Lost) && (!named.has_focus || named.has(Keyword::Lost))
 }
 
 /// A label for each client that has come to harm.

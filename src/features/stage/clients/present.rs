@@ -1,7 +1,8 @@
 //! Which clients the picture has. A lesson leaves out those that only set its scene.
 
-use player::{Mention, Named, Target};
+use player::{Named, Target};
 use raft::ClientId;
+use scenario::focus::Keyword;
 use scenario::{Instruction, Line, Statement, Who};
 use sim::{Endpoint, Operation};
 
@@ -64,7 +65,7 @@ pub(super) fn all(inputs: StageInputs<'_>) -> ClientSet {
     clients
 }
 
-/// Whether a client has asked or got its answer since the step before, or the step speaks of it.
+/// Whether a client has asked or got its answer since the step before, or the step asks for it.
 fn is_active(client: ClientId, named: &Named, inputs: StageInputs<'_>) -> bool {
     let player = inputs.player;
     let run = inputs.run;
@@ -74,26 +75,28 @@ fn is_active(client: ClientId, named: &Named, inputs: StageInputs<'_>) -> bool {
         Target::Message { from, to } => from == end || to == end,
         Target::Duration(_) | Target::Cluster => false,
     });
-    let is_mentioned = named.mentions.contains(&Mention::Client);
+    let is_asked_for = named.has(Keyword::Client);
     let is_next = upcoming(player).is_some_and(|(sender, ..)| sender == client);
     if has_label
         || named.clients.contains(&client)
-        || is_next && announces_request(named)
+        || is_next && announces_request(named, player)
         || client == World::LOAD
     {
         return true;
     }
     let Some(asked) = run.operations().latest(client) else { return false };
-    let is_news = player.step_before(run).is_some_and(|step| asked.moment() >= step);
+    let latest = run.chronicle().receipts().rfind(|receipt| receipt.client == client);
+    let is_news = player
+        .step_before(run)
+        .is_some_and(|step| asked.moment() >= step || latest.is_some_and(|receipt| receipt.changed > step));
     let is_latest = run.chronicle().receipts().next_back().is_some_and(|receipt| receipt.client == client);
-    let is_meant = (is_mentioned || named.mentions.contains(&Mention::Answer)) && named.clients.is_empty();
+    let is_meant = (is_asked_for || named.has(Keyword::Answer)) && named.clients.is_empty();
     is_news || is_meant && (is_latest || asked.end.is_none()) || harm::is_told(client, inputs)
 }
 
-/// Whether a sentence speaks of a request that is still to come, and not of one that a client has sent.
-pub(crate) fn announces_request(named: &Named) -> bool {
-    named.mentions.contains(&Mention::Client)
-        && (named.has_focus || named.says("asks,will ask,sends,adds,reads,wants"))
+/// Whether a step is about a request that is still to come: it asks for a client, or it is the question about that request.
+pub(crate) fn announces_request(named: &Named, player: &Player) -> bool {
+    named.has(Keyword::Client) || !named.has_focus && player.waits_for_answer()
 }
 
 /// The request that the scenario sends right after the current step: who asks which server for what.

@@ -25,10 +25,7 @@ pub(super) fn labels(named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
 
 /// Its tone, and its words in the reader's language.
 pub(super) fn words(callout: &Callout) -> (Tone, String) {
-    let signed = |tone: Tone| Some((tone, callout.words.strip_prefix(tone.sign())?));
-    let (tone, words) =
-        signed(Tone::Yes).or_else(|| signed(Tone::No)).unwrap_or((Tone::Neutral, &callout.words));
-    (tone, lesson_line(words))
+    (Tone::of(callout.label.sign), lesson_line(&callout.label.words))
 }
 
 /// The message on this way that is held, or else the latest one that isn't routine. Without one, an arrow stands for the message.

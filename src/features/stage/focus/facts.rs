@@ -1,8 +1,9 @@
-//! The durations and the options that a step speaks of. Their values come from the run.
+//! The durations and the options that a step asks for. Their values come from the run.
 
 use player::servers::all_servers;
 use player::{Named, Target};
 use raft::Config;
+use scenario::focus::Keyword;
 use sim::Span;
 
 use super::callouts;
@@ -14,16 +15,16 @@ use crate::features::stage::inputs::StageInputs;
 /// More rows would take the room of the cluster.
 const MAX_FACTS: usize = 5;
 
-/// An option of the servers: its name in the scenario language, the words by which a sentence names it, its label, and its value.
-type Switch = (&'static str, &'static str, &'static str, fn(&Config) -> bool);
+/// An option of the servers: its keyword, its label, and its value.
+type Switch = (Keyword, &'static str, fn(&Config) -> bool);
 
 const SWITCHES: [Switch; 6] = [
-    ("pre-vote", "pre-vote", translatable("Pre-Vote"), |config| config.pre_vote),
-    ("check-quorum", "check-quorum", translatable("Check-quorum"), |config| config.check_quorum),
-    ("leader-stickiness", "stickiness", translatable("Leader stickiness"), |config| config.leader_stickiness),
-    ("lease-reads", "leases", translatable("Leases"), |config| config.lease_reads),
-    ("no-op", "no-op", translatable("A new leader's empty entry"), |config| config.no_op),
-    ("backtracking", "backtracking", translatable("Backtracking"), |config| config.backtracking),
+    (Keyword::PreVote, translatable("Pre-Vote"), |config| config.pre_vote),
+    (Keyword::CheckQuorum, translatable("Check-quorum"), |config| config.check_quorum),
+    (Keyword::LeaderStickiness, translatable("Leader stickiness"), |config| config.leader_stickiness),
+    (Keyword::LeaseReads, translatable("Leases"), |config| config.lease_reads),
+    (Keyword::NoOp, translatable("A new leader's empty entry"), |config| config.no_op),
+    (Keyword::Backtracking, translatable("Backtracking"), |config| config.backtracking),
 ];
 
 /// The facts of the latest step. They stay until the next step, so that the cluster keeps its size on the way there.
@@ -47,8 +48,8 @@ pub(crate) fn of_step(inputs: StageInputs<'_>) -> Vec<Fact> {
 }
 
 fn options(named: &Named, world: &World) -> impl Iterator<Item = Fact> {
-    let is_named = |(setting, words, ..): &&Switch| named.asks_for(setting) || named.says(words);
-    SWITCHES.iter().filter(is_named).map(|(_, _, name, is_on)| {
+    let is_named = |(setting, ..): &&Switch| named.asks_for(*setting);
+    SWITCHES.iter().filter(is_named).map(|(_, name, is_on)| {
         let with_it = world.servers_where(&|host| is_on(&world.setup().of(host.id()).config));
         let name = translated(name);
         Fact::note(if with_it.is_empty() {
@@ -61,16 +62,13 @@ fn options(named: &Named, world: &World) -> impl Iterator<Item = Fact> {
     })
 }
 
-/// The durations that a step asks for, or that its sentence has with their number, as in *a heartbeat every 50 ms*.
+/// The durations that a step asks for.
 fn durations(named: &Named, run: &Experiment) -> Vec<Fact> {
     let world = run.world();
     let exactly = |length: Duration| Span { min: length, max: length };
     let mut bars = Vec::new();
-    let mut add = |setting: &str, words: &str, name: &str, span: Span| {
-        let millis = span.max.as_millis();
-        let has_number = named.says(&format!("{millis} ms"))
-            || millis.is_multiple_of(1_000) && named.says(&format!("{} second", millis / 1_000));
-        if named.asks_for(setting) || has_number && named.says(words) {
+    let mut add = |setting: Keyword, name: &str, span: Span| {
+        if named.asks_for(setting) {
             bars.push(Fact::bar(name, span));
         }
     };
@@ -79,51 +77,45 @@ fn durations(named: &Named, run: &Experiment) -> Vec<Fact> {
     let setup = world.setup().of(first);
     let config = &setup.config;
     let wait = Span { min: config.election_timeout_min, max: config.election_timeout_max };
-    add("election-timeout", "wait,time", &tr!("Election timeout"), wait);
+    add(Keyword::ElectionTimeout, &tr!("Election timeout"), wait);
     let clock =
         world.leader().and_then(|leader| world.host(leader)).map_or(1_000, |host| host.clock_rate().get());
     let interval = Duration::from_micros(config.heartbeat_interval.as_micros() * 1_000 / u64::from(clock));
-    add("heartbeat-interval", "heartbeat", &tr!("Between heartbeats"), exactly(interval));
+    add(Keyword::HeartbeatInterval, &tr!("Between heartbeats"), exactly(interval));
     if let Some(second) = servers.find(|server| *server != first) {
         let [there, back] = [(first, second), (second, first)]
             .map(|(from, to)| world.link(from, to).latency.unwrap_or(setup.latency));
-        add("latency", "message take", &tr!("One message"), there);
+        add(Keyword::Latency, &tr!("One message"), there);
         let sum = |one: Duration, other: Duration| Duration::from_micros(one.as_micros() + other.as_micros());
         add(
-            "round-trip",
-            "round trip",
+            Keyword::RoundTrip,
             &tr!("Round trip"),
             Span { min: sum(there.min, back.min), max: sum(there.max, back.max) },
         );
     }
-    add("disk-time", "disk write", &tr!("Disk write"), setup.disk_latency);
-    add(
-        "client-patience",
-        "ask again,without an answer",
-        &tr!("The client waits"),
-        exactly(setup.client_patience),
-    );
-    add("lease-time", "lease", &tr!("Lease"), exactly(config.lease()));
+    add(Keyword::DiskTime, &tr!("Disk write"), setup.disk_latency);
+    add(Keyword::ClientPatience, &tr!("The client waits"), exactly(setup.client_patience));
+    add(Keyword::LeaseTime, &tr!("Lease"), exactly(config.lease()));
     let latest = run
         .chronicle()
         .receipts()
         .filter_map(|receipt| Some(receipt.answer?.0.at.since(receipt.asked.at)))
         .next_back();
     if let Some(length) = latest {
-        add("request-time", "took,answer after", &tr!("The request"), exactly(length));
+        add(Keyword::RequestTime, &tr!("The request"), exactly(length));
     }
     for host in
         world.hosts().iter().filter(|host| named.servers.is_empty() || named.servers.contains(host.id()))
     {
         let server = host.id();
         if let Some(span) = host.disk_latency() {
-            add("disk-time", "fsync,disk", &tr!("{server}'s disk write"), span);
+            add(Keyword::DiskTime, &tr!("{server}'s disk write"), span);
         }
         if let Some(length) = world.setup().of(server).apply_time {
-            add("apply-time", "appl", &tr!("{server} applies an entry"), exactly(length));
+            add(Keyword::ApplyTime, &tr!("{server} applies an entry"), exactly(length));
         }
         if let Some(timer) = timeout(world, host) {
-            add("timer-lengths", "timer-lengths", &tr!("{server}'s timer"), exactly(timer.all));
+            add(Keyword::TimerLengths, &tr!("{server}'s timer"), exactly(timer.all));
         }
     }
     bars

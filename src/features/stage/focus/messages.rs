@@ -23,10 +23,15 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
         Some(tr!("waiting"))
     } else {
         let reason = refusal::behind(packet, flight.sent, inputs.run).filter(|_| inputs.marks().is_some());
-        reason.and_then(|reason| refusal::because(reason, inputs.player))
+        reason.and_then(|reason| reason_for_label(reason, inputs))
     };
     let anchor = Anchor::Flight { id, from: packet.from(), to: packet.to() };
     with_reason(anchor, wording.kind.tone(), words, addition).or(wording.short)
+}
+
+/// The reason for a refusal, unless a comparison draws it.
+pub(super) fn reason_for_label(reason: raft::Reason, inputs: StageInputs<'_>) -> Option<String> {
+    refusal::because(reason, inputs.player).filter(|_| inputs.argument().comparison.is_none())
 }
 
 /// The request that a client sends right after the current step, whose sentence speaks of it.

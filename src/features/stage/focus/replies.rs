@@ -1,15 +1,14 @@
 //! What servers have said to each other since the step before. These arrows stay after their messages have arrived.
 
-use experiment::{News, Response};
+use experiment::Response;
 use player::Named;
 use player::marks::Marks;
 
 use raft::{Body, Reason, Refusal};
 use sim::{EventKind, Packet, Status};
 
-use super::messages::with_reason;
+use super::messages::{reason_for_label, with_reason};
 use crate::features::prelude::*;
-use crate::features::shared::refusal::because;
 use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::label::{Anchor, Label, Tone};
 use crate::features::stage::messages::wording;
@@ -52,6 +51,16 @@ pub(super) fn unsent_requests(world: &World) -> Vec<Label> {
 
 pub(super) fn snapshot(host: &Host, inputs: StageInputs<'_>) -> Option<Label> {
     plain(inputs.marks()?.snapshot_from(host)?, host.id(), tr!("Snapshot"), inputs.run.world())
+}
+
+/// The entries that a server has got from a leader.
+pub(super) fn copy(host: &Host, marks: Marks<'_>, world: &World) -> Option<Label> {
+    let (leader, first, last) = marks.copied(host).filter(|(.., last)| *last <= host.log().last_index())?;
+    plain(leader, host.id(), text::capitalize(&scenario::entry_range(first, last)), world)
+}
+
+pub(super) fn step_down(server: ServerId) -> Label {
+    Label::at(server, Tone::Neutral, text::capitalize(&tr!("stepped down")))
 }
 
 /// The message on which the server of a figure's step has decided.
@@ -116,7 +125,7 @@ fn of_refusal(
     if !is_in_focus {
         return None;
     }
-    let why = because(response.reason, inputs.player);
+    let why = reason_for_label(response.reason, inputs);
     let (words, why) = match response.reason {
         Reason::RefusedMismatch { .. } if !inputs.player.has_taught_entries() => return None,
         Reason::RefusedMismatch { .. } if marks.is_repaired(response) => {
@@ -147,8 +156,8 @@ pub(super) fn heartbeat(host: &Host, world: &World) -> Option<Label> {
 /// The answers with which a leader has just committed an entry that the step names.
 pub(super) fn confirmations(marks: Marks<'_>, named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
     let mut replies = Vec::new();
-    for item in inputs.run.feed().latest(false).take_while(|item| marks.is_news(item.moment())) {
-        if let News::Explained(_, server, Reason::Committed { index, .. }) = item.news
+    for (server, reason) in marks.decisions() {
+        if let Reason::Committed { index, .. } = reason
             && named.entries.iter().any(|(_, named)| *named == index.0)
             && let Some((_, leader)) = inputs.run.world().host(server).and_then(Host::leading)
         {

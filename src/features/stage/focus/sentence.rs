@@ -1,14 +1,15 @@
-//! The labels that only a scenario's sentence can ask for. Their code arrives with the lessons.
+//! The labels that only the step of a scenario can have. Their code arrives with the lessons.
 
+use player::Named;
+use player::marks::Marks;
 use player::servers::all_servers;
-use player::{Mention, Named};
+use scenario::focus::{Keyword, Variable};
 
 use super::{callouts, counters, messages, replies};
 use crate::features::prelude::*;
 use crate::features::stage::clients;
 use crate::features::stage::inputs::{Contents, StageInputs};
 use crate::features::stage::label::{Label, Tone};
-use crate::features::stage::network::sides;
 use crate::features::stage::servers::{news, timers};
 
 /// When a label is shown.
@@ -16,10 +17,10 @@ use crate::features::stage::servers::{news, timers};
 pub(super) enum Shown {
     /// A step that has it is about it.
     Always,
-    /// If the sentence speaks of it, or if nothing in the sentence can be recognized, as in another language.
-    Usually(Mention),
-    /// Only if the sentence speaks of it.
-    OnlyIf(Mention),
+    /// If the step has this keyword, or no focus at all.
+    Usually(Keyword),
+    /// Only if the step has this keyword.
+    OnlyIf(Keyword),
 }
 
 #[derive(Default)]
@@ -28,7 +29,9 @@ pub(super) struct SentenceLabels {
     pub(super) written: Vec<Label>,
     /// Those that tell more than a vote or a message.
     pub(super) first: Vec<(Shown, Label)>,
-    /// Those that tell less.
+    /// The answers and copies that have arrived since the previous step.
+    pub(super) happened: Vec<(Shown, Label)>,
+    /// Those that tell least.
     pub(super) last: Vec<(Shown, Label)>,
 }
 
@@ -36,6 +39,7 @@ pub(super) fn labels(named: &Named, inputs: StageInputs<'_>) -> SentenceLabels {
     SentenceLabels {
         written: callouts::labels(named, inputs),
         first: first(named, inputs),
+        happened: happened(named, inputs),
         last: last(named, inputs),
     }
 }
@@ -45,14 +49,19 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     let mut all = Vec::new();
     let mut add = |shown: Shown, label: Option<Label>| all.extend(label.map(|label| (shown, label)));
     // The author's focus leaves out what is otherwise always worth a label.
-    let unless_focused = |mention| if named.has_focus { Shown::OnlyIf(mention) } else { Shown::Always };
+    let unless_focused = |keyword| if named.has_focus { Shown::OnlyIf(keyword) } else { Shown::Always };
     for host in world.hosts() {
         let deleted =
             news::lost_value(host, inputs).map(|value| tag(host, Tone::No, &tr!("deleted {}", value)));
-        add(unless_focused(Mention::Loss), deleted);
+        add(unless_focused(Keyword::Lost), deleted);
         add(Shown::Always, variable(host, named, inputs));
     }
-    if clients::announces_request(named) {
+    if let Some(marks) = news_at_step(inputs) {
+        for host in world.hosts().iter().filter(|host| marks.has_stepped_down(host)) {
+            add(Shown::Usually(Keyword::StepDown), Some(replies::step_down(host.id())));
+        }
+    }
+    if clients::announces_request(named, inputs.player) {
         add(Shown::Always, messages::upcoming_request(inputs));
     }
     // A picture has only one counter.
@@ -62,61 +71,67 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
         && world.hosts().len() > 1
         && counters::of_candidates(all_servers(world), world).is_empty();
     if counts_copies {
-        add(unless_focused(Mention::Entry), counters::copies(inputs));
+        add(unless_focused(Keyword::Send), counters::copies(inputs));
     }
     all
 }
 
-/// What has happened since the previous step: an answer, an election, copies of an entry, or a step-down.
-fn since_step(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
+/// What has happened since the previous step, while a step stands.
+fn news_at_step(inputs: StageInputs<'_>) -> Option<Marks<'_>> {
+    inputs.marks().filter(|_| is_at_step(inputs))
+}
+
+fn is_at_step(inputs: StageInputs<'_>) -> bool {
+    inputs.is_figure_step || inputs.player.is_at_step() || inputs.player.turning_point().is_some()
+}
+
+fn happened(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     use Shown::{OnlyIf, Usually};
     let (player, world) = (inputs.player, inputs.run.world());
-    let is_at_step = inputs.is_figure_step || player.is_at_step() || player.turning_point().is_some();
-    let Some(marks) = inputs.marks().filter(|_| is_at_step) else { return Vec::new() };
     let mut all = Vec::new();
     let mut add =
         |shown: Shown, labels: Vec<Label>| all.extend(labels.into_iter().map(|label| (shown, label)));
+    if is_at_step(inputs) && inputs.alone.is_none() {
+        add(Usually(Keyword::Candidate), replies::unsent_requests(world));
+    }
+    let Some(marks) = news_at_step(inputs) else { return all };
     // The people of a story hold their answers in their hands.
     let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
         !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
     });
+    // What comes before the first step has only set the scene.
+    let has_step_before = inputs.step_before.or(player.step_before(inputs.run)).is_some();
+    let shown = |keyword, is_news| if is_news { Usually(keyword) } else { OnlyIf(keyword) };
     let is_now = answered.is_some_and(|receipt| receipt.changed == inputs.run.moment());
-    add(
-        if is_now { Usually(Mention::Answer) } else { OnlyIf(Mention::Answer) },
-        Vec::from_iter(answered.and_then(|receipt| messages::answer(receipt, inputs.run))),
-    );
-    add(Usually(Mention::Election), replies::unsent_requests(world));
-    add(Usually(Mention::Entry), replies::confirmations(marks, named, inputs));
-    let former_leaders = world.hosts().iter().filter(|host| marks.has_stepped_down(host));
-    let stepped_down = former_leaders.map(|host| tag(host, Tone::Neutral, &tr!("stepped down")));
-    add(Usually(Mention::StepDown), stepped_down.collect());
+    let answer = answered.and_then(|receipt| messages::answer(receipt, inputs.run));
+    add(shown(Keyword::Answer, is_now || has_step_before), Vec::from_iter(answer));
+    add(Usually(Keyword::Send), replies::confirmations(marks, named, inputs));
+    if player.has_taught_entries() {
+        let copies = world.hosts().iter().filter_map(|host| replies::copy(host, marks, world));
+        add(shown(Keyword::Send, has_step_before), copies.collect());
+    }
     all
 }
 
 fn last(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
-    use Shown::OnlyIf;
+    use Shown::{OnlyIf, Usually};
     let player = inputs.player;
     let world = inputs.run.world();
-    let mut all = since_step(named, inputs);
+    let mut all = Vec::new();
     let mut add = |shown: Shown, label: Option<Label>| all.extend(label.map(|label| (shown, label)));
-    if let Some(marks) = inputs.marks().filter(|_| inputs.is_figure_step || player.is_at_step()) {
+    if let Some(marks) = news_at_step(inputs) {
         for host in world.hosts() {
-            add(
-                OnlyIf(Mention::Restart),
-                marks.has_restarted(host).then(|| tag(host, Tone::Neutral, &tr!("restarted"))),
-            );
+            let restart = marks.has_restarted(host).then(|| tag(host, Tone::Neutral, &tr!("restarted")));
+            add(Usually(Keyword::Restart), restart.filter(|_| player.turning_point().is_none()));
             let redirect =
                 marks.has_redirected(host).then(|| tag(host, Tone::Neutral, &tr!("redirected client")));
-            add(OnlyIf(Mention::Redirect), redirect);
-            add(OnlyIf(Mention::Heartbeat), replies::heartbeat(host, world));
+            add(OnlyIf(Keyword::Redirect), redirect);
+            add(OnlyIf(Keyword::Heartbeat), replies::heartbeat(host, world));
         }
-    }
-    for side in sides::groups(world) {
-        add(OnlyIf(Mention::Side), side.label(inputs));
     }
     let is_named = |host: &Host| named.servers.is_empty() || named.servers.contains(host.id());
     let timer = timers::running(inputs).find(|(host, _)| is_named(host));
-    add(OnlyIf(Mention::Timer), timer.map(|(host, _)| tag(host, Tone::Neutral, &tr!("timer"))));
+    add(OnlyIf(Keyword::Timer), timer.map(|(host, _)| tag(host, Tone::Neutral, &tr!("timer"))));
     for host in world.hosts().iter().filter(|_| !player.is_free() && !named.has_focus) {
         let has_own_flaw = world.setup().of(host.id()).config.flaws != world.setup().config.flaws;
         add(Shown::Always, has_own_flaw.then(|| tag(host, Tone::No, &tr!("has a flaw"))));
@@ -135,9 +150,9 @@ fn variable(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label
         None if named.servers.is_empty() => host.status() == sim::Status::Candidate,
         None => named.servers.contains(host.id()),
     };
-    let words = if named.says("votedfor") {
+    let words = if named.has_variable(Variable::VotedFor) {
         tr!("{}: {}", "votedFor", host.vote().map_or_else(|| tr!("none"), |vote| vote.to_string()))
-    } else if named.says("currentterm") {
+    } else if named.has_variable(Variable::CurrentTerm) {
         tr!("{}: {}", "currentTerm", host.term())
     } else {
         return None;

@@ -1,9 +1,11 @@
-//! The focus of a step of a lesson or a figure. The run says what can be labeled, and the step's sentence chooses among that.
+//! The focus of a step of a lesson or a figure. The run says what can be labeled. The step's keywords choose among that, and
+//! without any, the picture has what matters most of all that has happened since the previous step.
 
+use player::Named;
 use player::servers::all_servers;
 use player::traffic::is_routine;
-use player::{Mention, Named};
 use raft::{Body, Message};
+use scenario::focus::Keyword;
 use sim::{Flight, MessageId, Packet};
 
 use super::sentence::{self, SentenceLabels, Shown};
@@ -34,11 +36,11 @@ pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     let mut flights = flights_in_focus(&named, inputs);
     if inputs.player.scene == Scene::Welcome {
         // A newcomer would take a red refusal for a failure of Raft.
-        flights.retain(|(_, flight)| when_shown(flight, &named, inputs) != Shown::Usually(Mention::Refusal));
+        flights.retain(|(_, flight)| when_shown(flight, &named, inputs) != Shown::Usually(Keyword::Refuse));
     }
-    let SentenceLabels { written: mut labels, first, last } =
+    let SentenceLabels { written: mut labels, first, happened, last } =
         of_sentence().map(|labels| labels(&named, inputs)).unwrap_or_default();
-    let mut all = candidates(first, &flights, &named, inputs);
+    let mut all = candidates(first, happened, &flights, &named, inputs);
     all.extend(last);
     for label in choose(all, &named) {
         // One link has room for one arrow, and the author's come first.
@@ -72,17 +74,16 @@ pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     }
 }
 
-fn is_mentioned(shown: Shown, named: &Named) -> bool {
-    matches!(shown, Shown::Usually(mention) | Shown::OnlyIf(mention) if named.mentions.contains(&mention))
+fn is_asked_for(shown: Shown, named: &Named) -> bool {
+    matches!(shown, Shown::Usually(keyword) | Shown::OnlyIf(keyword) if named.has(keyword))
 }
 
-/// The labels that the sentence speaks of, those of its servers first. Each subject gets one label before any gets a second.
+/// The labels that the step asks for, those of its servers first. Each subject gets one label before any gets a second.
 fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
-    let has_subject = named.has_focus || !named.mentions.is_empty() || !named.variables.is_empty();
     candidates.retain(|(shown, _)| match shown {
         Shown::Always => true,
-        Shown::Usually(_) if !has_subject => true,
-        _ => is_mentioned(*shown, named),
+        Shown::Usually(_) if named.leaves_choice_to_run() => true,
+        _ => is_asked_for(*shown, named),
     });
     let mut chosen: Vec<(Shown, Label)> = Vec::new();
     while let Some(best) = (0..candidates.len()).min_by_key(|index| {
@@ -96,9 +97,11 @@ fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     chosen.into_iter().map(|(_, label)| label).collect()
 }
 
-/// All that can be labeled in any run, the most telling first. The labels `of_sentence` come after those that are always shown.
+/// All that can be labeled in any run, the most telling first. The labels `of_sentence` come after those that are always shown,
+/// and what has `happened` after the messages that are still on their way.
 fn candidates(
     of_sentence: Vec<(Shown, Label)>,
+    happened: Vec<(Shown, Label)>,
     flights: &[(MessageId, &Flight)],
     named: &Named,
     inputs: StageInputs<'_>,
@@ -125,29 +128,31 @@ fn candidates(
     let mut add =
         |shown: Shown, labels: Vec<Label>| all.extend(labels.into_iter().map(|label| (shown, label)));
 
-    add(Usually(Mention::Delay), in_flight(Usually(Mention::Delay)));
-    add(OnlyIf(Mention::Client), in_flight(OnlyIf(Mention::Client)));
-    add(Usually(Mention::Refusal), in_flight(Usually(Mention::Refusal)));
-    add(Usually(Mention::Refusal), of_hosts(&|host| replies::refusal(host, named, inputs)));
+    add(Usually(Keyword::Delay), in_flight(Usually(Keyword::Delay)));
+    add(OnlyIf(Keyword::Client), in_flight(OnlyIf(Keyword::Client)));
+    add(Usually(Keyword::Refuse), in_flight(Usually(Keyword::Refuse)));
+    add(Usually(Keyword::Refuse), of_hosts(&|host| replies::refusal(host, named, inputs)));
 
-    add(Usually(Mention::Vote), of_hosts(&|host| replies::vote(host, inputs)));
-    add(Usually(Mention::Vote), in_flight(Usually(Mention::Vote)));
+    add(Usually(Keyword::Vote), of_hosts(&|host| replies::vote(host, inputs)));
+    add(Usually(Keyword::Vote), in_flight(Usually(Keyword::Vote)));
     if inputs.has_counts && inputs.alone.is_none() && world.hosts().len() > 1 {
-        add(Usually(Mention::Election), counters::of_candidates(all_servers(world), world));
+        add(Usually(Keyword::Candidate), counters::of_candidates(all_servers(world), world));
     }
-    add(Usually(Mention::Loss), losses::labels(inputs));
-    add(Usually(Mention::Loss), tags(Tone::No, tr!("hears nobody"), &|host| news::is_deaf(host, inputs)));
-    for mention in [Mention::Election, Mention::Snapshot, Mention::Entry, Mention::Heartbeat, Mention::Answer]
-    {
-        add(Usually(mention), in_flight(Usually(mention)));
-    }
-    add(Usually(Mention::Snapshot), of_hosts(&|host| replies::snapshot(host, inputs)));
+    add(Usually(Keyword::Lost), losses::labels(inputs));
+    add(Usually(Keyword::Lost), tags(Tone::No, tr!("hears nobody"), &|host| news::is_deaf(host, inputs)));
+    add(Usually(Keyword::Candidate), in_flight(Usually(Keyword::Candidate)));
+    add(Usually(Keyword::Snapshot), in_flight(Usually(Keyword::Snapshot)));
+    add(Usually(Keyword::Snapshot), of_hosts(&|host| replies::snapshot(host, inputs)));
+    add(Usually(Keyword::Answer), in_flight(Usually(Keyword::Answer)));
+    add(Usually(Keyword::Send), in_flight(Usually(Keyword::Send)));
+    happened.into_iter().for_each(|(shown, label)| add(shown, vec![label]));
+    add(Usually(Keyword::Heartbeat), in_flight(Usually(Keyword::Heartbeat)));
     all
 }
 
 /// Whether a sentence has the paper's name for a message.
 fn has_name_of(packet: &Packet, named: &Named) -> bool {
-    matches!(packet, Packet::Raft(_)) && named.says(&text::kind(packet).to_ascii_lowercase())
+    named.messages.contains(&text::kind(packet))
 }
 
 fn when_shown(flight: &Flight, named: &Named, inputs: StageInputs<'_>) -> Shown {
@@ -159,19 +164,19 @@ fn when_shown(flight: &Flight, named: &Named, inputs: StageInputs<'_>) -> Shown 
             return Shown::Always;
         }
         packet if has_name_of(packet, named) => return Shown::Always,
-        _ if is_held && named.mentions.contains(&Mention::Delay) => Mention::Delay,
-        Packet::Request { .. } if named.mentions.contains(&Mention::Client) => {
-            return Shown::OnlyIf(Mention::Client);
+        _ if is_held && named.has(Keyword::Delay) => Keyword::Delay,
+        Packet::Request { .. } if named.has(Keyword::Client) => {
+            return Shown::OnlyIf(Keyword::Client);
         }
-        packet if wording::of(packet, inputs.run, false).kind == wording::Kind::No => Mention::Refusal,
-        packet if is_routine(packet, inputs.run.world()) => Mention::Heartbeat,
-        Packet::Raft(Message { body: Body::RequestVote(_), .. }) => Mention::Election,
-        Packet::Raft(Message { body: Body::RequestVoteReply(_), .. }) => Mention::Vote,
+        packet if wording::of(packet, inputs.run, false).kind == wording::Kind::No => Keyword::Refuse,
+        packet if is_routine(packet, inputs.run.world()) => Keyword::Heartbeat,
+        Packet::Raft(Message { body: Body::RequestVote(_), .. }) => Keyword::Candidate,
+        Packet::Raft(Message { body: Body::RequestVoteReply(_), .. }) => Keyword::Vote,
         Packet::Raft(Message { body: Body::InstallSnapshot(_) | Body::InstallSnapshotReply(_), .. }) => {
-            Mention::Snapshot
+            Keyword::Snapshot
         }
-        Packet::Raft(_) => Mention::Entry,
-        Packet::Request { .. } | Packet::Answer { .. } => Mention::Answer,
+        Packet::Raft(_) => Keyword::Send,
+        Packet::Request { .. } | Packet::Answer { .. } => Keyword::Answer,
     })
 }
 
@@ -199,7 +204,7 @@ fn flights_in_focus<'a>(named: &Named, inputs: StageInputs<'a>) -> Vec<(MessageI
     flights.retain(|(id, flight)| {
         let packet = &flight.packet;
         let is_in_vain = matches!(packet, Packet::Raft(message) if world.server(message.to).is_none());
-        let is_noise = is_routine(packet, world) && !named.mentions.contains(&Mention::Heartbeat);
+        let is_noise = is_routine(packet, world) && !named.has(Keyword::Heartbeat);
         let is_named = named_ends(flight) >= needed.min(ends(flight).len());
         flight.waits
             || is_singled_out(*id, flight, inputs)

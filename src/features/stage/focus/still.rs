@@ -2,10 +2,11 @@
 //!
 //! The usual focus has everything since the step before, such as the votes of an election that is over. That would contradict the caption.
 
+use player::Named;
 use player::account::{Account, Campaign, ElectionOutcome, Kind, Milestone};
 use player::servers::all_servers;
-use player::{Mention, Named};
 use raft::Reason;
+use scenario::focus::Keyword;
 
 use super::{StageFocus, counters, replies, step};
 use crate::features::prelude::*;
@@ -19,15 +20,10 @@ pub(in crate::features::stage) fn of_key_moment(inputs: StageInputs<'_>) -> Opti
     let world = run.world();
     let episode = Account::of(run)?.episode_at(run.moment())?;
     let key = episode.key_moments.iter().rfind(|key| key.moment == run.moment())?;
-    let about = |mentions: &[Mention]| {
-        let mut named = Named::default();
-        named.mentions = mentions.to_vec();
-        Some(step::focus_on(named, inputs))
-    };
+    let about = |keywords: &[Keyword]| Some(step::focus_on(Named::about(keywords), inputs));
     let labels = match (&key.milestone, &episode.kind) {
         (_, Kind::StepDown { leader, .. }) => {
-            let label = Label::at(*leader, Tone::Neutral, text::capitalize(&tr!("stepped down")));
-            [label].into_iter().chain(replies::deciding_message(inputs)).collect()
+            [replies::step_down(*leader)].into_iter().chain(replies::deciding_message(inputs)).collect()
         }
         (Milestone::Decided { reason: Reason::StartedElection { .. }, .. }, Kind::Election(_)) => {
             [counters::of_candidates(all_servers(world), world), replies::unsent_requests(world)].concat()
@@ -50,9 +46,9 @@ pub(in crate::features::stage) fn of_key_moment(inputs: StageInputs<'_>) -> Opti
             let labels = campaigns.map(count).collect();
             return Some(StageFocus { labels, reliance: Reliance::All, ..StageFocus::default() });
         }
-        (_, Kind::Request(_)) => return about(&[Mention::Entry, Mention::Answer, Mention::Loss]),
-        (_, Kind::Repair(_)) => return about(&[Mention::Entry, Mention::Snapshot]),
-        (_, Kind::Membership(_)) => return about(&[Mention::Entry, Mention::StepDown]),
+        (_, Kind::Request(_)) => return about(&[Keyword::Send, Keyword::Answer, Keyword::Lost]),
+        (_, Kind::Repair(_)) => return about(&[Keyword::Send, Keyword::Snapshot]),
+        (_, Kind::Membership(_)) => return about(&[Keyword::Send, Keyword::StepDown]),
         _ => return None,
     };
     Some(StageFocus { labels, reliance: Reliance::First, ..StageFocus::default() })

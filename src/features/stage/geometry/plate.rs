@@ -19,7 +19,11 @@ pub(crate) struct Plate {
 }
 
 impl Plate {
-    pub(crate) fn line(words: impl Into<String>, Layout { font_size, .. }: Layout) -> Plate {
+    pub(crate) fn line(words: impl Into<String>, layout: Layout) -> Plate {
+        Plate::sized(words, layout.font_size)
+    }
+
+    pub(crate) fn sized(words: impl Into<String>, font_size: f64) -> Plate {
         let words = words.into();
         let size = vector(max_width(&words).max(1.0) * font_size + 2.0 * PADDING.x, plate_height(font_size));
         Plate { words, size, indent: 0.0, font_size }

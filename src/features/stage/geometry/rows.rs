@@ -71,8 +71,14 @@ impl Layout {
         Rect::new(cells.center + vector(0.0, (cells.size.y + size.y) / 2.0 + 1.0), size)
     }
 
+    /// The table's foot, which begins half a row below the `last` server, and is this many pixels high.
+    pub(crate) fn below_rows(&self, last: ServerId, height_px: f64) -> Rect {
+        let size = vector(self.view.size.x, height_px * self.unit_of_rows());
+        Rect::new(vector(self.view.center.x, self.position(last).y + (self.pitch() + size.y) / 2.0), size)
+    }
+
     /// The places for a label of a server, from left to right: in its own row, below its cells, and above them.
-    pub(super) fn places_in_row(&self, server: ServerId, size: Vector) -> Vec<Rect> {
+    pub(crate) fn places_in_row(&self, server: ServerId, size: Vector) -> Vec<Rect> {
         const STEPS: u32 = 16;
         let cells = self.cells(server, 1.0);
         let aside = (cells.size.y + size.y) / 2.0 + 1.0;

@@ -63,6 +63,11 @@ impl Space {
         self.lines = points.into();
     }
 
+    /// Whether an area covers no wire, no tear and no link.
+    pub(crate) fn is_off_lines(&self, area: Rect) -> bool {
+        self.lines.iter().all(|point| area.distance(*point) > 0.0)
+    }
+
     // ── At a server ──
 
     /// The places around a server that are at least `gap` away from it, and that `suits` accepts. Those away from the messages
@@ -122,9 +127,8 @@ impl Space {
 
     /// Takes the first free place beside a server that is outside the ring, and covers no wire and no tear.
     pub(crate) fn outside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
-        let is_off_lines = |area: Rect| self.lines.iter().all(|point| area.distance(*point) > 0.0);
         self.place(
-            &self.around(server, size, GAP, &|area| self.belongs_to(server, area) && is_off_lines(area)),
+            &self.around(server, size, GAP, &|area| self.belongs_to(server, area) && self.is_off_lines(area)),
         )
     }
 

@@ -1,9 +1,10 @@
 //! The marks where messages were lost.
 
 use experiment::News;
+use player::Dropped;
 use player::traffic::is_routine;
-use player::{Dropped, Mention};
 use raft::ClientId;
+use scenario::focus::Keyword;
 use sim::{Endpoint, EventKind, Interception, LossCause, MessageId, Packet};
 
 use crate::features::prelude::*;
@@ -73,10 +74,7 @@ fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
 /// The crosses that find room.
 pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView> {
     // At a step, a cross on another message's arrow would look as if that one was lost.
-    if inputs.is_read()
-        && inputs.dropped.is_none()
-        && !inputs.player.named().mentions.contains(&Mention::Loss)
-    {
+    if inputs.is_read() && inputs.dropped.is_none() && !inputs.player.named().has(Keyword::Lost) {
         return Vec::new();
     }
     let fades = inputs.player.is_moving() && !inputs.player.is_at_step();

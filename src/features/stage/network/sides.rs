@@ -6,7 +6,6 @@ use sim::Status;
 
 use crate::features::prelude::*;
 use crate::features::stage::inputs::StageInputs;
-use crate::features::stage::label::{Anchor, Label, Tone};
 
 /// A group of servers that can only reach each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -73,18 +72,6 @@ impl NetworkSide {
             QuorumStatus::Flawed => tr!("no majority"),
             QuorumStatus::NoLeader => tr!("no leader"),
         }
-    }
-
-    /// Its label, for a step that speaks of the sides.
-    pub(crate) fn label(&self, inputs: StageInputs<'_>) -> Option<Label> {
-        let tone = match self.quorum {
-            _ if inputs.is_plain => Tone::Neutral,
-            QuorumStatus::Majority => Tone::Yes,
-            _ => Tone::No,
-        };
-        let label = Label::new(Anchor::Side(self.servers), tone, tr!("{} on this side", self.share()))
-            .or(self.share());
-        (inputs.has_counts && inputs.labels_sides && inputs.alone.is_none()).then_some(label)
     }
 
     /// A description of the group for screen readers, with what can be seen of it.

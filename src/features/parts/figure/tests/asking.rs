@@ -30,7 +30,7 @@ fn a_ready_question_keeps_the_answer_of_the_run_when_it_is_reworded() {
         .unwrap();
     update(&mut page, ask(step, &question.key));
     update(&mut page, Do::Edit(step, Edit::Question("And the first write?".to_owned())));
-    let text = editor(&mut page).scenario().to_string();
+    let text = editor(&mut page).text();
     assert!(text.contains("right: It was never committed") && !text.contains(ALWAYS), "{text}");
     assert_eq!(
         edited_again(&mut page).steps[step].wordings,
@@ -106,6 +106,6 @@ fn no_reason_of_raft_is_given_while_one_server_lacks_a_rule() {
         .position(|facts| facts.questions.iter().any(|question| question.answer == "Committed"))
         .unwrap();
     update(&mut page, ask(step, "write-1"));
-    let text = editor(&mut page).scenario().to_string();
+    let text = editor(&mut page).text();
     assert!(text.contains("What becomes of") && !text.contains("right:"), "{text}");
 }

@@ -6,6 +6,7 @@ use captions::sentences_in;
 use lesson_captions::{Drawn, not_drawn};
 use outputs::Outputs;
 use pictures::Show;
+use scenario::focus::Comments;
 
 fn of_lesson(name: &str) -> Page {
     let mut page = visit(&format!("scenario={name}"));
@@ -17,13 +18,15 @@ fn saved(page: &mut Page, show: Show) -> String {
     render(Outputs { show: Some(show), ..Outputs::default() }.sheet(editor(page)).draw())
 }
 
-/// Calls `check` with each sentence of each lesson, and with its caption.
-fn for_all_sentences(mut check: impl FnMut(&str, &scenario::Text, String)) {
+/// Calls `check` with each step of each lesson, its caption, and its sentences that certain pictures can't show.
+fn for_all_sentences(mut check: impl FnMut(&str, &scenario::Text, String, &dyn Fn(Drawn) -> Vec<String>)) {
     for lesson in lessons::LESSONS {
         let whole = Scenario::parse(lesson.text()).expect("a lesson is valid");
+        let comments = Comments::parse(lesson.text());
         for line in &whole.lines {
             if let Statement::Say(text) = &line.statement {
-                check(lesson.name, text, lesson_captions::caption(text, line.number, &whole));
+                let caption = lesson_captions::caption(text, line.number, &whole, &comments);
+                check(lesson.name, text, caption, &|drawn| not_drawn(text, line.number, &comments, drawn));
             }
         }
     }
@@ -42,16 +45,16 @@ fn no_caption_gives_an_order_or_names_a_control_and_each_task_keeps_its_goal() {
         "don't crash",
         "try to sell",
     ];
-    for_all_sentences(|lesson, _, caption| {
+    for_all_sentences(|lesson, _, caption, _| {
         let lowercase = caption.to_lowercase();
         assert!(FOR_LEARNERS.iter().all(|words| !lowercase.contains(words)), "{lesson}: {caption}");
     });
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {
         let whole = Scenario::parse(lesson.text()).expect("a lesson is valid");
-        let mut captions = whole
-            .lines
-            .iter()
-            .filter_map(|line| Some(lesson_captions::caption(line.statement.prose()?, line.number, &whole)));
+        let comments = Comments::parse(lesson.text());
+        let mut captions = whole.lines.iter().filter_map(|line| {
+            Some(lesson_captions::caption(line.statement.prose()?, line.number, &whole, &comments))
+        });
         assert!(captions.any(|caption| caption.contains("Goal: ")), "{} has an unknown order", lesson.name);
     }
 }
@@ -65,9 +68,8 @@ fn no_caption_points_at_a_symbol_that_its_picture_lacks() {
         (&OF_LOGS, Drawn { cluster: true, logs: false }),
         (&["table"], Drawn { cluster: true, logs: true }),
     ] {
-        for_all_sentences(|lesson, text, caption| {
-            let rest =
-                not_drawn(text, drawn).iter().fold(caption, |rest, sentence| rest.replace(sentence, ""));
+        for_all_sentences(|lesson, _, caption, not_drawn| {
+            let rest = not_drawn(drawn).iter().fold(caption, |rest, sentence| rest.replace(sentence, ""));
             let mut words = rest.split(|letter: char| !letter.is_alphabetic());
             assert!(!words.any(|word| symbols.contains(&word)), "{lesson}: {rest}");
         });
@@ -78,8 +80,8 @@ fn no_caption_points_at_a_symbol_that_its_picture_lacks() {
 fn a_step_that_loses_a_sentence_has_as_many_sentences_in_chinese() {
     let catalog = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/po/zh-Hans.po")).unwrap();
     let mut mismatches = Vec::new();
-    for_all_sentences(|_, text, caption| {
-        if caption != text.as_str() || !not_drawn(text, Drawn { cluster: false, logs: false }).is_empty() {
+    for_all_sentences(|_, text, caption, not_drawn| {
+        if caption != text.as_str() || !not_drawn(Drawn { cluster: false, logs: false }).is_empty() {
             let entry = catalog.split_once(&format!("msgid \"{}\"\nmsgstr \"", text.as_str()));
             let chinese = entry.and_then(|(_, rest)| rest.split_once("\"\n")).map_or("", |(words, _)| words);
             if sentences_in(chinese).len() != sentences_in(text.as_str()).len() {

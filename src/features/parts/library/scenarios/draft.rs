@@ -38,12 +38,21 @@ impl State {
         &self.errors
     }
 
+    /// Finds the warnings about the comments in the panel's text, if that has changed. This runs its scenario.
+    pub(super) fn check_focus(&mut self, player: &Player) {
+        let text = self.text(player);
+        if self.checked.as_ref() != Some(&text) {
+            self.warnings = experiment::focus_warnings(&text);
+            self.checked = Some(text);
+        }
+    }
+
     /// Announces the errors to screen readers once the visitor has stopped typing.
     pub(super) fn announce_errors(&mut self, elapsed_us: u64) {
         self.typed_us = self.typed_us.map(|passed_us| passed_us + elapsed_us);
         if self.typed_us.take_if(|passed_us| ANNOUNCE_DELAY_US <= *passed_us).is_some() {
             self.announcement = match &self.errors[..] {
-                [] => String::new(),
+                [] => self.warnings.first().map(ToString::to_string).unwrap_or_default(),
                 [error] => error.to_string(),
                 [first, ..] => tr!("{} errors, the first in {first}", self.errors.len()),
             };

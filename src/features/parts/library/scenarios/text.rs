@@ -18,7 +18,8 @@ fn errors(cx: &FeatureContext<State>) -> Vec<TextError> {
 /// The editor.
 pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use scenarios::Command::{Copy, Revert, Run, ToError, ToLine};
-    let (is_edited, errors) = (cx.state.edited.is_some(), errors(cx));
+    let (is_edited, mut errors) = (cx.state.edited.is_some(), errors(cx));
+    let first_warning = errors.len();
     let under_way = cx.player.current_line_number().filter(|_| !is_edited);
     let status = match under_way {
         _ if is_edited && errors.is_empty() => translated("Changed. Run it to see the result"),
@@ -26,6 +27,9 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         Some(_) => translated("▸ current line"),
         None => "",
     };
+    errors.extend(
+        cx.state.warnings.iter().map(|warning| (warning.line, 0, tr!("warning: {}", warning.message))),
+    );
     html! {
         <div class="text">
             <div class="text-acts" role="group" aria-label={translated("Text")}>
@@ -40,7 +44,7 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                 // The text of the open scenario is valid, so an error there comes from running it.
                 <ul class="errors" id="text-errors" aria-label={translated("Errors")}>
                     for (index, (line, _, message)) in errors.iter().enumerate() {
-                        { error(if is_edited { ToError(index) } else { ToLine(*line) }, *line, message, on) }
+                        { error(if is_edited && index < first_warning { ToError(index) } else { ToLine(*line) }, *line, message, on) }
                     }
                 </ul>
             }

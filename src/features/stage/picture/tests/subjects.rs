@@ -88,7 +88,7 @@ fn missing_labels(page: &mut Page) -> Vec<String> {
     let on_stage = callouts
         .filter(|callout| page.player.deciding_alone().is_none() || callout.target == Target::Cluster);
     on_stage
-        .map(|callout| callout.words)
+        .map(|callout| callout.label.words)
         .filter(|words| !shown.contains(words.trim_start_matches(['✓', '✕', ' '])))
         .collect()
 }

@@ -2,12 +2,38 @@
 
 use language::tr;
 use raft::{Body, LogIndex, ServerId, ServerSet, Term};
-use scenario::{AnswerKind, Line, Statement, Symbol};
+use scenario::focus::{NamedVariable, Names, Owner, Variable};
+use scenario::{AnswerKind, Decision, Line, Measure, Quantity, Statement, Symbol, Who};
 use sim::{Host, Packet, World};
 
-use super::{Kind, NamedIndex, NamedVariable, Owner, read};
 use crate::Player;
 use crate::servers::all_servers;
+
+/// A variable of the paper, with what the text says about its owner.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct NamedIndex {
+    variable: Variable,
+    owner: Owner,
+    /// The followers in *matchIndex for S2 and S3*.
+    followers: ServerSet,
+    /// All servers in the same text.
+    nearby: ServerSet,
+}
+
+/// Variables of one kind point at the same entry.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Kind {
+    Commit,
+    Applied,
+    Match,
+    Next,
+    LeaderCommit,
+    PrevLog,
+    LastLog,
+    LastIncluded,
+    /// A term or a vote, which points at no entry.
+    Other,
+}
 
 /// A variable with its value.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -26,28 +52,32 @@ impl Player {
         let named = self.named();
         let asked = self.asked_indexes();
         // The variables of a question leave no room for those of the sentences around it.
-        let quiz =
-            self.quiz().filter(|_| self.is_at_question() && !named.has_focus && !named.variables.is_empty());
+        let quiz = self
+            .quiz()
+            .filter(|_| self.is_at_question() && !named.has_focus && !indexes(&named.variables).is_empty());
         let question = quiz.as_ref().map_or("", |quiz| quiz.question.text.as_str());
-        let mut wanted = indexes(&read(question, all_servers(self.world())));
+        let in_question = Names::in_sentence(question);
+        let variables =
+            in_question.variables.iter().map(|named| NamedIndex::new(*named, in_question.servers));
+        let mut wanted = indexes(&variables.collect::<Vec<_>>());
         if wanted.is_empty() {
             wanted = indexes(&named.variables);
         }
         // A present value that the text doesn't give would suggest a wrong answer.
-        let is_given = |kind| wanted.iter().any(|variable| variable.kind == kind);
-        let hides_asked = self.waits_for_answer() && asked.iter().any(|asked| !is_given(asked.kind));
+        let is_given = |kind| wanted.iter().any(|variable| variable.kind() == kind);
+        let hides_asked = self.waits_for_answer() && asked.iter().any(|asked| !is_given(asked.kind()));
         wanted.extend(&asked);
         if wanted.is_empty() {
             wanted = self.shown_indexes(named.servers);
         }
         // After *S1's matchIndex 1*, a follower's *commitIndex 1* would read as the leader's.
         let (leaders, own): (Vec<_>, Vec<_>) =
-            wanted.into_iter().partition(|variable| matches!(variable.kind, Kind::Match | Kind::Next));
+            wanted.into_iter().partition(|variable| matches!(variable.kind(), Kind::Match | Kind::Next));
         let mut pointers = Vec::new();
         for variable in own.into_iter().chain(leaders) {
-            let is_asked = match variable.kind {
+            let is_asked = match variable.kind() {
                 Kind::Commit | Kind::Applied | Kind::LeaderCommit => self.hides_commits(),
-                kind => asked.iter().any(|asked| asked.kind == kind),
+                kind => asked.iter().any(|asked| asked.kind() == kind),
             };
             for pointer in variable.pointers(is_asked && (hides_asked || self.asks_about_now()), self) {
                 if !pointers.contains(&pointer) {
@@ -68,9 +98,26 @@ impl Player {
     fn asked_indexes(&self) -> Vec<NamedIndex> {
         let is_in_lesson = self.current_lesson().is_some() && self.is_at_question();
         let quiz = self.quiz().filter(|quiz| is_in_lesson && quiz.question.kind == AnswerKind::Number);
-        let code = quiz.map(|quiz| quiz.question.decided_by()).unwrap_or_default();
-        let words = code.replace(" match ", " matchIndex for ").replace(" next ", " nextIndex for ");
-        indexes(&read(&words, all_servers(self.world())))
+        let Some(Decision::Number(Quantity::Server(who, measure))) =
+            quiz.map(|quiz| quiz.question.decision.1)
+        else {
+            return Vec::new();
+        };
+        let (variable, follower) = match measure {
+            Measure::Match(follower) => (Variable::MatchIndex, follower),
+            Measure::Next(follower) => (Variable::NextIndex, follower),
+            _ => return Vec::new(),
+        };
+        let owner = match who {
+            Who::Server(server) => Owner::Servers(ServerSet::from_iter([server])),
+            _ => Owner::Leader,
+        };
+        let followers = if let Who::Server(follower) = follower {
+            ServerSet::from_iter([follower])
+        } else {
+            ServerSet::EMPTY
+        };
+        vec![NamedIndex { variable, owner, followers, nearby: followers }]
     }
 
     /// What `show indexes` shows of the `named` followers in a lesson: nextIndex for as long as the leader has to guess, and
@@ -89,14 +136,13 @@ impl Player {
             .filter(|(follower, _)| named.contains(*follower) && self.you() != Some(*follower));
         shown
             .filter_map(|(follower, progress)| {
-                let (name, kind) = match progress.match_index {
-                    LogIndex::ZERO => ("nextIndex", Kind::Next),
-                    _ if is_first => ("matchIndex", Kind::Match),
+                let variable = match progress.match_index {
+                    LogIndex::ZERO => Variable::NextIndex,
+                    _ if is_first => Variable::MatchIndex,
                     _ => return None,
                 };
                 Some(NamedIndex {
-                    name,
-                    kind,
+                    variable,
                     owner: Owner::Leader,
                     followers: ServerSet::from_iter([follower]),
                     nearby: named,
@@ -106,11 +152,9 @@ impl Player {
     }
 }
 
-fn indexes(named: &[NamedVariable]) -> Vec<NamedIndex> {
-    named
-        .iter()
-        .filter_map(|named| if let NamedVariable::Index(index) = named { Some(*index) } else { None })
-        .collect()
+/// The variables that point at an entry.
+fn indexes(named: &[NamedIndex]) -> Vec<NamedIndex> {
+    named.iter().copied().filter(|named| named.kind() != Kind::Other).collect()
 }
 
 fn leader(world: &World) -> Option<&Host> {
@@ -121,25 +165,52 @@ fn leader(world: &World) -> Option<&Host> {
 type Place = (LogIndex, Term);
 
 impl NamedIndex {
+    pub(super) fn new(
+        NamedVariable { variable, owner, followers, .. }: NamedVariable,
+        nearby: ServerSet,
+    ) -> NamedIndex {
+        NamedIndex { variable, owner, followers, nearby }
+    }
+
+    pub(super) fn variable(self) -> Variable {
+        self.variable
+    }
+
+    fn kind(self) -> Kind {
+        match self.variable {
+            Variable::CommitIndex | Variable::ReadIndex => Kind::Commit,
+            Variable::LastApplied => Kind::Applied,
+            Variable::MatchIndex => Kind::Match,
+            Variable::NextIndex => Kind::Next,
+            Variable::LeaderCommit => Kind::LeaderCommit,
+            Variable::PrevLogIndex | Variable::PrevLogTerm => Kind::PrevLog,
+            Variable::LastLogIndex | Variable::LastLogTerm => Kind::LastLog,
+            Variable::LastIncludedIndex | Variable::LastIncludedTerm => Kind::LastIncluded,
+            _ => Kind::Other,
+        }
+    }
+
     fn pointers(self, is_hidden: bool, player: &Player) -> Vec<Pointer> {
         let world = player.world();
         let pointer = |server, name: &str, (index, term): Place| {
-            let value = if self.name.ends_with("Term") { term.0 } else { index.0 };
+            let value = if self.variable.word().ends_with("Term") { term.0 } else { index.0 };
             let value = if is_hidden { "?".to_owned() } else { value.to_string() };
             Pointer { server, index: (!is_hidden).then_some(index.0), words: format!("{name} {value}") }
         };
-        if matches!(self.kind, Kind::Match | Kind::Next | Kind::LeaderCommit | Kind::PrevLog) {
+        if matches!(self.kind(), Kind::Match | Kind::Next | Kind::LeaderCommit | Kind::PrevLog) {
             let Some(leader) = self.leader(world) else { return Vec::new() };
             let followers = self.followers(leader.id(), player);
             let mut places = followers
                 .iter()
                 .filter_map(|follower| Some((follower, self.of_leader(leader, follower, world)?)));
-            return if matches!(self.kind, Kind::Match | Kind::Next) {
-                let name = tr!("{}'s {}", leader.id(), self.name);
+            return if matches!(self.kind(), Kind::Match | Kind::Next) {
+                let name = tr!("{}'s {}", leader.id(), self.variable.word());
                 places.map(|(follower, place)| pointer(follower, &name, place)).collect()
             } else {
                 // A message describes its sender's log.
-                Vec::from_iter(places.next().map(|(_, place)| pointer(leader.id(), self.name, place)))
+                Vec::from_iter(
+                    places.next().map(|(_, place)| pointer(leader.id(), self.variable.word(), place)),
+                )
             };
         }
         let hosts = world.hosts();
@@ -148,13 +219,17 @@ impl NamedIndex {
         if let [_, .., last] = hosts
             && let Some(place) = self.of(last).filter(|_| is_same_everywhere && owners == all_servers(world))
         {
-            return vec![pointer(last.id(), &tr!("every server's {}", self.name), place)];
+            return vec![pointer(last.id(), &tr!("every server's {}", self.variable.word()), place)];
         }
         let of_host = |host: &Host| match self.of(host) {
-            Some(place) => Some(pointer(host.id(), self.name, place)),
+            Some(place) => Some(pointer(host.id(), self.variable.word(), place)),
             // A question still names what the step before it has named, which may have been before the crash.
-            None if self.kind == Kind::LastIncluded || player.is_at_question() => None,
-            None => Some(Pointer { server: host.id(), index: None, words: tr!("{} is lost", self.name) }),
+            None if self.kind() == Kind::LastIncluded || player.is_at_question() => None,
+            None => Some(Pointer {
+                server: host.id(),
+                index: None,
+                words: tr!("{} is lost", self.variable.word()),
+            }),
         };
         hosts.iter().filter(|host| owners.contains(host.id())).filter_map(of_host).collect()
     }
@@ -167,7 +242,8 @@ impl NamedIndex {
         match self.owner {
             Owner::Servers(servers) => servers,
             Owner::Leader => leader,
-            Owner::Unsaid => {
+            Owner::All => all,
+            _ => {
                 let with_value = world.servers_where(&|host| self.of(host).is_some());
                 let guesses = [
                     player.you().into_iter().collect(),
@@ -182,7 +258,7 @@ impl NamedIndex {
 
     /// The value of a server's own variable. commitIndex and lastApplied are volatile (Figure 2).
     fn of(self, host: &Host) -> Option<Place> {
-        Some(match self.kind {
+        Some(match self.kind() {
             Kind::Commit => (host.server()?.state().commit_index(), Term::ZERO),
             Kind::Applied => (host.server()?.state().last_applied(), Term::ZERO),
             Kind::LastIncluded => {
@@ -220,7 +296,7 @@ impl NamedIndex {
             }
             _ => None,
         });
-        let index = match (self.kind, sent) {
+        let index = match (self.kind(), sent) {
             (Kind::Match, _) => progress.match_index,
             (Kind::Next, _) => progress.next_index,
             (Kind::LeaderCommit, Some(request)) => request.leader_commit,

@@ -1,0 +1,145 @@
+//! A group of servers, and whether it is a majority.
+
+use raft::{LogIndex, Membership, ServerSet, Term};
+use sim::{Host, World};
+
+use super::Actor;
+use crate::{connected_with, holders, latest_membership};
+
+/// `group has entry 2 of S1 old`
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Group {
+    /// Which servers are in it.
+    pub members: Members,
+    /// `of S1`: the server whose entry and whose list of voters are meant.
+    pub of: Option<Actor>,
+    /// The only list of a joint configuration that counts (§6).
+    pub half: Option<Half>,
+}
+
+/// Which servers are in a group.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Members {
+    /// `S1 S2`
+    Named(Vec<Actor>),
+    /// `voted S3`: those whose vote it has in its term, including its own.
+    Voted(Actor),
+    /// `side S1`: the running servers on its side of a partition.
+    Side(Actor),
+    /// `reaches S1`: the running servers that it can exchange messages with, including itself.
+    Reached(Actor),
+    /// `has entry 2`, perhaps followed by `term 3`.
+    Holders(u64, Option<Term>),
+    /// `voters S1`: the voters in its latest configuration.
+    Voters(Actor),
+    /// `running`
+    Running,
+}
+
+/// One list of a joint configuration.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Half {
+    /// `old`
+    Old,
+    /// `new`
+    New,
+}
+
+/// A group at one moment.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Count {
+    /// Its servers, even those that aren't voters.
+    pub servers: ServerSet,
+    /// The voters among which it is counted.
+    pub among: Membership,
+}
+
+impl Count {
+    /// Its servers that are voters.
+    #[must_use]
+    pub fn voters(self) -> ServerSet {
+        self.servers.intersection(self.among.voters.union(self.among.outgoing))
+    }
+
+    /// Whether it is a majority. In a joint configuration, that takes a majority of each list (§6).
+    #[must_use]
+    pub fn is_majority(self) -> bool {
+        self.among.is_quorum(self.servers)
+    }
+}
+
+impl Group {
+    /// A group that is counted as the server in its members would count it, or else as the leader would.
+    #[must_use]
+    pub fn new(members: Members, half: Option<Half>) -> Group {
+        Group { members, of: None, half }
+    }
+
+    /// Its servers now. `None` if there are none, or if it asks for the old list of a configuration that isn't joint.
+    #[must_use]
+    pub fn count(&self, world: &World) -> Option<Count> {
+        let viewer = match self.viewer() {
+            Some(actor) => Some(actor.host(world)?),
+            None => None,
+        };
+        // A server that was just added knows no voters yet.
+        let own = viewer.map(Host::membership).filter(|known| !known.voters.is_empty());
+        let known = own.unwrap_or_else(|| latest_membership(world));
+        let among = match self.half {
+            None => known,
+            Some(Half::New) => Membership::of(known.voters),
+            Some(Half::Old) if known.is_joint() => Membership::of(known.outgoing),
+            Some(Half::Old) => return None,
+        };
+        let running = world.servers_where(&|host| host.server().is_some() && !host.is_paused());
+        let servers = match self.members {
+            Members::Named(ref actors) => Actor::servers(actors, world),
+            Members::Voted(actor) => {
+                let candidate = actor.host(world)?;
+                world.servers_where(&|host| {
+                    host.term() == candidate.term() && host.vote() == Some(candidate.id())
+                })
+            }
+            Members::Side(actor) => connected_with(world, actor.host(world)?.id()).intersection(running),
+            Members::Reached(actor) => {
+                let own = actor.host(world)?.id();
+                let works =
+                    |other| other == own || !world.link(own, other).cut && !world.link(other, own).cut;
+                running.iter().filter(|other| works(*other)).collect()
+            }
+            Members::Holders(index, term) => holders_of(LogIndex(index), term, viewer, world)?,
+            Members::Voters(_) => among.voters.union(among.outgoing),
+            Members::Running => running,
+        };
+        (!servers.is_empty()).then_some(Count { servers, among })
+    }
+
+    fn viewer(&self) -> Option<Actor> {
+        match self.members {
+            Members::Voted(actor)
+            | Members::Side(actor)
+            | Members::Reached(actor)
+            | Members::Voters(actor) => self.of.or(Some(actor)),
+            Members::Named(_) | Members::Holders(..) | Members::Running => self.of,
+        }
+    }
+}
+
+/// The servers with an intact copy of an entry. Without a term, it is the viewer's entry, the leader's, or else the latest one.
+fn holders_of(
+    index: LogIndex,
+    term: Option<Term>,
+    viewer: Option<&Host>,
+    world: &World,
+) -> Option<ServerSet> {
+    let term_in = |host: &Host| host.log().term_at(index);
+    let owner = viewer.or_else(|| Actor::Leader.host(world));
+    let latest = || world.hosts().iter().filter_map(term_in).max();
+    let holders = holders(world, index, term.or_else(|| term_in(owner?)).or_else(latest)?);
+    let corrupt = world.servers_where(&|host| host.disk().corrupt() == Some(index));
+    Some(holders.on_disk.union(holders.in_memory).difference(corrupt))
+}

@@ -1,0 +1,175 @@
+//! The fixed words of `# focus` comments.
+
+/// Defines an enum whose variants are words of the language.
+macro_rules! keywords {
+    ($(#[$doc:meta])* $name:ident { $($(#[$about:meta])* $variant:ident = $word:literal,)* }) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        #[non_exhaustive]
+        pub enum $name {
+            $($(#[$about])* $variant,)*
+        }
+
+        impl $name {
+            /// How each is written.
+            pub const WORDS: &'static [&'static str] = &[$($word,)*];
+
+            /// The one that is written like this.
+            #[must_use]
+            pub fn named(word: &str) -> Option<$name> {
+                let index = Self::WORDS.iter().position(|known| *known == word)?;
+                Some([$($name::$variant,)*][index])
+            }
+
+            /// How it is written.
+            #[must_use]
+            pub fn word(self) -> &'static str {
+                Self::WORDS[self as usize]
+            }
+        }
+    };
+}
+
+keywords! {
+    /// Something that the picture can label, a duration that it can draw as a bar, or an option.
+    Keyword {
+        /// The votes that were given.
+        Vote = "vote",
+        /// The requests and the counts of candidates.
+        Candidate = "candidate",
+        /// The refusals.
+        Refuse = "refuse",
+        /// Entries on their way or just copied, and the replies.
+        Send = "send",
+        /// The heartbeats.
+        Heartbeat = "heartbeat",
+        /// The latest answer to a client.
+        Answer = "answer",
+        /// The request of a client, even if it is only about to be sent.
+        Client = "client",
+        /// Lost messages and values.
+        Lost = "lost",
+        /// The messages that are held.
+        Delay = "delay",
+        /// A snapshot that is sent.
+        Snapshot = "snapshot",
+        /// The servers that have restarted.
+        Restart = "restart",
+        /// A leader that has stepped down.
+        StepDown = "steps down",
+        /// A server that has sent a client elsewhere.
+        Redirect = "redirect",
+        /// A server's election timer.
+        Timer = "timer",
+        /// The sides of a partition, as groups.
+        Split = "split",
+        /// The servers that have the named entry, as a group.
+        Majority = "majority",
+        /// The same as `majority`.
+        Committed = "committed",
+        /// The same as `majority`.
+        Copies = "copies",
+        /// The same as `majority`.
+        Stored = "stored",
+        /// The range of election timeouts.
+        ElectionTimeout = "election-timeout",
+        /// The length of each server's running timer.
+        TimerLengths = "timer-lengths",
+        /// The time between heartbeats.
+        HeartbeatInterval = "heartbeat-interval",
+        /// The time of one message.
+        Latency = "latency",
+        /// The time of a message and its reply.
+        RoundTrip = "round-trip",
+        /// The time of a disk write.
+        DiskTime = "disk-time",
+        /// The time to apply an entry.
+        ApplyTime = "apply-time",
+        /// How long a client waits before it asks again.
+        ClientPatience = "client-patience",
+        /// The length of a lease.
+        LeaseTime = "lease-time",
+        /// How long the latest request took.
+        RequestTime = "request-time",
+        /// Whether Pre-Vote is on.
+        PreVote = "pre-vote",
+        /// Whether check-quorum is on.
+        CheckQuorum = "check-quorum",
+        /// Whether leader stickiness is on.
+        LeaderStickiness = "leader-stickiness",
+        /// Whether leases are on.
+        LeaseReads = "lease-reads",
+        /// Whether a new leader adds an empty entry.
+        NoOp = "no-op",
+        /// Whether backtracking is on.
+        Backtracking = "backtracking",
+    }
+}
+
+keywords! {
+    /// A variable of Figure 2 or Figure 13.
+    Variable {
+        /// A server's term.
+        CurrentTerm = "currentTerm",
+        /// Its vote in that term.
+        VotedFor = "votedFor",
+        /// The last entry that it knows to be committed.
+        CommitIndex = "commitIndex",
+        /// The commitIndex at which a read arrives (thesis 6.4).
+        ReadIndex = "ReadIndex",
+        /// The last entry that it has applied.
+        LastApplied = "lastApplied",
+        /// The last entry that a leader knows a follower to have.
+        MatchIndex = "matchIndex",
+        /// The next entry that a leader sends to a follower.
+        NextIndex = "nextIndex",
+        /// The commitIndex in an AppendEntries.
+        LeaderCommit = "leaderCommit",
+        /// The entry before those of an AppendEntries.
+        PrevLogIndex = "prevLogIndex",
+        /// The term of that entry.
+        PrevLogTerm = "prevLogTerm",
+        /// A candidate's last entry.
+        LastLogIndex = "lastLogIndex",
+        /// The term of that entry.
+        LastLogTerm = "lastLogTerm",
+        /// The last entry in a snapshot.
+        LastIncludedIndex = "lastIncludedIndex",
+        /// The term of that entry.
+        LastIncludedTerm = "lastIncludedTerm",
+    }
+}
+
+keywords! {
+    /// Words that the page adds to a scenario, and that `# focus word yes: Ja` replaces.
+    Word {
+        /// The answer *Yes*.
+        Yes = "yes",
+        /// The answer *No*.
+        No = "no",
+        /// The answer *None* or *No value*.
+        None = "none",
+        /// *Right*, before the verdict.
+        Right = "right",
+        /// *Not quite*, before the verdict.
+        Wrong = "wrong",
+        /// *The answer is {answer}.*
+        Answer = "answer",
+        /// *You said: {answer}.*
+        Said = "said",
+        /// *You now know*, before the closing summary.
+        Summary = "summary",
+    }
+}
+
+keywords! {
+    /// What a sentence makes no sense without.
+    Need {
+        /// The live page: the sentence tells the reader what to do, or points at something that no figure has.
+        Page = "page",
+        /// The picture of the cluster.
+        Cluster = "cluster",
+        /// The table of logs.
+        Logs = "logs",
+    }
+}

@@ -1,0 +1,148 @@
+//! Exact names, which a scenario writes in the same way in every language: *S3*, *entry 4*, *x = 1* and *commitIndex*.
+
+use raft::{ClientId, ServerId, ServerSet};
+
+use super::Variable;
+
+/// What a sentence or a comment names.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+#[non_exhaustive]
+pub struct Names {
+    /// The servers, as in *S7*.
+    pub servers: ServerSet,
+    /// The indexes, as in *entry 10* or *entries 2 to 4*.
+    pub entries: Vec<u64>,
+    /// The clients, as in *client 2* or *C2*.
+    pub clients: Vec<ClientId>,
+    /// The variables of the paper.
+    pub variables: Vec<NamedVariable>,
+    /// The messages of the paper, such as *RequestVote*.
+    pub messages: Vec<&'static str>,
+    /// Entries by the labels of their cells: *x←1* for *x = 1*, *no-op*, *C-old,new* and *C-new*.
+    pub commands: Vec<String>,
+}
+
+/// A variable, with what the text says about its owner.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct NamedVariable {
+    /// Which one it is.
+    pub variable: Variable,
+    /// The servers that stand directly before it.
+    pub owner: Owner,
+    /// The followers in `# focus matchIndex for S2 and S3`.
+    pub followers: ServerSet,
+}
+
+/// Whose variable is meant.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+#[non_exhaustive]
+pub enum Owner {
+    /// The text doesn't say.
+    #[default]
+    Unsaid,
+    /// `S2 commitIndex`
+    Servers(ServerSet),
+    /// `leader commitIndex`
+    Leader,
+    /// `all commitIndex`
+    All,
+}
+
+pub(super) const MESSAGES: [&str; 4] = ["RequestVote", "AppendEntries", "InstallSnapshot", "TimeoutNow"];
+
+/// A range names no more entries than this, however long it is.
+const MAX_RANGE: usize = 20;
+
+impl Names {
+    /// The exact names in a step's text. All other words are skipped.
+    #[must_use]
+    pub fn in_sentence(text: &str) -> Names {
+        let text = spaced(text);
+        let is_in_word = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '=');
+        let mut words = Vec::new();
+        for word in text.split(|letter| !is_in_word(letter)) {
+            // The hyphens of “S1-S2” and “S3-Knoten” belong to no name.
+            if word.starts_with('-') || matches!(word, "no-op" | "C-old" | "C-new") {
+                words.push(word);
+            } else {
+                words.extend(word.split('-').filter(|part| !part.is_empty()));
+            }
+        }
+        let mut names = Names::default();
+        let mut owner = Owner::Unsaid;
+        let mut rest = &words[..];
+        while !rest.is_empty() {
+            let taken = names.take(rest, owner);
+            owner = server(rest[0]).map_or(Owner::Unsaid, |id| Owner::Servers(ServerSet::from_iter([id])));
+            rest = &rest[taken.max(1)..];
+        }
+        names
+    }
+
+    /// Adds the name that some words begin with. Returns how many words it has, or 0 if there is none.
+    pub(super) fn take(&mut self, words: &[&str], owner: Owner) -> usize {
+        match *words {
+            [word, ..] if let Some(id) = server(word) => _ = self.servers.insert(id),
+            [word, ..] if let Some(id) = client(word) => self.clients.push(id),
+            ["client" | "Client", number, ..] if let Ok(number @ 1..=9) = number.parse() => {
+                self.clients.push(ClientId(number));
+                return 2;
+            }
+            ["entry" | "Entry", index, ..] if let Ok(index) = index.parse() => {
+                self.entries.push(index);
+                return 2;
+            }
+            ["entries" | "Entries", ref rest @ ..] => return self.take_indexes(rest),
+            [word, ..] if let Some(variable) = Variable::named(word) => {
+                self.variables.push(NamedVariable { variable, owner, followers: ServerSet::EMPTY });
+            }
+            [word, ..] if let Some(name) = MESSAGES.into_iter().find(|name| *name == word) => {
+                self.messages.push(name);
+            }
+            [key, "=", value, ..] if value.parse::<i64>().is_ok() => {
+                self.commands.push(format!("{key}←{value}"));
+                return 3;
+            }
+            ["C-old", ..] => self.commands.push("C-old,new".to_owned()),
+            [name @ ("C-new" | "no-op"), ..] => self.commands.push(name.to_owned()),
+            _ => return 0,
+        }
+        1
+    }
+
+    /// Adds the indexes of *2, 3 and 5* or *2 to 4*. Returns the number of words, with the *entries* before them.
+    fn take_indexes(&mut self, words: &[&str]) -> usize {
+        let mut taken = 0;
+        loop {
+            let (first, last, length) = match words[taken..] {
+                [first, "to", last, ..] if let (Ok(first), Ok(last)) = (first.parse(), last.parse()) => {
+                    (first, last, 3)
+                }
+                [index, ..] if let Ok(index) = index.parse::<u64>() => (index, index, 1),
+                ["and" | ",", index, ..] if let (1.., Ok(index)) = (taken, index.parse()) => {
+                    (index, index, 2)
+                }
+                _ => return taken + usize::from(taken > 0),
+            };
+            self.entries.extend((first..=last).take(MAX_RANGE));
+            taken += length;
+        }
+    }
+}
+
+/// A text in which `=` is a word of its own, `C-old,new` has no comma, and no server has the ending `'s`.
+pub(super) fn spaced(text: &str) -> String {
+    text.replace("C-old,new", "C-old").replace('=', " = ").replace("'s ", " ").replace("’s ", " ")
+}
+
+pub(super) fn server(word: &str) -> Option<ServerId> {
+    match word.as_bytes() {
+        [b'S', digit @ b'1'..=b'9'] => Some(ServerId::new(digit - b'0')),
+        _ => None,
+    }
+}
+
+pub(super) fn client(word: &str) -> Option<ClientId> {
+    word.strip_prefix('C')?.parse().ok().map(ClientId)
+}

@@ -1,0 +1,296 @@
+//! Reads the comments. A word that means nothing is skipped with a warning, and so is a mark that is written wrongly.
+
+use language::tr;
+use raft::{Duration, ServerSet, Term};
+use sim::{Key, Span};
+
+use super::names::{self, MESSAGES, spaced};
+use super::places::{CommentLine, comment_lines};
+use super::{
+    Actor, Comment, Comments, Compared, Focus, Group, Half, Keyword, Label, Mark, Members, Names, Need,
+    Owner, PREFIX, Target, Variable, Word,
+};
+use crate::{Failure, nearest};
+
+/// The words that can begin a comment, each with an example.
+const FORMS: [(&str, &str); 6] = [
+    ("group", "group voted S3: {count} voted"),
+    ("compare", "compare last S1 S3"),
+    ("value", "value S1 x"),
+    ("ghost", "ghost S3 log 1 2 3"),
+    ("sentence", "sentence 2 needs logs"),
+    ("word", "word yes: Ja"),
+];
+const ACTORS: [&str; 2] = ["leader", "candidate"];
+const IN_MARKS: [&str; 16] = [
+    "voted", "side", "reaches", "has", "entry", "voters", "running", "of", "old", "new", "last", "term",
+    "log", "before", "needs", "entries",
+];
+/// A longer ghost row would fold.
+const MAX_GHOST: usize = 14;
+/// A text of nonsense gets no more warnings than this.
+const MAX_WARNINGS: usize = 50;
+
+impl Comments {
+    /// Reads all `# focus` comments of a scenario's text.
+    #[must_use]
+    pub fn parse(text: &str) -> Comments {
+        let mut comments = Comments::default();
+        for line in comment_lines(text) {
+            let mut problems = Vec::new();
+            match line.text.strip_prefix(PREFIX) {
+                Some(rest) => comments.add(rest.trim(), &line, &mut problems),
+                None => problems.extend(misspelled_prefix(&line)),
+            }
+            let room = MAX_WARNINGS - comments.warnings.len();
+            let warnings =
+                problems.into_iter().take(room).map(|message| Failure { line: line.number, message });
+            comments.warnings.extend(warnings);
+        }
+        comments
+    }
+
+    fn add(&mut self, text: &str, line: &CommentLine<'_>, problems: &mut Vec<String>) {
+        let (head, label) = match text.split_once([':', '：']) {
+            Some((head, label)) => (head, label_of(label)),
+            None => (text, None),
+        };
+        let head = spaced(head).replace(',', " , ");
+        let words: Vec<&str> = head.split_whitespace().collect();
+        let without_commas: Vec<&str> = words.iter().copied().filter(|word| *word != ",").collect();
+        let focuses = match (&without_commas[..], label) {
+            (["shop"], None) => return self.has_shop = true,
+            (["word", word], Some(label)) if let Some(word) = Word::named(word) => {
+                return self.words.push((word, label.words));
+            }
+            ([first, rest @ ..], label)
+                if let Some((_, example)) = FORMS.iter().find(|(word, _)| word == first) =>
+            {
+                let Some(focus) = form(first, rest, label) else {
+                    return problems.push(wrong_form(rest, example));
+                };
+                vec![focus]
+            }
+            (targets, Some(label)) => vec![Focus::Label(targets_of(targets, problems), label)],
+            (_, None) => subjects(&words, problems),
+        };
+        let Some(step) = line.step else {
+            return problems
+                .push(tr!("this comment is ignored: put it directly after a say, ask or decide line"));
+        };
+        self.of_steps.extend(focuses.into_iter().map(|focus| Comment {
+            line: line.number,
+            step: step.line,
+            focus,
+        }));
+    }
+}
+
+/// `# fokus S1` after a step is more likely a mistake than a remark.
+fn misspelled_prefix(line: &CommentLine<'_>) -> Option<String> {
+    line.step?;
+    let word = line.text.trim_start_matches('#').split_whitespace().next()?;
+    nearest(word, &["focus"])?;
+    Some(suggested(tr!("this comment is ignored"), Some(PREFIX.trim_end())))
+}
+
+fn suggested(problem: String, word: Option<&str>) -> String {
+    match word {
+        Some(word) => tr!("{problem}; did you mean “{word}”?"),
+        None => problem,
+    }
+}
+
+/// The warning about a word that isn't one of the `known` ones, and doesn't begin a comment either.
+fn unknown(word: &str, known: &[&[&'static str]]) -> String {
+    let known = [&known.concat()[..], &FORMS.map(|(word, _)| word), &ACTORS].concat();
+    let word: String = word.chars().take(30).collect();
+    let meant = nearest(&word, &known).filter(|meant| *meant != word);
+    suggested(tr!("“{word}” means nothing here, so it is ignored"), meant)
+}
+
+fn wrong_form(words: &[&str], example: &str) -> String {
+    let known = [&IN_MARKS[..], &ACTORS, Need::WORDS, Word::WORDS].concat();
+    let meant = words.iter().filter(|word| !known.contains(word)).find_map(|word| nearest(word, &known));
+    suggested(tr!("this comment is ignored: write it like “{}”", [PREFIX, example].concat()), meant)
+}
+
+fn label_of(text: &str) -> Option<Label> {
+    let text = text.trim();
+    let sign = [('✓', true), ('✕', false)].into_iter().find(|(sign, _)| text.starts_with(*sign));
+    let words = sign.map_or(text, |(sign, _)| text[sign.len_utf8()..].trim_start());
+    (!text.is_empty()).then(|| Label { sign: sign.map(|(_, is_yes)| is_yes), words: words.to_owned() })
+}
+
+/// A comment that begins with one of the [`FORMS`].
+fn form(first: &str, words: &[&str], label: Option<Label>) -> Option<Focus> {
+    let mark = match (first, words) {
+        ("group", _) => Mark::Group(group(words)?),
+        ("compare", [what @ .., one, other]) => {
+            let compared = match what {
+                ["last"] => Compared::Last,
+                ["term"] => Compared::Term,
+                ["entry", index] => Compared::Entry(index_of(index)?),
+                _ => return None,
+            };
+            Mark::Comparison(compared, [server(one)?, server(other)?])
+        }
+        ("value", [named @ .., key]) if server(key).is_none() => {
+            Mark::Value(servers(named)?, Key::new(key).ok()?)
+        }
+        ("ghost", [named @ .., "before"]) if !named.is_empty() => Mark::Deleted(servers(named)?),
+        ("ghost", [one, "log", terms @ ..]) if (1..=MAX_GHOST).contains(&terms.len()) => {
+            let terms = terms.iter().map(|term| index_of(term).map(Term));
+            Mark::Ghost(server(one)?, terms.collect::<Option<_>>()?)
+        }
+        ("sentence", [numbers @ .., "needs", need]) if !numbers.is_empty() => {
+            let numbers = numbers.iter().map(|number| number.parse().ok());
+            return Some(Focus::Sentences(numbers.collect::<Option<_>>()?, Need::named(need)?));
+        }
+        _ => return None,
+    };
+    Some(Focus::Mark(mark, label))
+}
+
+fn group(words: &[&str]) -> Option<Group> {
+    let (words, half) = match words {
+        [rest @ .., "old"] => (rest, Some(Half::Old)),
+        [rest @ .., "new"] => (rest, Some(Half::New)),
+        _ => (words, None),
+    };
+    let (words, of) = match words {
+        [rest @ .., "of", one] => (rest, Some(server(one)?)),
+        _ => (words, None),
+    };
+    let members = match words {
+        [] => return None,
+        ["voted", one] => Members::Voted(server(one)?),
+        ["side", one] => Members::Side(server(one)?),
+        ["reaches", one] => Members::Reached(server(one)?),
+        ["voters", one] => Members::Voters(server(one)?),
+        ["has", "entry", index] => Members::Holders(index_of(index)?, None),
+        ["has", "entry", index, "term", term] => {
+            Members::Holders(index_of(index)?, Some(Term(index_of(term)?)))
+        }
+        ["running"] => Members::Running,
+        named => Members::Named(servers(named)?),
+    };
+    Some(Group { members, of, half })
+}
+
+/// Indexes and terms begin at 1.
+fn index_of(word: &str) -> Option<u64> {
+    word.parse().ok().filter(|index| *index > 0)
+}
+
+fn server(word: &str) -> Option<Actor> {
+    match word {
+        "leader" => Some(Actor::Leader),
+        "candidate" => Some(Actor::Candidate),
+        _ => names::server(word).map(Actor::Server),
+    }
+}
+
+fn servers(words: &[&str]) -> Option<Vec<Actor>> {
+    words.iter().map(|word| server(word)).collect()
+}
+
+fn actor(word: &str) -> Option<Actor> {
+    server(word).or_else(|| names::client(word).map(Actor::Client))
+}
+
+fn targets_of(words: &[&str], problems: &mut Vec<String>) -> Vec<Target> {
+    if words.is_empty() {
+        problems.push(wrong_form(&[], "S3: Lies"));
+    }
+    let mut targets = Vec::new();
+    for word in words {
+        match target(word) {
+            Some(target) => targets.push(target),
+            None if let [b'S' | b'C', _, b'-', b'S' | b'C', _] = word.as_bytes() => {
+                problems.push(suggested(unknown(word, &[]), Some(&word.replace('-', "->"))));
+            }
+            None => problems.push(unknown(word, &[&["cluster"]])),
+        }
+    }
+    targets
+}
+
+fn target(word: &str) -> Option<Target> {
+    if word == "cluster" {
+        return Some(Target::Cluster);
+    }
+    if let Some((from, to)) = word.split_once("->") {
+        return Some(Target::Message(actor(from)?, actor(to)?));
+    }
+    let millis =
+        |text: &str| Some(Duration::from_millis(text.strip_suffix("ms")?.parse::<u32>().ok()?.into()));
+    let (min, max) = word.split_once("..").unwrap_or((word, word));
+    match (millis(min), millis(max)) {
+        (Some(min), Some(max)) if min <= max => Some(Target::Duration(Span { min, max })),
+        _ => actor(word).map(Target::One),
+    }
+}
+
+/// Names and keywords. A variable belongs to the servers before it, up to the last comma.
+fn subjects(words: &[&str], problems: &mut Vec<String>) -> Vec<Focus> {
+    let mut names = Names::default();
+    let mut keywords = Vec::new();
+    let mut key = None;
+    let mut owner = Owner::Unsaid;
+    let mut rest = words;
+    while let [word, after @ ..] = rest {
+        let (listed, length) = server_list(if *word == "for" { after } else { rest });
+        names.servers = names.servers.union(listed);
+        let mut taken = 1;
+        match *rest {
+            ["for", ..] if let Some(variable) = names.variables.last_mut() => {
+                variable.followers = listed;
+                taken += length;
+            }
+            _ if !listed.is_empty() && *word != "for" => (owner, taken) = (Owner::Servers(listed), length),
+            [",", ..] => owner = Owner::Unsaid,
+            ["leader", ..] => owner = Owner::Leader,
+            ["all", ..] => owner = Owner::All,
+            ["and", ..] => {}
+            ["steps", "down", ..] => {
+                keywords.push(Keyword::StepDown);
+                taken = 2;
+            }
+            _ => {
+                let length = names.take(rest, owner);
+                // `no-op` is both an entry and an option.
+                let keyword = Keyword::named(word).filter(|_| length <= 1);
+                keywords.extend(keyword);
+                taken = length.max(1);
+                match *word {
+                    _ if length > 0 || keyword.is_some() => {}
+                    "x" | "y" | "z" => key = Key::new(word).ok(),
+                    _ => problems.push(unknown(
+                        word,
+                        &[Keyword::WORDS, Variable::WORDS, &MESSAGES, &["entry", "entries", "shop"]],
+                    )),
+                }
+            }
+        }
+        rest = &rest[taken..];
+    }
+    let value =
+        key.map(|key| Focus::Mark(Mark::Value(names.servers.iter().map(Actor::Server).collect(), key), None));
+    [Focus::Subjects(names, keywords)].into_iter().chain(value).collect()
+}
+
+/// The servers of `S1 S2 and S3` at the beginning of some words, and the number of those words.
+fn server_list(words: &[&str]) -> (ServerSet, usize) {
+    let mut listed = ServerSet::EMPTY;
+    let mut length = 0;
+    for word in words {
+        match names::server(word) {
+            Some(server) => _ = listed.insert(server),
+            None if *word == "and" && length > 0 => {}
+            None => break,
+        }
+        length += 1;
+    }
+    (listed, length)
+}

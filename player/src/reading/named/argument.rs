@@ -1,0 +1,505 @@
+//! The marks of a step, which draw its argument: groups, a comparison, values or ghost rows. The author says which, and the run
+//! supplies every count and sign.
+
+use language::{lesson_line, tr, translated};
+use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
+use scenario::Symbol;
+use scenario::focus::{self, Actor, COUNT, Compared, Half, Keyword, Label, Mark, Members};
+use sim::{Host, Key, Moment, World};
+
+use super::Named;
+use super::step::step_reader;
+use crate::marks::Marks;
+use crate::names::{key_name, label};
+use crate::servers::{all_servers, halves, has_entry, membership, sides};
+use crate::{Player, text};
+
+/// More would be a tangle.
+const MAX_GROUPS: usize = 3;
+const MAX_GHOSTS: usize = 2;
+
+/// The marks of one step.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Argument {
+    /// The outlines around servers.
+    pub groups: Vec<Group>,
+    /// Two cells or two terms, with the sign between them.
+    pub comparison: Option<Comparison>,
+    /// The value of a key on each server.
+    pub values: Option<Values>,
+    /// The rows below the logs.
+    pub ghosts: Vec<Ghost>,
+}
+
+/// An outline around servers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Group {
+    /// The servers inside.
+    pub servers: ServerSet,
+    /// Whether it is a majority, if the label has a sign and no question is open.
+    pub is_majority: Option<bool>,
+    /// Its label, translated, and then a shorter form.
+    pub words: Vec<String>,
+    /// Its voters and all voters, for the dots. A joint configuration has two counts, and so no dots.
+    pub dots: Option<(u32, u32)>,
+    /// The entry that its servers have.
+    pub entry: Option<u64>,
+}
+
+/// Two things with the sign between them.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Comparison {
+    /// In the order of the comment.
+    pub sides: [Side; 2],
+    /// How the first relates to the second.
+    pub relation: Relation,
+    /// The author's words, translated.
+    pub label: Option<String>,
+}
+
+/// One side of a comparison.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Side {
+    /// Whose it is.
+    pub server: ServerId,
+    /// Its cell; `None` for the server's own term.
+    pub index: Option<u64>,
+    /// The term that gives it its color.
+    pub term: Term,
+    /// As in *term 2*.
+    pub words: String,
+}
+
+/// The sign of a comparison.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Relation {
+    /// One side is behind the other, or both are equal.
+    Ordered(std::cmp::Ordering),
+    /// Two entries don't match. Their order doesn't matter (§5.3).
+    Different,
+    /// A question is open.
+    Hidden,
+}
+
+/// The value of a key on each running server.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Values {
+    /// The key, translated.
+    pub key: String,
+    /// The servers that stand out.
+    pub named: ServerSet,
+    /// By server.
+    pub all: Vec<Value>,
+}
+
+/// The value on one server.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Value {
+    /// Whose it is.
+    pub server: ServerId,
+    /// As in *x = 2* or *seat: Ana*.
+    pub words: String,
+    /// Without the key.
+    pub short: String,
+}
+
+/// A log that no server has: one to reach, or entries that are gone.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Ghost {
+    /// The heading of its row, translated.
+    pub name: String,
+    /// The servers that it is about.
+    pub servers: ServerSet,
+    /// Whether its entries were deleted.
+    pub is_deleted: bool,
+    /// By index.
+    pub cells: Vec<GhostCell>,
+}
+
+/// An entry of a ghost row.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct GhostCell {
+    /// Its column.
+    pub index: u64,
+    /// Its term.
+    pub term: Term,
+    /// Its command, if it had one.
+    pub label: String,
+    /// Whether the server has this entry now.
+    pub is_matched: bool,
+}
+
+impl Player {
+    /// The marks of the current step. A reader who decides as a server sees none, because they are about the other servers, too.
+    pub fn argument(&self) -> Argument {
+        step_reader().map(|reader| (reader.argument)(self)).unwrap_or_default()
+    }
+
+    pub(super) fn work_out_argument(&self) -> Argument {
+        let mut argument = Argument::default();
+        let is_deciding = self.you().is_some() && self.waits_for_answer();
+        if self.current_line().is_none() || self.is_free() || is_deciding {
+            return argument;
+        }
+        let named = self.named();
+        for (mark, label) in &named.marks {
+            self.add_mark(&mut argument, mark, label.as_ref());
+        }
+        if named.marks.is_empty() {
+            self.add_implied_groups(&mut argument, &named);
+        }
+        if argument == Argument::default() {
+            self.add_news(&mut argument, &named);
+        }
+        argument.groups.truncate(MAX_GROUPS);
+        argument.ghosts.truncate(MAX_GHOSTS);
+        argument
+    }
+
+    fn add_mark(&self, argument: &mut Argument, mark: &Mark, label: Option<&Label>) {
+        let world = self.world();
+        let words = label.map(|label| lesson_line(&label.words));
+        match mark {
+            Mark::Group(group) => {
+                let has_sign = label.is_some_and(|label| label.sign.is_some());
+                argument.groups.extend(self.group(group, words.as_deref().unwrap_or(COUNT), has_sign));
+            }
+            Mark::Comparison(compared, [one, other]) => {
+                let both = one.host(world).zip(other.host(world));
+                argument.comparison = both.map(|(one, other)| self.compare(*compared, [one, other], words));
+            }
+            Mark::Value(named, key) => {
+                argument.values = Some(self.values(*key, Actor::servers(named, world)))
+            }
+            Mark::Ghost(actor, terms) => {
+                argument.ghosts.extend(actor.host(world).map(|host| target(host, terms, words)))
+            }
+            Mark::Deleted(actors) => {
+                let ever = Marks::since(&self.run, Moment { events: 0, ..self.run.moment() });
+                argument.ghosts.extend(self.deleted(Actor::servers(actors, world), ever, words));
+            }
+            _ => {}
+        }
+    }
+
+    /// The groups that a keyword or `show majorities` stands for.
+    fn add_implied_groups(&self, argument: &mut Argument, named: &Named) {
+        let world = self.world();
+        let mut add = |members, words: String, has_sign| {
+            argument.groups.extend(self.group(&focus::Group::new(members, None), &words, has_sign));
+        };
+        let counts_copies = [Keyword::Majority, Keyword::Committed, Keyword::Copies, Keyword::Stored]
+            .into_iter()
+            .any(|word| named.has(word));
+        if named.has(Keyword::Split) {
+            for first in sides(world).into_iter().filter_map(|side| side.iter().next()) {
+                add(Members::Side(Actor::Server(first)), COUNT.to_owned(), true);
+            }
+        } else if let Some(&(owners, index)) = named.entries.last().filter(|_| counts_copies) {
+            let owners = world.hosts().iter().filter(|host| owners.contains(host.id()));
+            let term = owners.filter_map(|host| host.log().term_at(LogIndex(index))).max();
+            add(Members::Holders(index, term), tr!("{} have entry {}", COUNT, index), false);
+        } else if self.shows(Symbol::Majorities) && self.is_at_step() {
+            let (term, index) = world.hosts().iter().map(|host| host.log().end()).max().unwrap_or_default();
+            add(Members::Holders(index.0, Some(term)), tr!("{} have entry {}", COUNT, index), false);
+            let candidates = world.hosts().iter().filter(|host| host.vote() == Some(host.id()));
+            if let Some(candidate) = candidates.max_by_key(|host| host.term()) {
+                add(Members::Voted(Actor::Server(candidate.id())), tr!("{} voted", COUNT), true);
+            }
+        }
+    }
+
+    /// What has happened since the previous step, if a mark draws it better than a label. A deletion is drawn even at a step with
+    /// a focus, because the logs can't show what is gone.
+    fn add_news(&self, argument: &mut Argument, named: &Named) {
+        let world = self.world();
+        let news = self.marks(&self.run);
+        if let Some(news) = news.filter(|_| self.has_taught_entries() || self.shows_logs()) {
+            argument.ghosts = self.deleted(all_servers(world), news, None);
+        }
+        let is_at_step = self.is_at_step() || self.turning_point().is_some();
+        if named.has_focus || !argument.ghosts.is_empty() || !is_at_step || !self.has_taught_entries() {
+            return;
+        }
+        let refused = news.and_then(|news| refused_for_log(news, world));
+        argument.comparison = refused.map(|both| self.compare(Compared::Last, both, None));
+        if refused.is_none() {
+            argument.groups = self.members();
+        }
+    }
+
+    /// The lists of voters, unless all servers are voters anyway.
+    fn members(&self) -> Vec<Group> {
+        let members = membership(self.world());
+        let list = |voters: ServerSet, words: String| Group {
+            servers: voters.intersection(all_servers(self.world())),
+            is_majority: None,
+            words: vec![words],
+            dots: None,
+            entry: None,
+        };
+        if members.is_joint() {
+            vec![list(members.outgoing, tr!("Old members")), list(members.voters, tr!("New members"))]
+        } else if members.voters.is_empty() || members.voters == all_servers(self.world()) {
+            Vec::new()
+        } else {
+            vec![list(members.voters, tr!("Members"))]
+        }
+    }
+
+    /// `words` may have [`COUNT`]. An open question hides the count and the sign.
+    fn group(&self, group: &focus::Group, words: &str, has_sign: bool) -> Option<Group> {
+        let count = group.count(self.world())?;
+        let is_hidden = self.waits_for_answer();
+        let is_counted = words.contains(COUNT);
+        let servers =
+            if is_counted || group.half == Some(Half::Old) { count.voters() } else { count.servers };
+        let dots = (count.voters().len(), count.among.voters.len());
+        let share = match halves(servers, count.among) {
+            Some(both) => text::halves(both).join(translated(", ")),
+            None => tr!("{} of {}", dots.0, dots.1),
+        };
+        let mut forms = match (is_counted, is_hidden) {
+            (false, _) => vec![words.to_owned()],
+            (true, false) => vec![words.replace(COUNT, &share), share],
+            (true, true) => {
+                vec![text::capitalize(words.replace(COUNT, "").trim_matches([' ', ':', ',', '：', '，']))]
+            }
+        };
+        forms.retain(|words| !words.is_empty());
+        forms.dedup();
+        (!servers.is_empty()).then(|| Group {
+            servers,
+            is_majority: (has_sign && !is_hidden).then(|| count.is_majority()),
+            words: forms,
+            dots: (is_counted && !is_hidden && !count.among.is_joint()).then_some(dots),
+            entry: if let Members::Holders(index, _) = group.members { Some(index) } else { None },
+        })
+    }
+
+    /// Of two last entries, the later term wins, and the length decides only between equal terms (§5.4.1).
+    fn compare(&self, compared: Compared, hosts: [&Host; 2], label: Option<String>) -> Comparison {
+        let [one, other] = hosts;
+        let of_term = |host: &Host, index, term: Term| Side {
+            server: host.id(),
+            index,
+            term,
+            words: tr!("term {term}"),
+        };
+        let (sides, relation) = match compared {
+            Compared::Entry(index) => {
+                let term_in = |host: &Host| host.log().term_at(LogIndex(index));
+                let side = |host| match term_in(host) {
+                    Some(term) => of_term(host, Some(index), term),
+                    None => Side { words: tr!("no entry"), ..of_term(host, Some(index), Term::ZERO) },
+                };
+                let is_same = term_in(one) == term_in(other);
+                (
+                    hosts.map(side),
+                    if is_same { Relation::Ordered(std::cmp::Ordering::Equal) } else { Relation::Different },
+                )
+            }
+            Compared::Last => {
+                let has_one_term = one.log().last_term() == other.log().last_term();
+                let side = |host: &Host| {
+                    let (term, index) = host.log().end();
+                    let side = of_term(host, Some(index.0.max(1)), term);
+                    match index {
+                        LogIndex::ZERO => Side { words: tr!("no entry"), ..side },
+                        _ if has_one_term => Side { words: tr!("entry {index}"), ..side },
+                        _ => side,
+                    }
+                };
+                (hosts.map(side), Relation::Ordered(one.log().end().cmp(&other.log().end())))
+            }
+            _ => (
+                hosts.map(|host| of_term(host, None, host.term())),
+                Relation::Ordered(one.term().cmp(&other.term())),
+            ),
+        };
+        Comparison {
+            sides,
+            relation: if self.waits_for_answer() { Relation::Hidden } else { relation },
+            label,
+        }
+    }
+
+    fn values(&self, key: Key, named: ServerSet) -> Values {
+        let names = self.names();
+        let is_hidden = self.hides_commits() && self.asks_about_now();
+        let name = key_name(key);
+        let value = |host: &Host| {
+            let (words, short) = match host.key_value().get(key) {
+                _ if is_hidden => (format!("{name} = ?"), "?".to_owned()),
+                Some(value) if let Some(short) = names.value(key, value) => (names.state(key, value), short),
+                Some(value) => (format!("{name} = {value}"), value.to_string()),
+                None => (tr!("no {}", name), "–".to_owned()),
+            };
+            Value { server: host.id(), words, short }
+        };
+        let running = self.world().hosts().iter().filter(|host| host.server().is_some());
+        let all = running.map(value).collect();
+        Values { key: name, named: if named.is_empty() { all_servers(self.world()) } else { named }, all }
+    }
+
+    /// Servers that have lost the same entries share a row.
+    fn deleted(&self, servers: ServerSet, news: Marks<'_>, words: Option<String>) -> Vec<Ghost> {
+        let cell = |entry: &Entry| GhostCell {
+            index: entry.index.0,
+            term: entry.term,
+            label: label(entry, None, self.names()),
+            is_matched: false,
+        };
+        let mut rows: Vec<Ghost> = Vec::new();
+        for host in self.world().hosts().iter().filter(|host| servers.contains(host.id())) {
+            let Some(deleted) = news.deleted(host) else { continue };
+            let cells: Vec<GhostCell> = deleted.entries.iter().map(cell).collect();
+            match rows.iter_mut().find(|row| row.cells == cells) {
+                Some(row) => _ = row.servers.insert(host.id()),
+                None => {
+                    let servers = ServerSet::from_iter([host.id()]);
+                    rows.push(Ghost { name: String::new(), servers, is_deleted: true, cells });
+                }
+            }
+        }
+        for row in &mut rows {
+            row.name = words.clone().unwrap_or_else(|| match row.servers.len() {
+                ..=2 => tr!("Deleted from {}", text::servers(row.servers)),
+                many => tr!("Deleted from {many} servers"),
+            });
+        }
+        rows
+    }
+}
+
+/// The log that a server is to reach.
+fn target(host: &Host, terms: &[Term], words: Option<String>) -> Ghost {
+    let cell = |(index, &term): (u64, &Term)| GhostCell {
+        index,
+        term,
+        label: String::new(),
+        is_matched: has_entry(host, (term, LogIndex(index))),
+    };
+    Ghost {
+        name: words.unwrap_or_else(|| tr!("Goal for {}", host.id())),
+        servers: ServerSet::from_iter([host.id()]),
+        is_deleted: false,
+        cells: (1..).zip(terms).map(cell).collect(),
+    }
+}
+
+/// A candidate and a server that has just refused it for its log, if that log is still behind and has lost the election.
+fn refused_for_log<'a>(news: Marks<'_>, world: &'a World) -> Option<[&'a Host; 2]> {
+    world.hosts().iter().find_map(|voter| {
+        let refusal = news.refusals(voter).into_iter().find(|refusal| {
+            matches!(refusal.reason, Reason::RefusedVote { because: Refusal::LogBehind { .. }, .. })
+        })?;
+        let candidate = world.host(refusal.asker)?;
+        (candidate.log().end() < voter.log().end() && candidate.leading().is_none())
+            .then_some([candidate, voter])
+    })
+}
+
+impl Argument {
+    /// The cells that it is about, each with the servers in whose logs it stands out.
+    pub fn cells(&self) -> Vec<(ServerSet, u64)> {
+        let of_groups = self.groups.iter().filter_map(|group| Some((group.servers, group.entry?)));
+        let sides = self.comparison.iter().flat_map(|comparison| &comparison.sides);
+        of_groups
+            .chain(sides.filter_map(|side| Some((ServerSet::from_iter([side.server]), side.index?))))
+            .collect()
+    }
+
+    /// The value beside a server.
+    pub fn value_of(&self, server: ServerId) -> Option<&Value> {
+        self.values.as_ref()?.all.iter().find(|value| value.server == server)
+    }
+
+    /// How many rows it adds to the table of logs.
+    pub fn rows_below_logs(&self) -> usize {
+        self.ghosts.len() + usize::from(self.compares_cells())
+    }
+
+    /// Whether it has a comparison of two cells, and not of two servers' terms.
+    pub fn compares_cells(&self) -> bool {
+        self.comparison.as_ref().is_some_and(|comparison| comparison.sides[0].index.is_some())
+    }
+
+    /// The servers that two groups share.
+    pub fn shared(&self) -> ServerSet {
+        match &self.groups[..] {
+            [one, other] => one.servers.intersection(other.servers),
+            _ => ServerSet::EMPTY,
+        }
+    }
+
+    /// All marks as sentences, for a reader who can't see them.
+    pub fn in_words(&self) -> String {
+        let mut sentences: Vec<String> = self.groups.iter().map(Group::in_words).collect();
+        if !self.shared().is_empty() {
+            sentences.push(tr!("{}: {}", tr!("In both"), text::servers(self.shared())));
+        }
+        sentences.extend(self.comparison.as_ref().map(Comparison::in_words));
+        let values = self.values.iter().flat_map(|values| &values.all);
+        sentences.extend(values.map(|value| tr!("{}: {}", value.server, value.words)));
+        sentences.extend(self.ghosts.iter().map(Ghost::in_words));
+        sentences.iter().map(|sentence| tr!("{}.", sentence)).collect::<Vec<_>>().join(language::gap())
+    }
+}
+
+impl Group {
+    fn in_words(&self) -> String {
+        let servers = text::servers(self.servers);
+        let group = self
+            .words
+            .first()
+            .map_or_else(|| tr!("A group: {servers}"), |words| tr!("{}: {}", servers, words));
+        match self.is_majority {
+            Some(true) => tr!("{group}, which is a majority"),
+            Some(false) => tr!("{group}, which is no majority"),
+            None => group,
+        }
+    }
+}
+
+impl Relation {
+    /// The sign between the two sides, or between them in reverse order.
+    pub fn sign(self, is_reversed: bool) -> &'static str {
+        match self {
+            Relation::Ordered(order) if order.is_eq() => "=",
+            Relation::Ordered(order) if order.is_lt() != is_reversed => "<",
+            Relation::Ordered(_) => ">",
+            Relation::Different => "≠",
+            Relation::Hidden => "?",
+        }
+    }
+}
+
+impl Comparison {
+    fn in_words(&self) -> String {
+        let [one, other] = self.sides.each_ref().map(|side| format!("{} ({})", side.server, side.words));
+        let sentence = match self.relation {
+            Relation::Ordered(order) if order.is_eq() => tr!("{one} is equal to {other}"),
+            Relation::Ordered(order) if order.is_lt() => tr!("{one} is behind {other}"),
+            Relation::Ordered(_) => tr!("{one} is ahead of {other}"),
+            Relation::Different => tr!("{one} differs from {other}"),
+            Relation::Hidden => tr!("Compare {one} with {other}"),
+        };
+        self.label.iter().fold(sentence, |sentence, label| tr!("{}: {}", sentence, label))
+    }
+}
+
+impl Ghost {
+    fn in_words(&self) -> String {
+        let cell = |GhostCell { index, term, label, is_matched }: &GhostCell| {
+            let mut parts = vec![tr!("entry {index}"), tr!("term {term}")];
+            parts.extend((!label.is_empty()).then(|| label.clone()));
+            let servers = text::servers(self.servers);
+            if !self.is_deleted {
+                parts.push(if *is_matched { tr!("{servers} has it") } else { tr!("{servers} lacks it") });
+            }
+            parts.join(translated(", "))
+        };
+        tr!("{}: {}", self.name, self.cells.iter().map(cell).collect::<Vec<_>>().join(translated("; ")))
+    }
+}

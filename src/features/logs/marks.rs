@@ -1,0 +1,110 @@
+//! The marks of a step that stand below the logs: ghost rows, and the comparison of two cells.
+
+use player::argument::{Argument, Comparison, Ghost, Side};
+
+use super::columns::{Column, width_of};
+use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
+use crate::ui::style;
+
+/// The table that the marks are drawn in.
+#[derive(Clone, Copy)]
+pub(super) struct Grid<'a> {
+    pub(super) columns: &'a [Column],
+    /// The servers that have a row, and those that have a line of pointers below it.
+    pub(super) servers: ServerSet,
+    pub(super) pointed: ServerSet,
+    /// Beginners don't know terms yet.
+    pub(super) has_terms: bool,
+}
+
+/// The heights of the marks, in the lines of the table's foot.
+pub(super) const GHOST_LINES: usize = 2;
+const COMPARISON_LINES: usize = 3;
+
+pub(super) fn lines(argument: &Argument) -> usize {
+    GHOST_LINES * argument.ghosts.len() + COMPARISON_LINES * usize::from(argument.compares_cells())
+}
+
+/// The foot of the table, if the step has such marks. Screen readers get them in words from the stage.
+pub(super) fn foot(argument: &Argument, grid: Grid<'_>) -> Option<Html> {
+    let comparison = argument.comparison.as_ref().and_then(|comparison| comparison_row(comparison, grid));
+    (argument.rows_below_logs() > 0).then(|| {
+        html! { <tfoot class="marks" aria-hidden="true">{ comparison }{ for argument.ghosts.iter().map(|ghost| ghost_row(ghost, grid)) }</tfoot> }
+    })
+}
+
+fn ghost_row(ghost: &Ghost, grid: Grid<'_>) -> Html {
+    let cell = |column: &Column| {
+        let Some(cell) = ghost.cells.iter().rfind(|cell| column.has(cell.index)) else {
+            return html! { <td /> };
+        };
+        let term = if column.width() > 1 { tr!("term {}", cell.term) } else { cell.term.to_string() };
+        let has_label = column.is_wide && !cell.label.is_empty();
+        let tick = cell.is_matched.then(|| html! { <em>{ "✓" }</em> });
+        html! {
+            <td class={classes!("ghost-cell", column.class(), term_class(cell.term))}>
+                <div>{ tick }if has_label { <b>{ &cell.label }</b> }if grid.has_terms { <span>{ term }</span> }</div>
+            </td>
+        }
+    };
+    html! {
+        <tr class={classes!("ghost", ghost.is_deleted.then_some("deleted"))}>
+            <th><span>{ &ghost.name }</span></th>{ for grid.columns.iter().map(cell) }<td />
+        </tr>
+    }
+}
+
+/// A bracket hangs from the outer edges of the two cells, and the two sides stand on it.
+fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
+    let place_of = |side: &Side| {
+        grid.columns.iter().position(|column| side.index.is_some_and(|index| column.has(index)))
+    };
+    let [first, second] = &comparison.sides;
+    let is_reversed = (place_of(second)?, second.server) < (place_of(first)?, first.server);
+    let [left, right] = if is_reversed { [second, first] } else { [first, second] };
+    let (from, to) = (place_of(left)?, place_of(right)?);
+    let wire = |class: &'static str, side: &Side| {
+        let rows = grid.servers.iter().filter(|server| *server > side.server).count();
+        let pointers = grid.pointed.iter().filter(|server| *server >= side.server).count();
+        styled(class, format!("--rows-below:{rows};--pointers-below:{pointers}"))
+    };
+    let piece = |(place, column): (usize, &Column)| {
+        html! {
+            <span class={column.class()}>
+                if (from..=to).contains(&place) { <s class="across" /> }
+                if place == from { { wire("left", left) } }
+                if place == to { { wire("right", right) } }
+            </span>
+        }
+    };
+    // The room on both sides is in proportion, so the plate never leaves the table, and always touches the bracket.
+    let bracket = width_of(&grid.columns[from..=to]);
+    let [before, after] = [&grid.columns[..from], &grid.columns[to + 1..]]
+        .map(|columns| styled("room", format!("--room:{}", 2 * width_of(columns) + bracket)));
+    let side =
+        |side: &Side| html! { <b class={term_class(side.term)}>{ side.server }{ " " }{ &side.words }</b> };
+    Some(html! {
+        <tr class="comparison">
+            <td />
+            <td colspan={grid.columns.len().to_string()}>
+                <div class="tips">{ for grid.columns.iter().enumerate().map(piece) }</div>
+                <p>
+                    { before }
+                    <span>
+                        { side(left) }<em>{ comparison.relation.sign(is_reversed) }</em>{ side(right) }
+                        if let Some(label) = &comparison.label { <small>{ label }</small> }
+                    </span>
+                    { after }
+                </p>
+            </td>
+            <td />
+        </tr>
+    })
+}
+
+/// An empty element with custom properties. A prerendered one gets them from `xtask/site/places.mjs`.
+fn styled(class: &'static str, properties: String) -> Html {
+    let prerendered = (!cfg!(target_arch = "wasm32")).then(|| properties.clone());
+    html! { <s {class} ~style={style(properties)} data-style={prerendered} /> }
+}

@@ -1,0 +1,87 @@
+//! Groups of servers, each with an outline and a label that counts them.
+
+use player::argument::{Argument, Group};
+use raft::Term;
+
+use super::DrawnMarks;
+use super::outline::{self, Outline};
+use crate::features::prelude::*;
+use crate::features::stage::geometry::{Plate, Shape, Space};
+use crate::features::stage::label::{Counter, Tone, most_at_a_step};
+use crate::ui::point::{Rect, Vector, px, translate, vector};
+
+pub(super) fn draw(argument: &Argument, space: &mut Space) -> DrawnMarks {
+    let layout = space.layout;
+    let shared = argument.shared().intersection(layout.servers);
+    let (mut outlines, mut labels) = (Vec::new(), Vec::new());
+    for (rank, group) in argument.groups.iter().enumerate() {
+        let servers = group.servers.intersection(layout.servers);
+        let outline = outline::around(servers, rank, layout);
+        let tone = Tone::of(group.is_majority);
+        let own = Some(servers.difference(shared)).filter(|own| !own.is_empty()).unwrap_or(servers);
+        labels.extend(label(group, tone, &outline, own, space));
+        outlines.push(html! { <path class={classes!("group", tone.class())} d={outline.path} /> });
+    }
+    // One list may contain the other. Then the shared servers are no point of their own.
+    let overlap =
+        argument.groups.iter().all(|group| group.servers != shared).then_some(shared).unwrap_or_default();
+    for at in overlap.iter().map(|server| layout.position(server)) {
+        outlines.push(html! { <circle class="in-both" cx={px(at.x)} cy={px(at.y)} r={px(layout.shape.radii().halo - 1.0)} /> });
+    }
+    if labels.len() < most_at_a_step(layout) {
+        let plate = Plate::line(tr!("In both"), layout);
+        let at = overlap.iter().find_map(|server| space.beside(server, plate.size));
+        labels.extend(at.map(|at| plate.label("tag", at)));
+    }
+    DrawnMarks {
+        labels: labels.len(),
+        hides_idle_links: !shared.is_empty(),
+        below: outlines.into_iter().collect(),
+        above: labels.into_iter().collect(),
+    }
+}
+
+/// The longest form of a group's label that finds room: on its outline, or else beside one of the servers that are its `own`.
+fn label(group: &Group, tone: Tone, outline: &Outline, own: ServerSet, space: &mut Space) -> Option<Html> {
+    let layout = space.layout;
+    let em = layout.font_size;
+    let counter = group.dots.map(|(count, total)| Counter { term: Term::ZERO, count, total });
+    let with_dots = |words: &String| Some(Plate::line(words, layout).indented(counter?.width(em)));
+    let with_sign = |words: &String| Plate::line([tone.sign(), words].concat(), layout);
+    let mut plates =
+        group.words.iter().flat_map(|words| with_dots(words).into_iter().chain([with_sign(words)]));
+    let (plate, at) = plates.find_map(|plate| {
+        let at = space.place(&places(plate.size, outline, own, space))?;
+        Some((plate, at))
+    })?;
+    let dots = counter.filter(|_| plate.indent > 0.0).map(|counter| counter.draw(-plate.size.x / 2.0, em));
+    Some(
+        html! { <g class={classes!("plate", "tag", "of-group", tone.class())} transform={translate(at)}>{ plate.draw() }{ dots }</g> },
+    )
+}
+
+fn places(size: Vector, outline: &Outline, own: ServerSet, space: &Space) -> Vec<Rect> {
+    let layout = space.layout;
+    let inside = layout.view.inflated(-1.0);
+    if layout.shape == Shape::Column {
+        // The label hangs on a corner at the right, or else it stands in a row or between two.
+        let on_corner = |&(corner, outward): &(Vector, Vector)| {
+            [0.0, 0.25]
+                .map(|shift| Rect::new(corner - vector(size.x / 2.0, 0.0) + outward * (shift * size.y), size))
+        };
+        let in_rows = own.iter().flat_map(|server| layout.places_in_row(server, size));
+        return outline.rim.iter().flat_map(on_corner).chain(in_rows).collect();
+    }
+    let on_rim = |&(point, outward): &(Vector, Vector)| {
+        let reach = (outward.x * size.x).abs() + (outward.y * size.y).abs();
+        [0.2, 0.42].map(|part| Rect::new(point + outward * (part * reach), size).moved_into(inside))
+    };
+    let beside = own.iter().flat_map(|server| {
+        let is_near =
+            move |area: Rect| area.distance(layout.position(server)) <= layout.shape.shore() + Space::BESIDE;
+        space.around(server, size, 1.0, &is_near)
+    });
+    let (clear, crossing): (Vec<_>, Vec<_>) =
+        outline.rim.iter().flat_map(on_rim).chain(beside).partition(|area| space.is_off_lines(*area));
+    [clear, crossing].concat()
+}

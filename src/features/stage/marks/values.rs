@@ -1,0 +1,63 @@
+//! The value of a key, large beside each server.
+
+use player::argument::{Value, Values};
+
+use crate::features::prelude::*;
+use crate::features::stage::geometry::{Plate, Space, Trajectory};
+use crate::ui::point::{Rect, Vector, px, translate, vector};
+
+/// The sizes that are tried, as multiples of the usual letters.
+const SIZES: [f64; 3] = [1.75, 1.35, 1.0];
+/// Between a server and its value.
+const CABLE: f64 = 12.0;
+
+/// The lines to the servers, and the plates. All have the largest size at which each finds room.
+pub(super) fn draw(values: &Values, space: &mut Space, player: &Player) -> (Html, Html) {
+    // In a lecture hall, nothing is larger than the question.
+    let sizes = if player.is_presenting && player.waits_for_answer() { &SIZES[2..] } else { &SIZES[..] };
+    let attempts = sizes.iter().map(|size| (*size, false)).chain([(1.0, true)]);
+    let mut best = None;
+    for (size, is_short) in attempts {
+        let font_size = size * space.layout.font_size;
+        let mut room = space.clone();
+        let placed: Vec<_> =
+            values.all.iter().filter_map(|value| place(value, is_short, font_size, &mut room)).collect();
+        let is_complete = placed.len() == values.all.len();
+        best = Some((font_size, placed, room));
+        if is_complete {
+            break;
+        }
+    }
+    let Some((font_size, placed, room)) = best else { return Default::default() };
+    *space = room;
+    let named = |server| values.named.contains(server).then_some("named");
+    let cable = |(server, _, at): &(ServerId, Plate, Vector)| {
+        let way = Trajectory::between(space.layout.position(*server), *at, 0.0);
+        html! { <path class={classes!("of-value", named(*server))} d={way.path()} /> }
+    };
+    let plate = |(server, plate, at): &(ServerId, Plate, Vector)| {
+        html! { <g class={classes!("plate", "large-value", named(*server))} transform={translate(*at)}>{ plate.draw() }</g> }
+    };
+    (
+        html! { <g>{ for placed.iter().map(cable) }</g> },
+        html! { <g font-size={px(font_size)}>{ for placed.iter().map(plate) }</g> },
+    )
+}
+
+fn place(
+    value: &Value,
+    is_short: bool,
+    font_size: f64,
+    space: &mut Space,
+) -> Option<(ServerId, Plate, Vector)> {
+    let layout = space.layout;
+    let words = if is_short { &value.short } else { &value.words };
+    let plate = Plate::sized(words, font_size);
+    let center = layout.position(value.server);
+    // It stands outside the ring. At the top, that is at the left, because the clients are at the right.
+    let side = if center.x > 1.0 { 1.0 } else { -1.0 };
+    let aside = vector(side * (layout.shape.clearance() + CABLE + plate.size.x / 2.0), 0.0);
+    let level = layout.shape.is_ring().then(|| Rect::new(center + aside, plate.size));
+    let at = space.place(level.as_slice()).or_else(|| space.beside(value.server, plate.size))?;
+    Some((value.server, plate, at))
+}
