@@ -116,6 +116,19 @@ fn a_run_names_what_was_not_checked_beside_its_result() {
 }
 
 #[test]
+fn a_mistake_in_a_focus_comment_is_a_warning_and_the_scenario_passes() {
+    let text = "servers 3\nsay Look.\n# focus S2 refuses\n# focus S7: Lies";
+    let (status, output, ..) = run_lab("run -", text);
+    assert_eq!(status, run_lab("run -", "servers 3\nsay Look.").0);
+    assert!(output.contains(
+        "standard input:3: warning: “refuses” means nothing here, so it is ignored; did you mean “refuse”?"
+    ));
+    let report = object(&run_lab("run --json -", text).1);
+    assert_eq!(report["passed"], true);
+    assert_eq!(report["warnings"][1], json!({ "line": 4, "message": "there is no S7 at this step" }));
+}
+
+#[test]
 fn contradictory_logs_are_a_warning_not_a_violation() {
     let warning = "S1 and S2 can't both have these logs: they share entry 3 of term 3, but entry 2 differs \
                    (Log Matching, §5.3). Entries up to 3 are not checked";

@@ -85,6 +85,7 @@ impl Checker<'_> {
             }
             for step in steps.into_iter().filter(|step| Some(*step) != skipped) {
                 self.check_step(step, now, &mut promises);
+                seen.last_index = seen.last_index.max(self.length_of_ghost(step));
             }
             self.events += 1;
             has_ended || self.events > MAX_EVENTS
@@ -108,6 +109,15 @@ impl Checker<'_> {
                 None => promises.extend(promises_of(focus, run.world()).into_iter().map(|one| (*line, one))),
             }
         }
+    }
+
+    /// A step may name the entries of the log that its ghost row shows.
+    fn length_of_ghost(&self, step: u32) -> u64 {
+        let length = |comment: &Comment| match &comment.focus {
+            Focus::Mark(Mark::Ghost(_, terms), _) => terms.len() as u64,
+            _ => 0,
+        };
+        self.comments.of_step(step).map(length).max().unwrap_or(0)
     }
 
     fn redeem(&mut self, promises: Vec<(u32, Promise)>, seen: &Seen) {
@@ -209,7 +219,7 @@ fn promises_of(focus: &Focus, world: &World) -> Vec<Promise> {
         _ => None,
     };
     match focus {
-        Focus::Subjects(names, _) => names.entries.iter().copied().map(Promise::Entry).collect(),
+        Focus::Subjects(names, _) => names.entries.iter().map(|(_, index)| Promise::Entry(*index)).collect(),
         Focus::Label(targets, _) => targets.iter().filter_map(message).collect(),
         _ => Vec::new(),
     }

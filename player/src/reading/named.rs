@@ -8,7 +8,7 @@ pub(super) mod pointers;
 pub(super) mod step;
 
 use raft::{ClientId, ServerSet};
-use scenario::focus::{self, Actor, Comment, Focus, Keyword, Label, Mark, Names, Variable};
+use scenario::focus::{self, Actor, Comment, Focus, Keyword, Label, Mark, Names, Owner, Variable};
 use sim::{Endpoint, Span, World};
 
 use crate::servers::all_servers;
@@ -118,7 +118,13 @@ impl Named {
         for names in texts {
             let own = names.servers.intersection(all);
             let holders = [own, nearby].into_iter().find(|servers| !servers.is_empty()).unwrap_or(all);
-            self.entries.extend(names.entries.iter().map(|index| (holders, *index)));
+            let holders_of = |owner| match owner {
+                Owner::Servers(servers) => servers,
+                Owner::Leader => world.leader().into_iter().collect(),
+                Owner::All => all,
+                _ => holders,
+            };
+            self.entries.extend(names.entries.iter().map(|(owner, index)| (holders_of(*owner), *index)));
             self.variables.extend(names.variables.iter().map(|variable| NamedIndex::new(*variable, nearby)));
             self.commands.extend_from_slice(&names.commands);
             self.messages.extend(&names.messages);

@@ -27,7 +27,13 @@ pub(super) fn cells(named: &Named, argument: &Argument, player: &Player) -> Vec<
 
 /// The indexes of those cells in one log.
 pub(super) fn in_log(cells: &[(ServerSet, u64)], server: ServerId) -> Vec<u64> {
-    cells.iter().filter(|(servers, _)| servers.contains(server)).map(|(_, index)| *index).collect()
+    let mut indexes = Vec::new();
+    for (_, index) in cells.iter().filter(|(servers, _)| servers.contains(server)) {
+        if !indexes.contains(index) {
+            indexes.push(*index);
+        }
+    }
+    indexes
 }
 
 /// The last index that a ghost row needs a column for.

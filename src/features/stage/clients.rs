@@ -77,12 +77,24 @@ fn named(names: Names<'_>) -> impl Iterator<Item = ClientId> {
 /// The server that has sold a client its ticket. A client has one from an answer that the scenario has named, until another write of
 /// that client succeeds.
 pub(super) fn seller(client: ClientId, run: &Experiment) -> Option<ServerId> {
+    let own = || run.chronicle().receipts().filter(|receipt| receipt.client == client);
+    // A client whose write got no answer can learn from a read that it has succeeded.
+    let confirms_own_write = |answer: sim::Answer| {
+        own().any(|write| match write.operation {
+            sim::Operation::Set { value, .. } | sim::Operation::Swap { value, .. } => {
+                write.answer.is_none() && answer == sim::Answer::Done { value: Some(value) }
+            }
+            _ => false,
+        })
+    };
     let success = |receipt: &Receipt| {
-        let (_, answer) =
-            receipt.answer.filter(|_| receipt.client == client && !receipt.operation.is_read())?;
+        let (_, answer) = receipt.answer?;
+        if receipt.operation.is_read() && !confirms_own_write(answer) {
+            return None;
+        }
         (!is_refused(receipt.operation, answer)).then_some((receipt.server, answer))
     };
-    let (server, answer) = run.chronicle().receipts().rev().find_map(success)?;
+    let (server, answer) = own().rev().find_map(success)?;
     Names(run.scenario()).answer(answer).map(|_| server)
 }
 

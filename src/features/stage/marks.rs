@@ -6,6 +6,8 @@ mod outline;
 mod terms;
 mod values;
 
+use player::{Callout, Target};
+
 use super::geometry::Space;
 use super::inputs::{Contents, StageInputs};
 use crate::features::prelude::*;
@@ -25,7 +27,9 @@ pub(super) struct DrawnMarks {
 /// Draws the marks, and keeps later labels off them.
 pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> DrawnMarks {
     let argument = inputs.argument();
-    let groups = groups::draw(&argument, space);
+    let is_on_stage = |callout: &&Callout| matches!(callout.target, Target::One(_) | Target::Message { .. });
+    let written = inputs.player.named().callouts.iter().filter(is_on_stage).count();
+    let groups = groups::draw(&argument, written, space);
     let terms = argument.comparison.as_ref().and_then(|comparison| terms::draw(comparison, space));
     let (lines, terms) = terms.unwrap_or_default();
     // Beginners see the values at the servers anyway, and in rows they stand at the end of each log.

@@ -58,8 +58,8 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     html! {
         <g class={classes!("shop", state)} role="img" aria-label={in_words}>
             { seat(&shop) }
-            { for parts }
-            { (sold > 1).then(|| warning(seat_area, space)).flatten() }
+            <g>{ for parts }</g>
+            <g>{ (sold > 1).then(|| warning(seat_area, space)).flatten() }</g>
         </g>
     }
 }

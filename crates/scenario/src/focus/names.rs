@@ -10,8 +10,8 @@ use super::Variable;
 pub struct Names {
     /// The servers, as in *S7*.
     pub servers: ServerSet,
-    /// The indexes, as in *entry 10* or *entries 2 to 4*.
-    pub entries: Vec<u64>,
+    /// The indexes, as in *entry 10* or *entries 2 to 4*. In a comment, they belong to the servers before them.
+    pub entries: Vec<(Owner, u64)>,
     /// The clients, as in *client 2* or *C2*.
     pub clients: Vec<ClientId>,
     /// The variables of the paper.
@@ -34,7 +34,7 @@ pub struct NamedVariable {
     pub followers: ServerSet,
 }
 
-/// Whose variable is meant.
+/// Whose variable or entry is meant.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]
 pub enum Owner {
@@ -77,6 +77,8 @@ impl Names {
             owner = server(rest[0]).map_or(Owner::Unsaid, |id| Owner::Servers(ServerSet::from_iter([id])));
             rest = &rest[taken.max(1)..];
         }
+        // “S1's entry 2 differs from S3's” is about both logs.
+        names.entries.iter_mut().for_each(|(owner, _)| *owner = Owner::Unsaid);
         names
     }
 
@@ -90,10 +92,10 @@ impl Names {
                 return 2;
             }
             ["entry" | "Entry", index, ..] if let Ok(index) = index.parse() => {
-                self.entries.push(index);
+                self.entries.push((owner, index));
                 return 2;
             }
-            ["entries" | "Entries", ref rest @ ..] => return self.take_indexes(rest),
+            ["entries" | "Entries", ref rest @ ..] => return self.take_indexes(rest, owner),
             [word, ..] if let Some(variable) = Variable::named(word) => {
                 self.variables.push(NamedVariable { variable, owner, followers: ServerSet::EMPTY });
             }
@@ -112,7 +114,7 @@ impl Names {
     }
 
     /// Adds the indexes of *2, 3 and 5* or *2 to 4*. Returns the number of words, with the *entries* before them.
-    fn take_indexes(&mut self, words: &[&str]) -> usize {
+    fn take_indexes(&mut self, words: &[&str], owner: Owner) -> usize {
         let mut taken = 0;
         loop {
             let (first, last, length) = match words[taken..] {
@@ -125,7 +127,7 @@ impl Names {
                 }
                 _ => return taken + usize::from(taken > 0),
             };
-            self.entries.extend((first..=last).take(MAX_RANGE));
+            self.entries.extend((first..=last).take(MAX_RANGE).map(|index| (owner, index)));
             taken += length;
         }
     }

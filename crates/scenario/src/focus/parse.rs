@@ -232,7 +232,7 @@ fn target(word: &str) -> Option<Target> {
     }
 }
 
-/// Names and keywords. A variable belongs to the servers before it, up to the last comma.
+/// Names and keywords. A variable or an entry belongs to the servers before it, up to the last comma.
 fn subjects(words: &[&str], problems: &mut Vec<String>) -> Vec<Focus> {
     let mut names = Names::default();
     let mut keywords = Vec::new();

@@ -30,7 +30,8 @@ fn a_sentence_names_servers_and_entries_in_any_language() {
     ];
     for (text, servers, entries) in cases {
         let names = Names::in_sentence(text);
-        assert_eq!((names.servers, &names.entries[..]), (set(servers), entries), "{text}");
+        let indexes: Vec<u64> = names.entries.iter().map(|(_, index)| *index).collect();
+        assert_eq!((names.servers, &indexes[..]), (set(servers), entries), "{text}");
     }
 }
 
@@ -85,6 +86,15 @@ fn a_variable_belongs_to_the_servers_before_it_in_its_clause() {
     let variables: Vec<_> = names.variables.iter().map(|named| (named.owner, named.followers)).collect();
     assert_eq!(variables, [(Owner::Servers(set(&[1])), set(&[2, 3])), (Owner::Unsaid, ServerSet::EMPTY)]);
     assert_eq!((names.servers, keywords), (set(&[1, 2, 3]), vec![Keyword::StepDown]));
+}
+
+#[test]
+fn an_entry_belongs_to_the_servers_before_it_in_its_clause() {
+    let Focus::Subjects(names, _) = focus("S1 entry 4, S2 S3 entries 1, 2, entry 5") else {
+        panic!("it has no colon")
+    };
+    let [one, two] = [&[1][..], &[2, 3]].map(|servers| Owner::Servers(set(servers)));
+    assert_eq!(names.entries, [(one, 4), (two, 1), (two, 2), (Owner::Unsaid, 5)]);
 }
 
 #[test]

@@ -214,11 +214,17 @@ impl Player {
     fn add_news(&self, argument: &mut Argument, named: &Named) {
         let world = self.world();
         let news = self.marks(&self.run);
-        if let Some(news) = news.filter(|_| self.has_taught_entries() || self.shows_logs()) {
+        // The news begin at the last sentence or question of an earlier moment, so the step before may have had the same ones.
+        let is_told = named.has_focus && (self.follows_verdict() || self.follows_sentence_here());
+        if let Some(news) = news.filter(|_| !is_told && (self.has_taught_entries() || self.shows_logs())) {
             argument.ghosts = self.deleted(all_servers(world), news, None);
         }
         let is_at_step = self.is_at_step() || self.turning_point().is_some();
-        if named.has_focus || !argument.ghosts.is_empty() || !is_at_step || !self.has_taught_entries() {
+        if !named.leaves_choice_to_run()
+            || !argument.ghosts.is_empty()
+            || !is_at_step
+            || !self.has_taught_entries()
+        {
             return;
         }
         let refused = news.and_then(|news| refused_for_log(news, world));
@@ -333,7 +339,7 @@ impl Player {
                 _ if is_hidden => (format!("{name} = ?"), "?".to_owned()),
                 Some(value) if let Some(short) = names.value(key, value) => (names.state(key, value), short),
                 Some(value) => (format!("{name} = {value}"), value.to_string()),
-                None => (tr!("no {}", name), "–".to_owned()),
+                None => (tr!("no {}", name), tr!("none")),
             };
             Value { server: host.id(), words, short }
         };

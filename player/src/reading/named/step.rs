@@ -192,6 +192,14 @@ impl Player {
         is_here && before.and_then(|index| self.stops().nth(index)).is_some_and(is_sentence)
     }
 
+    /// Whether the stop before the current one was the verdict of a question, at an earlier moment.
+    pub(super) fn follows_verdict(&self) -> bool {
+        let before = self.current_stop().and_then(|index| index.checked_sub(1));
+        let is_verdict = |line: &Line| matches!(line.statement, Statement::Quiz(QuizLine::Decide(_)));
+        before < self.first_stop_here()
+            && before.and_then(|index| self.stops().nth(index)).is_some_and(is_verdict)
+    }
+
     /// The servers that the `expect` lines after a step are about; none if one of them is about a group.
     fn expected_of(&self, step: u32) -> ServerSet {
         const GROUPS: [&str; 8] =

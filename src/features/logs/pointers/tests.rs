@@ -71,11 +71,11 @@ fn a_variable_points_into_the_log_of_the_server_that_the_sentence_means() {
 fn servers_that_agree_share_a_pointer_and_a_crash_erases_commit_index() {
     let agreed = format!("{AHEAD}; heal; until all commit 2");
     assert_eq!(
-        pointed(&at_end(&format!("{agreed}; say Each server's commitIndex is 2."))),
+        pointed(&at_end(&format!("{agreed}; say Everywhere, commitIndex is 2."))),
         ["S3: every server's commitIndex 2"]
     );
     assert_eq!(
-        pointed(&at_end(&format!("{agreed}; crash S2; say S2 had a commitIndex."))),
+        pointed(&at_end(&format!("{agreed}; crash S2; say S2's commitIndex is gone."))),
         ["S2: commitIndex is lost"]
     );
 }
@@ -198,7 +198,7 @@ fn pointers_get_their_height_from_the_frame() {
     let lines = |sentence| logs::foot_lines(&at_end(&format!("{AHEAD}; say {sentence}")).view_context());
     assert!(
         lines("Look.") < lines("S2's commitIndex.")
-            && lines("S2's commitIndex.") < lines("S1's and S2's commitIndex.")
+            && lines("S2's commitIndex.") < lines("S1's commitIndex, and S2's commitIndex.")
     );
 }
 

@@ -1,6 +1,7 @@
 //! A figure shows its author's run, and nothing that they have written is lost.
 
 mod asking;
+mod of_authors;
 mod of_lessons;
 mod points;
 

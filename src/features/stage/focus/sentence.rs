@@ -58,7 +58,7 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     }
     if let Some(marks) = news_at_step(inputs) {
         for host in world.hosts().iter().filter(|host| marks.has_stepped_down(host)) {
-            add(Shown::Usually(Keyword::StepDown), Some(replies::step_down(host.id())));
+            add(if_news(Keyword::StepDown, inputs), Some(replies::step_down(host.id())));
         }
     }
     if clients::announces_request(named, inputs.player) {
@@ -81,12 +81,18 @@ fn news_at_step(inputs: StageInputs<'_>) -> Option<Marks<'_>> {
     inputs.marks().filter(|_| is_at_step(inputs))
 }
 
+/// What comes before the first step has only set the scene, so that step has to ask for it.
+fn if_news(keyword: Keyword, inputs: StageInputs<'_>) -> Shown {
+    let has_step_before = inputs.step_before.or(inputs.player.step_before(inputs.run)).is_some();
+    if has_step_before { Shown::Usually(keyword) } else { Shown::OnlyIf(keyword) }
+}
+
 fn is_at_step(inputs: StageInputs<'_>) -> bool {
     inputs.is_figure_step || inputs.player.is_at_step() || inputs.player.turning_point().is_some()
 }
 
 fn happened(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
-    use Shown::{OnlyIf, Usually};
+    use Shown::Usually;
     let (player, world) = (inputs.player, inputs.run.world());
     let mut all = Vec::new();
     let mut add =
@@ -99,22 +105,22 @@ fn happened(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
         !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
     });
-    // What comes before the first step has only set the scene.
-    let has_step_before = inputs.step_before.or(player.step_before(inputs.run)).is_some();
-    let shown = |keyword, is_news| if is_news { Usually(keyword) } else { OnlyIf(keyword) };
     let is_now = answered.is_some_and(|receipt| receipt.changed == inputs.run.moment());
     let answer = answered.and_then(|receipt| messages::answer(receipt, inputs.run));
-    add(shown(Keyword::Answer, is_now || has_step_before), Vec::from_iter(answer));
+    add(
+        if is_now { Usually(Keyword::Answer) } else { if_news(Keyword::Answer, inputs) },
+        Vec::from_iter(answer),
+    );
     add(Usually(Keyword::Send), replies::confirmations(marks, named, inputs));
     if player.has_taught_entries() {
         let copies = world.hosts().iter().filter_map(|host| replies::copy(host, marks, world));
-        add(shown(Keyword::Send, has_step_before), copies.collect());
+        add(if_news(Keyword::Send, inputs), copies.collect());
     }
     all
 }
 
 fn last(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
-    use Shown::{OnlyIf, Usually};
+    use Shown::OnlyIf;
     let player = inputs.player;
     let world = inputs.run.world();
     let mut all = Vec::new();
@@ -122,7 +128,7 @@ fn last(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     if let Some(marks) = news_at_step(inputs) {
         for host in world.hosts() {
             let restart = marks.has_restarted(host).then(|| tag(host, Tone::Neutral, &tr!("restarted")));
-            add(Usually(Keyword::Restart), restart.filter(|_| player.turning_point().is_none()));
+            add(if_news(Keyword::Restart, inputs), restart.filter(|_| player.turning_point().is_none()));
             let redirect =
                 marks.has_redirected(host).then(|| tag(host, Tone::Neutral, &tr!("redirected client")));
             add(OnlyIf(Keyword::Redirect), redirect);

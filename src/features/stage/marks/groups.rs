@@ -10,17 +10,31 @@ use crate::features::stage::geometry::{Plate, Shape, Space};
 use crate::features::stage::label::{Counter, Tone, most_at_a_step};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-pub(super) fn draw(argument: &Argument, space: &mut Space) -> DrawnMarks {
+/// The author has `written` so many other labels, which come before the one for the shared servers.
+pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> DrawnMarks {
     let layout = space.layout;
     let shared = argument.shared().intersection(layout.servers);
     let (mut outlines, mut labels) = (Vec::new(), Vec::new());
     for (rank, group) in argument.groups.iter().enumerate() {
         let servers = group.servers.intersection(layout.servers);
-        let outline = outline::around(servers, rank, layout);
+        let others =
+            argument.groups.iter().filter(|other| *other != group).flat_map(|other| other.servers.iter());
+        let outline = outline::around(
+            servers,
+            others.collect::<ServerSet>().intersection(layout.servers),
+            rank,
+            layout,
+        );
         let tone = Tone::of(group.is_majority);
         let own = Some(servers.difference(shared)).filter(|own| !own.is_empty()).unwrap_or(servers);
-        labels.extend(label(group, tone, &outline, own, space));
-        outlines.push(html! { <path class={classes!("group", tone.class())} d={outline.path} /> });
+        // Without a sign, two groups have the same color.
+        let is_dashed =
+            tone == Tone::Neutral && argument.groups[..rank].iter().any(|other| other.is_majority.is_none());
+        let look = classes!(tone.class(), is_dashed.then_some("dashed"));
+        if labels.len() < most_at_a_step(layout) {
+            labels.extend(label(group, look.clone(), &outline, own, space));
+        }
+        outlines.push(html! { <path class={classes!("group", look)} d={outline.path} /> });
     }
     // One list may contain the other. Then the shared servers are no point of their own.
     let overlap =
@@ -28,10 +42,10 @@ pub(super) fn draw(argument: &Argument, space: &mut Space) -> DrawnMarks {
     for at in overlap.iter().map(|server| layout.position(server)) {
         outlines.push(html! { <circle class="in-both" cx={px(at.x)} cy={px(at.y)} r={px(layout.shape.radii().halo - 1.0)} /> });
     }
-    if labels.len() < most_at_a_step(layout) {
+    if labels.len() + written < most_at_a_step(layout) {
         let plate = Plate::line(tr!("In both"), layout);
         let at = overlap.iter().find_map(|server| space.beside(server, plate.size));
-        labels.extend(at.map(|at| plate.label("tag", at)));
+        labels.extend(at.map(|at| plate.label("tag of-group", at)));
     }
     DrawnMarks {
         labels: labels.len(),
@@ -42,9 +56,10 @@ pub(super) fn draw(argument: &Argument, space: &mut Space) -> DrawnMarks {
 }
 
 /// The longest form of a group's label that finds room: on its outline, or else beside one of the servers that are its `own`.
-fn label(group: &Group, tone: Tone, outline: &Outline, own: ServerSet, space: &mut Space) -> Option<Html> {
+fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space: &mut Space) -> Option<Html> {
     let layout = space.layout;
     let em = layout.font_size;
+    let tone = Tone::of(group.is_majority);
     let counter = group.dots.map(|(count, total)| Counter { term: Term::ZERO, count, total });
     let with_dots = |words: &String| Some(Plate::line(words, layout).indented(counter?.width(em)));
     let with_sign = |words: &String| Plate::line([tone.sign(), words].concat(), layout);
@@ -56,7 +71,7 @@ fn label(group: &Group, tone: Tone, outline: &Outline, own: ServerSet, space: &m
     })?;
     let dots = counter.filter(|_| plate.indent > 0.0).map(|counter| counter.draw(-plate.size.x / 2.0, em));
     Some(
-        html! { <g class={classes!("plate", "tag", "of-group", tone.class())} transform={translate(at)}>{ plate.draw() }{ dots }</g> },
+        html! { <g class={classes!("plate", "tag", "of-group", look)} transform={translate(at)}>{ plate.draw() }{ dots }</g> },
     )
 }
 

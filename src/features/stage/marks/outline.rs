@@ -14,18 +14,18 @@ pub(super) struct Outline {
 /// The outline of each further group is this much smaller, so that two outlines never lie on each other.
 const INSET: f64 = 3.5;
 
-/// `rank` is the number of groups that were drawn before.
-pub(super) fn around(servers: ServerSet, rank: usize, layout: Layout) -> Outline {
+/// `others` are the servers of the other groups, and `rank` is the number of groups that were drawn before.
+pub(super) fn around(servers: ServerSet, others: ServerSet, rank: usize, layout: Layout) -> Outline {
     let inset = INSET * rank as f64;
     if layout.shape.is_ring() {
-        hull(servers, layout.shape.shore() + INSET - inset, layout)
+        hull(servers, others, layout.shape.shore() + INSET - inset, layout)
     } else {
         boxes(servers, inset, layout)
     }
 }
 
 /// In a ring, a rubber band around the servers and their disks. It bends away from a server that isn't in the group.
-fn hull(servers: ServerSet, radius: f64, layout: Layout) -> Outline {
+fn hull(servers: ServerSet, others: ServerSet, radius: f64, layout: Layout) -> Outline {
     let mut points: Vec<Vector> = servers.iter().map(|server| layout.position(server)).collect();
     if let ClientStyle::Shop(shop) = layout.client_style
         && shop.disk_unit > 0.0
@@ -49,7 +49,9 @@ fn hull(servers: ServerSet, radius: f64, layout: Layout) -> Outline {
     let edge = |index: usize| (corners[index % corners.len()], corners[(index + 1) % corners.len()]);
     let outward = |(from, to): (Vector, Vector)| (from - to).turned();
     let mut path = format!("M{}", corners[0] + outward(edge(0)) * radius);
-    let (mut outer, mut inner) = (Vec::new(), Vec::new());
+    let (mut outer, mut inner, mut shared) = (Vec::new(), Vec::new(), Vec::new());
+    let is_in_other =
+        |corner: Vector| layout.distance(corner, others) <= layout.distance(corner, layout.servers);
     for index in 0..corners.len() {
         let (from, to) = edge(index);
         let normal = outward((from, to));
@@ -62,9 +64,16 @@ fn hull(servers: ServerSet, radius: f64, layout: Layout) -> Outline {
         path += &format!("Q{} {}", middle - normal * pinch, to + normal * radius);
         path += &arc(to + outward(edge(index + 1)) * radius);
         let places = [0.5, 0.3, 0.7].map(|part| (from.towards(to, part) + normal * (radius - pinch), normal));
-        if strangers.is_empty() { outer.extend(places) } else { inner.extend(places) }
+        if is_in_other(from) && is_in_other(to) && strangers.intersection(others).is_empty() {
+            // Another outline runs along here, so a label could belong to either.
+            shared.extend(places);
+        } else if strangers.is_empty() {
+            outer.extend(places);
+        } else {
+            inner.extend(places);
+        }
     }
-    Outline { path: path + "z", rim: [outer, inner].concat() }
+    Outline { path: path + "z", rim: [outer, inner, shared].concat() }
 }
 
 /// The corners of the smallest convex polygon around some points, clockwise.

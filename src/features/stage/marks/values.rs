@@ -54,8 +54,9 @@ fn place(
     let words = if is_short { &value.short } else { &value.words };
     let plate = Plate::sized(words, font_size);
     let center = layout.position(value.server);
-    // It stands outside the ring. At the top, that is at the left, because the clients are at the right.
-    let side = if center.x > 1.0 { 1.0 } else { -1.0 };
+    // It stands outside the ring. At the top, it is on the side without the clients.
+    let outward = if center.x.abs() > 1.0 { center.x } else { -layout.column.center.x };
+    let side = if outward > 0.0 { 1.0 } else { -1.0 };
     let aside = vector(side * (layout.shape.clearance() + CABLE + plate.size.x / 2.0), 0.0);
     let level = layout.shape.is_ring().then(|| Rect::new(center + aside, plate.size));
     let at = space.place(level.as_slice()).or_else(|| space.beside(value.server, plate.size))?;

@@ -10,6 +10,8 @@ use crate::features::{Command, Page, lesson, look, server, stage, time};
 #[cfg(not(target_arch = "wasm32"))]
 mod course;
 #[cfg(not(target_arch = "wasm32"))]
+mod marks;
+#[cfg(not(target_arch = "wasm32"))]
 mod planned;
 #[cfg(not(target_arch = "wasm32"))]
 mod properties;
@@ -285,8 +287,7 @@ fn messages_say_what_they_are() {
 
 #[test]
 fn only_the_messages_of_the_servers_that_a_step_names_have_words() {
-    let text =
-        "servers 3\nelect S1\nwait 100ms\nuntil message S1->S3 AppendEntries\nsay S1 sends S3 a heartbeat.";
+    let text = "servers 3\nelect S1\nwait 100ms\nuntil message S1->S3 AppendEntries\nsay S1 tells S3 that it leads.\n# focus heartbeat";
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     crate::features::tests::inventing::read_until(&mut page, |player| !player.has_next_step());
     let view = view(&page);
@@ -335,7 +336,7 @@ fn in_free_play_heartbeats_are_dots_and_an_entry_is_a_cell_and_the_answer_carrie
 fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_speaks_of() {
     for (name, say, words) in [
         ("election-first", 2, "Vote for me?"),
-        ("election-missing-entry", 1, "✕ No: log behind"),
+        ("election-missing-entry", 1, "✕ Refused"),
         ("client-retry", 0, "✕ Answer lost"),
     ] {
         let texts = labels(&at_step(name, say));

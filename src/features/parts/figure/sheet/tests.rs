@@ -53,7 +53,19 @@ fn the_key_lists_only_what_occurs() {
 
 #[test]
 fn an_overwritten_command_has_one_row_for_the_servers_that_had_it_one_step_before() {
-    let sheet = drawn(&[CALM, SPLIT, HEALED, "wait 1ms"], Show::Logs, ALL);
+    let pieces = [CALM, SPLIT, HEALED, "wait 1ms"];
+    // A recorded run has no steps of its own.
+    let step = |count: usize| {
+        let mut run =
+            Experiment::new(scenario::Scenario::parse(&pieces[..count].join("\n")).unwrap()).unwrap();
+        while !run.director().has_ended() && run.step() {}
+        let mut player = Player::new(sim::Setup::default());
+        player.begin(run);
+        Step { still: Still::alone(&player), caption: String::new(), question: Vec::new() }
+    };
+    let sheet =
+        Sheet { show: Show::Logs, ..Sheet::new(String::new(), (1..=pieces.len()).map(step).collect()) };
+    let sheet = render(sheet.draw());
     let rows = between(&sheet, "class=\"deleted-row\"", "</p>");
     assert!(
         matches!(rows[..], [row] if ["Deleted from S4, S5", "x←8", "term 1"].iter().all(|words| row.contains(words))),

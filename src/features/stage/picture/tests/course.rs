@@ -120,8 +120,8 @@ fn the_lessons_about_harm_members_and_time_draw_them() {
         ("bug-leader-deletes", "✕ lost"),
         ("client-retry", "✕ ran 2×"),
         ("client-retry-session", "duplicate"),
-        ("log-replication", "S1 knows of 2 of 3"),
-        ("membership-two-majorities", "old S1 S2 S3 ✕"),
+        ("log-replication", "of 3"),
+        ("membership-two-majorities", "2 of 3 old, which is a majority"),
         ("task-split-vote", "+30 ms"),
     ];
     for (name, mark) in marks {

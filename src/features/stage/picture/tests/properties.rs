@@ -24,7 +24,7 @@ struct Drawn {
     /// The servers and the faces of the clients, each with its radius.
     discs: Vec<(Vector, f64)>,
     font_sizes: Vec<f64>,
-    /// The words of the labels.
+    /// The words of the labels, apart from those of groups.
     words: Vec<String>,
 }
 
@@ -56,7 +56,9 @@ fn drawn(page: &Page) -> Drawn {
                 let area = Rect::new(origin, vector(number("width"), number("height"))).inflated(-0.2);
                 drawn.plates.push((area, group.to_owned()));
             }
-            ("text", _) if is_label(group) => drawn.words.push(tag.split_once('>').unwrap().1.to_owned()),
+            ("text", _) if is_label(group) && !group.contains("of-group") => {
+                drawn.words.push(tag.split_once('>').unwrap().1.to_owned())
+            }
             ("circle", "body" | "face") => drawn.discs.push((origin, number("r"))),
             _ => drawn.font_sizes.extend(value("font-size").map(|_| number("font-size"))),
         }

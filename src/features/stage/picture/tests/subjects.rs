@@ -1,4 +1,4 @@
-//! What a sentence names is in the picture, with its name, and the rest is quiet.
+//! What a step asks for is in the picture, with its name, and the rest is quiet.
 
 use player::Target;
 
@@ -9,17 +9,16 @@ const WRITTEN: &str =
     "servers 3; latency 10ms; elect S1; request C1 S1 set x 1; until C1 answered; wait 200ms";
 
 #[test]
-fn the_durations_that_a_sentence_has_are_bars_with_the_values_of_the_run() {
+fn the_durations_that_a_step_asks_for_are_bars_with_the_values_of_the_run() {
     let start = "servers 3; latency 150ms..200ms";
-    let shown = at_end(&format!("{start}; say A message takes 150 to 200 ms. They wait 150 to 300 ms."));
+    let shown = at_end(&format!("{start}; say Look.; # focus latency, election-timeout"));
     assert!(
         shown.contains("Election timeout: 150–300 ms") && shown.contains("One message: 150–200 ms"),
         "{shown}"
     );
     let shown = at_end(&format!("{start}; say Too slow.; # focus round-trip; # focus 20ms: A blink"));
     assert!(shown.contains("Round trip: 300–400 ms") && shown.contains("A blink: 20 ms"), "{shown}");
-    // The number is that of another duration.
-    assert!(!at_end(&format!("{start}; say They wait 200 ms.")).contains("timeout:"));
+    assert!(!at_end(&format!("{start}; say They wait 150 to 300 ms.")).contains("timeout:"));
 }
 
 #[test]
@@ -27,12 +26,12 @@ fn an_option_is_shown_when_it_changes_or_is_named_and_not_afterwards() {
     let changed = "servers 3; say Before.; wait 1ms; option check-quorum on; say Now it is different.";
     assert!(at_end(changed).contains("Check-quorum: on"));
     assert!(!at_end(&format!("{changed}; wait 1ms; say Later.")).contains("Check-quorum"));
-    assert!(at_end("servers 3; option pre-vote off; say Pre-Vote would help.").contains("Pre-Vote: off"));
+    assert!(at_end("servers 3; option pre-vote off; say Look.; # focus pre-vote").contains("Pre-Vote: off"));
 }
 
 #[test]
 fn a_client_is_drawn_only_while_a_step_is_about_it() {
-    assert!(at_end(&format!("{WRITTEN}; say A client has set x.")).contains("A client"));
+    assert!(at_end(&format!("{WRITTEN}; say Look.; # focus client")).contains("A client"));
     assert!(!at_end(&format!("{WRITTEN}; say All is done.")).contains("A client"));
     let asks = at_end(&format!(
         "{WRITTEN}; ask Client 2 asks S1 for x. Answer?; request C2 S1 get x; decide S1 commit"
