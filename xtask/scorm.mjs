@@ -7,8 +7,23 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { zipSync } from "fflate";
+import { deflateRawSync } from "node:zlib";
+import { Zip, ZipPassThrough } from "fflate";
 import { escaped } from "./site/html.mjs";
+
+/** A file of a zip archive that is compressed by zlib, whose result is 2.5 % smaller than fflate's. It takes one piece. */
+class DeflatedFile extends ZipPassThrough {
+  compression = 8;
+  mtime = new Date(1980, 0, 1, 12);
+
+  /**
+   * @override
+   * @param {Uint8Array} content
+   */
+  process(content) {
+    this.ondata(null, deflateRawSync(content, { level: 9 }), true);
+  }
+}
 
 const repository = join(dirname(fileURLToPath(import.meta.url)), "..");
 const PAGE = "raft-playground.html";
@@ -76,7 +91,21 @@ ${items.join("\n")}
  *
  * @param {Record<string, Uint8Array>} files
  */
-export const zip = (files) => Buffer.from(zipSync(files, { level: 9, mtime: new Date(1980, 0, 1, 12) }));
+export function zip(files) {
+  /** @type {Uint8Array[]} */
+  const pieces = [];
+  const archive = new Zip((error, piece) => {
+    if (error) throw error;
+    pieces.push(piece);
+  });
+  for (const [path, content] of Object.entries(files)) {
+    const file = new DeflatedFile(path);
+    archive.add(file);
+    file.push(content, true);
+  }
+  archive.end();
+  return Buffer.concat(pieces);
+}
 
 const [, script, dist, archive, ...lessons] = process.argv;
 // Tests import this file, too.
