@@ -334,7 +334,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
         // The shop draws the ticket, and has room for a status unless that is the ticket's place.
         (ClientStyle::Shop(shop), _) if shop.is_tight && seller(client, inputs.run).is_some() => {
-            (name, Html::default())
+            (if outcome == Outcome::Refused { name + outcome.sign() } else { name }, Html::default())
         }
         (ClientStyle::Shop(_), Outcome::Ticket | Outcome::Idle) => (name, Html::default()),
         (ClientStyle::Shop(shop), _) => (name, line("outcome", words, room.max(TICKET.x * shop.unit))),

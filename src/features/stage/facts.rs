@@ -54,7 +54,7 @@ pub(super) fn draw(facts: &[Fact], layout: Layout) -> Html {
     let bars = || facts.iter().filter_map(|fact| Some((fact, fact.span?)));
     let longest = bars().map(|(_, span)| span.max.as_micros()).fold(1, u64::max);
     let start =
-        left + bars().map(|(fact, _)| usual_width(&fact.words, em)).fold(0.0, f64::max) + PADDING * em;
+        left + bars().map(|(fact, _)| usual_width(&fact.words, em)).fold(0.0, f64::max) + 2.0 * PADDING * em;
     let row = |(index, fact): (usize, &Fact)| {
         let middle = area.min().y + (PADDING + (index as f64 + 0.5) * ROW) * em;
         let bar = |class, length: Duration| {

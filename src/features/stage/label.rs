@@ -156,7 +156,7 @@ impl Label {
         }
         plates.extend(self.forms.iter().map(|words| Plate::line([self.tone.sign(), words].concat(), layout)));
         // Beside a long log, a refusal may have room only for this.
-        if layout.shape == Shape::Column && self.tone == Tone::No && self.anchor.way().is_some() {
+        if layout.shape == Shape::Column && self.tone == Tone::No && self.anchor.servers().len() == 2 {
             plates.push(Plate::line([self.tone.sign(), translated("No")].concat(), layout));
         }
         plates

@@ -166,7 +166,7 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
     let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs));
     Rc::new(Background {
         layout,
-        islands: html! { <>{ marks.below }{ partition.ground }</> },
+        islands: html! { <>{ partition.ground }{ marks.below }</> },
         hides_idle_links: marks.hides_idle_links,
         links,
         servers,

@@ -8,7 +8,6 @@ use scenario::focus::{self, Actor, COUNT, Compared, Half, Keyword, Label, Mark, 
 use sim::{Host, Key, Moment, World};
 
 use super::Named;
-use super::step::step_reader;
 use crate::marks::Marks;
 use crate::names::{key_name, label};
 use crate::servers::{all_servers, halves, has_entry, membership, sides};
@@ -130,11 +129,7 @@ pub struct GhostCell {
 }
 
 impl Player {
-    /// The marks of the current step. A reader who decides as a server sees none, because they are about the other servers, too.
-    pub fn argument(&self) -> Argument {
-        step_reader().map(|reader| (reader.argument)(self)).unwrap_or_default()
-    }
-
+    /// A reader who decides as a server sees no marks, because they are about the other servers, too.
     pub(super) fn work_out_argument(&self) -> Argument {
         let mut argument = Argument::default();
         let is_deciding = self.you().is_some() && self.waits_for_answer();
@@ -323,6 +318,12 @@ impl Player {
                 Relation::Ordered(one.term().cmp(&other.term())),
             ),
         };
+        // Without a label, the term of an entry could be taken for the term of its server.
+        let label = label.or_else(|| match compared {
+            Compared::Entry(index) => Some(tr!("Entry {index} of each")),
+            Compared::Last => Some(tr!("Last entry of each")),
+            _ => None,
+        });
         Comparison {
             sides,
             relation: if self.waits_for_answer() { Relation::Hidden } else { relation },

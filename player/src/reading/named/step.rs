@@ -12,14 +12,14 @@ use crate::servers::all_servers;
 
 /// The code that only a scenario needs.
 #[derive(Clone, Copy)]
-pub(super) struct StepReader {
+struct StepReader {
     named: fn(&Player, Prompt) -> Named,
-    pub(super) argument: fn(&Player) -> Argument,
+    argument: fn(&Player) -> Argument,
 }
 
 crate::linked! {
     static READ_STEP: StepReader = StepReader { named: Player::named_by, argument: Player::work_out_argument };
-    pub(super) fn step_reader();
+    fn step_reader();
     /// Lets players read what a step names. Free play has no steps.
     pub fn link_steps();
 }
@@ -40,6 +40,11 @@ impl Player {
             return Named { servers: point.servers, entries, ..Named::default() };
         }
         step_reader().map(|reader| (reader.named)(self, self.prompt())).unwrap_or_default()
+    }
+
+    /// The marks of the current step.
+    pub fn argument(&self) -> Argument {
+        step_reader().map(|reader| (reader.argument)(self)).unwrap_or_default()
     }
 
     /// What the latest step names, also while the cluster moves on from it.

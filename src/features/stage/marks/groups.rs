@@ -37,8 +37,8 @@ pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> Dr
         outlines.push(html! { <path class={classes!("group", look)} d={outline.path} /> });
     }
     // One list may contain the other. Then the shared servers are no point of their own.
-    let overlap =
-        argument.groups.iter().all(|group| group.servers != shared).then_some(shared).unwrap_or_default();
+    let is_nested = argument.groups.iter().any(|group| group.servers == shared);
+    let overlap = if is_nested { ServerSet::EMPTY } else { shared };
     for at in overlap.iter().map(|server| layout.position(server)) {
         outlines.push(html! { <circle class="in-both" cx={px(at.x)} cy={px(at.y)} r={px(layout.shape.radii().halo - 1.0)} /> });
     }
@@ -66,7 +66,7 @@ fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space:
     let mut plates =
         group.words.iter().flat_map(|words| with_dots(words).into_iter().chain([with_sign(words)]));
     let (plate, at) = plates.find_map(|plate| {
-        let at = space.place(&places(plate.size, outline, own, space))?;
+        let at = space.place(&places(plate.size, group, outline, own, space))?;
         Some((plate, at))
     })?;
     let dots = counter.filter(|_| plate.indent > 0.0).map(|counter| counter.draw(-plate.size.x / 2.0, em));
@@ -75,7 +75,7 @@ fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space:
     )
 }
 
-fn places(size: Vector, outline: &Outline, own: ServerSet, space: &Space) -> Vec<Rect> {
+fn places(size: Vector, group: &Group, outline: &Outline, own: ServerSet, space: &Space) -> Vec<Rect> {
     let layout = space.layout;
     let inside = layout.view.inflated(-1.0);
     if layout.shape == Shape::Column {
@@ -85,7 +85,13 @@ fn places(size: Vector, outline: &Outline, own: ServerSet, space: &Space) -> Vec
                 .map(|shift| Rect::new(corner - vector(size.x / 2.0, 0.0) + outward * (shift * size.y), size))
         };
         let in_rows = own.iter().flat_map(|server| layout.places_in_row(server, size));
-        return outline.rim.iter().flat_map(on_corner).chain(in_rows).collect();
+        let on_corners = outline.rim.iter().flat_map(on_corner);
+        // Where two groups overlap, a corner seems to belong to both.
+        return if own == group.servers {
+            on_corners.chain(in_rows).collect()
+        } else {
+            in_rows.chain(on_corners).collect()
+        };
     }
     let on_rim = |&(point, outward): &(Vector, Vector)| {
         let reach = (outward.x * size.x).abs() + (outward.y * size.y).abs();
