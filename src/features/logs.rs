@@ -4,6 +4,7 @@ mod cells;
 mod columns;
 mod command;
 mod copies;
+mod counts;
 mod deleted;
 mod foot;
 mod marks;
@@ -25,8 +26,7 @@ use panel::Logs;
 use table::Table;
 
 pub use command::Command;
-pub(crate) use deleted::deleted_rows;
-pub(crate) use foot::foot_lines;
+pub(crate) use counts::{deleted_lines, foot_lines, link_counts};
 pub(crate) use plan::{choose_widths, include};
 pub(crate) use steps::link_steps;
 

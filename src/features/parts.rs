@@ -16,7 +16,8 @@
 //!
 //! - A value brings its own code, as `sim::Trace` and the player's `BranchComparison`, `InProgress` and `Spotlight` do.
 //! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, homework, the reason
-//!   for an answer, and what the picture shows of a step or an episode (`player::linked!`). `scenario::replayed` links the sentences about the mistakes in a trace.
+//!   for an answer, the counts below the logs, and what the picture shows of a step, an episode or a selected server
+//!   (`player::linked!`). `scenario::replayed` links the sentences about the mistakes in a trace.
 //!
 //! # Invariants
 //!

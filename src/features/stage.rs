@@ -36,7 +36,7 @@ use messages::traffic::Traffic;
 pub(crate) use beside::{beside, name_of_shown};
 pub(crate) use clients::{people, requests_card};
 pub use command::Command;
-pub(crate) use focus::link_episodes;
+pub(crate) use focus::{link_episodes, link_sight};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use geometry::height_of_rows;
 pub(crate) use legend::symbols;

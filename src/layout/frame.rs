@@ -37,7 +37,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     let size = match cx.screen.plan_of_frame(player) {
         Some(plan) => planned::lengths_of(plan, cx),
         None => {
-            let deleted_rows = if has_logs { logs::deleted_rows(player).len() } else { 0 };
+            let deleted_rows = if has_logs { logs::deleted_lines(player) } else { 0 };
             format!(
                 "--rows:{};--foot-lines:{}",
                 player.world().hosts().len() + deleted_rows,

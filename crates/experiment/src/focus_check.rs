@@ -15,7 +15,7 @@ const MAX_EVENTS: u64 = 30_000;
 #[must_use]
 pub fn focus_warnings(text: &str) -> Vec<Failure> {
     let comments = Comments::parse(text);
-    let mut checker = Checker { comments: &comments, warnings: comments.warnings.clone(), events: 0 };
+    let mut checker = Checker { comments: &comments, warnings: comments.warnings(), events: 0 };
     if let Ok(scenario) = Scenario::parse(text)
         && !comments.of_steps.is_empty()
     {

@@ -6,6 +6,7 @@
 
 mod group;
 mod keywords;
+mod mistakes;
 mod names;
 mod parse;
 mod places;
@@ -13,7 +14,7 @@ mod places;
 use raft::{ClientId, ServerId, ServerSet, Term};
 use sim::{Endpoint, Host, Key, Span, Status, World};
 
-use crate::Failure;
+use mistakes::Mistake;
 
 pub use group::{Count, Group, Half, Members};
 pub use keywords::{Keyword, Need, Variable, Word};
@@ -36,8 +37,8 @@ pub struct Comments {
     pub has_shop: bool,
     /// The author's replacements for the words around a question.
     pub words: Vec<(Word, String)>,
-    /// What was ignored, and why.
-    pub warnings: Vec<Failure>,
+    /// What was ignored, each with its line. [`Comments::warnings`] puts it into words.
+    mistakes: Vec<(u32, Mistake)>,
 }
 
 /// A comment after a step.

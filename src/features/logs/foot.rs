@@ -7,7 +7,7 @@ use super::{pointers, steps};
 use crate::features::prelude::*;
 
 /// How many lines the logs need besides their rows: those below them, and those for the pointers of this step.
-pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
+pub(super) fn lines(cx: &ViewContext) -> usize {
     let player = cx.player;
     let is_foot_empty = || {
         !player.shows(Symbol::Matches)

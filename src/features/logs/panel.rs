@@ -8,12 +8,11 @@ use web_sys::Element;
 use super::LogView;
 use super::cells::{CHOSEN_ID, indexes, log_row};
 use super::columns::width_of;
-use super::copies::{Copies, draw_count};
+use super::counts;
 use super::marks::Grid;
 use super::matches::Matches;
 use super::pointers;
 use super::reasons::Reason;
-use super::roster::Roster;
 use super::steps;
 use super::table::{Reserved, Row, Table};
 use crate::features::prelude::*;
@@ -71,13 +70,10 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     });
     let (onfocusin, onkeyup) = (track_focus.reform(Event::from), track_focus.reform(Event::from));
     let onfocusout = track_focus.reform(Event::from);
-    let foot = table
-        .reason
-        .as_ref()
-        .map(Reason::draw)
-        .or_else(|| table.roster.as_ref().map(Roster::draw))
-        .or_else(|| table.copies.as_ref().map(Copies::draw));
-    let foot = table.count.as_ref().map(draw_count).or(foot);
+    let has_terms = table.rows.iter().all(|row| !row.is_plain);
+    let counts = counts::code().map(|code| (code.draw)(&table.counts, has_terms));
+    let (deleted, count) = counts.map(|counts| (counts.deleted, counts.count)).unwrap_or_default();
+    let foot = table.reason.as_ref().map_or(count, Reason::draw);
     let known = table.known();
     let title = known.map_or_else(|| tr!("Logs"), |known| tr!("Logs, as {} sees them", known.seen_by));
     let key = known.filter(|known| known.has_indexes).map(|_| html! { <p class="index-key"><span>{ translated("known up to matchIndex") }</span>{ "▲ nextIndex" }</p> });
@@ -100,9 +96,9 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
                 { grid(table, on) }
             </div>
             <div class="below-logs">
-                <div>{ for table.deleted.iter().map(|deletion| deletion.draw(table.rows.iter().all(|row| !row.is_plain))) }</div>
+                <div>{ deleted }</div>
                 if table.matches.is_none() {
-                    <div class="logs-foot">{ key }{ foot }{ table.rival.as_ref().filter(|_| table.roster.is_none()).map(Copies::draw) }</div>
+                    <div class="logs-foot">{ key }{ foot }</div>
                 }
             </div>
         </div>

@@ -3,7 +3,7 @@
 use experiment::{Fate, Harm};
 use player::argument::Argument;
 use player::names::{Names, key_name, label};
-use player::sight::{Count, Sight};
+use player::sight::Sight;
 use player::{Commits, LogCell, Pointer};
 use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
@@ -11,12 +11,11 @@ use scenario::focus::Variable;
 use sim::Status;
 
 use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
-use super::copies::{Copies, copies, rival};
-use super::deleted::{Deletion, deleted_rows};
+use super::counts::{self, Counts};
+use super::deleted::Deletion;
 use super::marks::GHOST_LINES;
 use super::matches::Matches;
 use super::reasons::Reason;
-use super::roster::Roster;
 use super::sight::KnownLog;
 use super::steps::{self, matches, pointers, reason};
 use super::{LogView, State, subject};
@@ -31,14 +30,8 @@ pub(crate) struct Table {
     pub(crate) key: Option<String>,
     /// The selected cell.
     pub(crate) chosen: Option<LogCell>,
-    /// The entry in focus.
-    pub(crate) copies: Option<Copies>,
-    pub(crate) rival: Option<Copies>,
-    /// Who counts, where the members change.
-    pub(crate) roster: Option<Roster>,
-    /// What the selected leader counts instead.
-    pub(crate) count: Option<Count>,
-    /// What a lesson shows in its place.
+    pub(crate) counts: Counts,
+    /// The table that a `show` line asks for. It takes the place of the counts.
     pub(crate) reason: Option<Reason>,
     pub(crate) matches: Option<Matches>,
     /// Whether the reader knows what a commit is, so that a legend helps.
@@ -50,7 +43,6 @@ pub(crate) struct Table {
     pub(crate) has_long_headers: bool,
     /// One row for each server.
     pub(crate) rows: Vec<Rc<Row>>,
-    pub(crate) deleted: Vec<Deletion>,
     /// The variables that the step names.
     pub(crate) pointers: Vec<Pointer>,
     /// The marks of the step.
@@ -171,14 +163,14 @@ impl Table {
         let mut argument = if has_marks { player.argument() } else { Argument::default() };
         // The reader's own moves may delete entries in a lesson that has no room for their row.
         argument.ghosts.truncate(plan.map_or(0, |plan| plan.logs.mark_lines / GHOST_LINES));
-        let has_counts = !has_marks && !is_plain && sight.is_none();
-        let copies = copies(player, cx.screen).filter(|_| has_counts);
+        let code = counts::code().filter(|_| !has_marks);
+        let counts = code.map(|code| (code.of)(&cx.view)).unwrap_or_default();
         let pointers = pointers(&cx.view);
         let pointed = || pointers.iter().filter_map(|pointer| pointer.index);
         let cells = subject::cells(&named, &argument, player);
         let framed = cells.iter().map(|(_, index)| *index);
         let framed: Vec<u64> =
-            copies.as_ref().map(|copies| copies.index.0).into_iter().chain(framed).collect();
+            counts.copies.as_ref().map(|copies| copies.index.0).into_iter().chain(framed).collect();
         let in_focus: Vec<u64> = match sight {
             Some(sight) => sight.cells.iter().map(|cell| cell.index.0).collect(),
             None => framed.iter().copied().chain(pointed()).collect(),
@@ -235,8 +227,8 @@ impl Table {
                 chosen: player.cell.filter(|cell| cell.server == host.id()),
                 ..Row::empty(host, base)
             };
-            Rc::new(match sight {
-                Some(sight) => row.seen_through(sight, &columns, player),
+            Rc::new(match sight.zip(code) {
+                Some((sight, code)) => (code.seen_through)(row, sight, &columns, player),
                 None => row,
             })
         };
@@ -247,17 +239,13 @@ impl Table {
         Table {
             rows: logs.iter().map(row).collect(),
             has_long_headers: cx.state.room >= HALF_A_PHONE,
-            deleted: if has_marks { Vec::new() } else { deleted_rows(player) },
             matches: if has_free_foot { matches(player, &columns) } else { None },
             columns,
             pointers,
             view: *cx.state,
             key: key.or_else(|| player.names().key().map(key_name)),
             chosen: player.cell,
-            roster: Roster::of(copies.as_ref(), player).filter(|_| has_counts),
-            rival: copies.as_ref().and_then(|own| rival(own, player, cx.screen)),
-            copies,
-            count: sight.and_then(|sight| sight.count.clone()),
+            counts,
             reason,
             explains_commits: !hides_commits(player) && !is_plain && cx.screen.draws(Symbol::Commits, player),
             reserved: plan.map(|plan| Reserved {
@@ -315,7 +303,7 @@ impl Table {
 
 impl Row {
     /// The row with what the selected server has last learned of it. A full cell still means that its own server knows of the commit.
-    fn seen_through(mut self, sight: &Sight, columns: &[Column], player: &Player) -> Row {
+    pub(super) fn seen_through(mut self, sight: &Sight, columns: &[Column], player: &Player) -> Row {
         let known = KnownLog::of(self.server, sight);
         if let Some(peer) = sight.knowledge.peer(self.server) {
             self.status = peer.role.unwrap_or(Status::Follower);

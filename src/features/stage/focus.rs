@@ -20,6 +20,7 @@ mod sight;
 mod step;
 pub(super) mod still;
 
+use player::sight::Sight;
 use sim::MessageId;
 
 use super::inputs::{StageInputs, visible};
@@ -49,10 +50,17 @@ player::linked! {
     pub(crate) fn link_episodes();
 }
 
+player::linked! {
+    static OF_SIGHT: fn(&Sight, StageInputs<'_>) -> StageFocus = sight::focus;
+    fn of_sight();
+    /// Lets the picture show how the selected server has learned what it knows.
+    pub(crate) fn link_sight();
+}
+
 impl StageFocus {
     pub(super) fn of(inputs: StageInputs<'_>) -> StageFocus {
         let mut focus = match inputs.sight {
-            Some(sight) => sight::focus(sight, inputs),
+            Some(sight) => of_sight().map(|focus| focus(sight, inputs)).unwrap_or_default(),
             None if follows_account(inputs) => of_episode().map(|focus| focus(inputs)).unwrap_or_default(),
             None => step::focus(inputs),
         };

@@ -1,19 +1,18 @@
-//! Reads the comments. A word that means nothing is skipped with a warning, and so is a mark that is written wrongly.
+//! Reads the comments. A word that means nothing is skipped and noted as a mistake, and so is a mark that is written wrongly.
 
-use language::tr;
 use raft::{Duration, ServerSet, Term};
 use sim::{Key, Span};
 
-use super::names::{self, MESSAGES, spaced};
+use super::mistakes::Mistake;
+use super::names::{self, spaced};
 use super::places::{CommentLine, comment_lines};
 use super::{
     Actor, Comment, Comments, Compared, Focus, Group, Half, Keyword, Label, Mark, Members, Names, Need,
-    Owner, PREFIX, Target, Variable, Word,
+    Owner, PREFIX, Target, Word,
 };
-use crate::{Failure, nearest};
 
 /// The words that can begin a comment, each with an example.
-const FORMS: [(&str, &str); 6] = [
+pub(super) const FORMS: [(&str, &str); 6] = [
     ("group", "group voted S3: {count} voted"),
     ("compare", "compare last S1 S3"),
     ("value", "value S1 x"),
@@ -21,15 +20,8 @@ const FORMS: [(&str, &str); 6] = [
     ("sentence", "sentence 2 needs logs"),
     ("word", "word yes: Ja"),
 ];
-const ACTORS: [&str; 2] = ["leader", "candidate"];
-const IN_MARKS: [&str; 16] = [
-    "voted", "side", "reaches", "has", "entry", "voters", "running", "of", "old", "new", "last", "term",
-    "log", "before", "needs", "entries",
-];
 /// A longer ghost row would fold.
 const MAX_GHOST: usize = 14;
-/// A text of nonsense gets no more warnings than this.
-const MAX_WARNINGS: usize = 50;
 
 impl Comments {
     /// Reads all `# focus` comments of a scenario's text.
@@ -37,20 +29,21 @@ impl Comments {
     pub fn parse(text: &str) -> Comments {
         let mut comments = Comments::default();
         for line in comment_lines(text) {
-            let mut problems = Vec::new();
+            let mut mistakes = Vec::new();
             match line.text.strip_prefix(PREFIX) {
-                Some(rest) => comments.add(rest.trim(), &line, &mut problems),
-                None => problems.extend(misspelled_prefix(&line)),
+                Some(rest) => comments.add(rest.trim(), &line, &mut mistakes),
+                None if line.step.is_some() => {
+                    let first = line.text.trim_start_matches('#').split_whitespace().next();
+                    mistakes.extend(first.map(|word| Mistake::OtherComment(word.to_owned())));
+                }
+                None => {}
             }
-            let room = MAX_WARNINGS - comments.warnings.len();
-            let warnings =
-                problems.into_iter().take(room).map(|message| Failure { line: line.number, message });
-            comments.warnings.extend(warnings);
+            comments.mistakes.extend(mistakes.into_iter().map(|mistake| (line.number, mistake)));
         }
         comments
     }
 
-    fn add(&mut self, text: &str, line: &CommentLine<'_>, problems: &mut Vec<String>) {
+    fn add(&mut self, text: &str, line: &CommentLine<'_>, mistakes: &mut Vec<Mistake>) {
         let (head, label) = match text.split_once([':', '：']) {
             Some((head, label)) => (head, label_of(label)),
             None => (text, None),
@@ -67,16 +60,15 @@ impl Comments {
                 if let Some((_, example)) = FORMS.iter().find(|(word, _)| word == first) =>
             {
                 let Some(focus) = form(first, rest, label) else {
-                    return problems.push(wrong_form(rest, example));
+                    return mistakes.push(Mistake::Form { words: rest.join(" "), example });
                 };
                 vec![focus]
             }
-            (targets, Some(label)) => vec![Focus::Label(targets_of(targets, problems), label)],
-            (_, None) => subjects(&words, problems),
+            (targets, Some(label)) => vec![Focus::Label(targets_of(targets, mistakes), label)],
+            (_, None) => subjects(&words, mistakes),
         };
         let Some(step) = line.step else {
-            return problems
-                .push(tr!("this comment is ignored: put it directly after a say, ask or decide line"));
+            return mistakes.push(Mistake::NoStep);
         };
         self.of_steps.extend(focuses.into_iter().map(|focus| Comment {
             line: line.number,
@@ -84,35 +76,6 @@ impl Comments {
             focus,
         }));
     }
-}
-
-/// `# fokus S1` after a step is more likely a mistake than a remark.
-fn misspelled_prefix(line: &CommentLine<'_>) -> Option<String> {
-    line.step?;
-    let word = line.text.trim_start_matches('#').split_whitespace().next()?;
-    nearest(word, &["focus"])?;
-    Some(suggested(tr!("this comment is ignored"), Some(PREFIX.trim_end())))
-}
-
-fn suggested(problem: String, word: Option<&str>) -> String {
-    match word {
-        Some(word) => tr!("{problem}; did you mean “{word}”?"),
-        None => problem,
-    }
-}
-
-/// The warning about a word that isn't one of the `known` ones, and doesn't begin a comment either.
-fn unknown(word: &str, known: &[&[&'static str]]) -> String {
-    let known = [&known.concat()[..], &FORMS.map(|(word, _)| word), &ACTORS].concat();
-    let word: String = word.chars().take(30).collect();
-    let meant = nearest(&word, &known).filter(|meant| *meant != word);
-    suggested(tr!("“{word}” means nothing here, so it is ignored"), meant)
-}
-
-fn wrong_form(words: &[&str], example: &str) -> String {
-    let known = [&IN_MARKS[..], &ACTORS, Need::WORDS, Word::WORDS].concat();
-    let meant = words.iter().filter(|word| !known.contains(word)).find_map(|word| nearest(word, &known));
-    suggested(tr!("this comment is ignored: write it like “{}”", [PREFIX, example].concat()), meant)
 }
 
 fn label_of(text: &str) -> Option<Label> {
@@ -199,18 +162,15 @@ fn actor(word: &str) -> Option<Actor> {
     server(word).or_else(|| names::client(word).map(Actor::Client))
 }
 
-fn targets_of(words: &[&str], problems: &mut Vec<String>) -> Vec<Target> {
+fn targets_of(words: &[&str], mistakes: &mut Vec<Mistake>) -> Vec<Target> {
     if words.is_empty() {
-        problems.push(wrong_form(&[], "S3: Lies"));
+        mistakes.push(Mistake::Form { words: String::new(), example: "S3: Lies" });
     }
     let mut targets = Vec::new();
     for word in words {
         match target(word) {
             Some(target) => targets.push(target),
-            None if let [b'S' | b'C', _, b'-', b'S' | b'C', _] = word.as_bytes() => {
-                problems.push(suggested(unknown(word, &[]), Some(&word.replace('-', "->"))));
-            }
-            None => problems.push(unknown(word, &[&["cluster"]])),
+            None => mistakes.push(Mistake::Target((*word).to_owned())),
         }
     }
     targets
@@ -233,7 +193,7 @@ fn target(word: &str) -> Option<Target> {
 }
 
 /// Names and keywords. A variable or an entry belongs to the servers before it, up to the last comma.
-fn subjects(words: &[&str], problems: &mut Vec<String>) -> Vec<Focus> {
+fn subjects(words: &[&str], mistakes: &mut Vec<Mistake>) -> Vec<Focus> {
     let mut names = Names::default();
     let mut keywords = Vec::new();
     let mut key = None;
@@ -266,10 +226,7 @@ fn subjects(words: &[&str], problems: &mut Vec<String>) -> Vec<Focus> {
                 match *word {
                     _ if length > 0 || keyword.is_some() => {}
                     "x" | "y" | "z" => key = Key::new(word).ok(),
-                    _ => problems.push(unknown(
-                        word,
-                        &[Keyword::WORDS, Variable::WORDS, &MESSAGES, &["entry", "entries", "shop"]],
-                    )),
+                    _ => mistakes.push(Mistake::Subject((*word).to_owned())),
                 }
             }
         }

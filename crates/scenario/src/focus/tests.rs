@@ -1,4 +1,5 @@
 use super::*;
+use crate::Failure;
 
 fn parsed(comment: &str) -> Comments {
     Comments::parse(&format!("servers 3\nsay Look.\n{comment}"))
@@ -6,7 +7,7 @@ fn parsed(comment: &str) -> Comments {
 
 fn focus(words: &str) -> Focus {
     let comments = parsed(&format!("# focus {words}"));
-    assert_eq!(comments.warnings, [], "{words}");
+    assert_eq!(comments.warnings(), [], "{words}");
     comments.of_steps[0].focus.clone()
 }
 
@@ -112,7 +113,7 @@ fn a_mistake_gets_a_warning_with_its_line_and_the_nearest_keyword() {
         ("# focus word rigth: Richtig", "right"),
     ];
     for (comment, meant) in cases {
-        let warnings = parsed(comment).warnings;
+        let warnings = parsed(comment).warnings();
         assert!(matches!(warnings[..], [Failure { line: 3, .. }]), "{comment}: {warnings:?}");
         assert!(
             warnings[0].message.ends_with(&format!("did you mean “{meant}”?")),
@@ -124,7 +125,7 @@ fn a_mistake_gets_a_warning_with_its_line_and_the_nearest_keyword() {
 #[test]
 fn an_unknown_word_is_ignored_and_the_rest_of_its_comment_counts() {
     let comments = parsed("# focus S2 entry 1, told the client");
-    assert_eq!(comments.warnings.len(), 2);
+    assert_eq!(comments.warnings().len(), 2);
     assert_eq!(comments.of_steps[0].focus, focus("S2 entry 1, client"));
 }
 
@@ -134,7 +135,7 @@ fn only_the_shop_and_the_words_can_stand_anywhere() {
         Comments::parse("# Focus on terms\n# focus shop\n# focus word yes: Ja\nelect S1\n# focus S1: Won");
     assert!(comments.has_shop && comments.of_steps.is_empty());
     assert_eq!(comments.words, [(Word::Yes, "Ja".to_owned())]);
-    assert!(matches!(comments.warnings[..], [Failure { line: 5, .. }]));
+    assert!(matches!(comments.warnings()[..], [Failure { line: 5, .. }]));
 }
 
 #[test]
@@ -184,7 +185,7 @@ fn no_sequence_of_keywords_causes_a_panic() {
         let comment = comment.join(" ");
         let comments = parsed(&format!("# focus {comment}"));
         assert!(
-            !comments.of_steps.is_empty() || !comments.warnings.is_empty(),
+            !comments.of_steps.is_empty() || !comments.warnings().is_empty(),
             "{comment} is dropped in silence"
         );
         assert!(Names::in_sentence(&comment).entries.len() <= 60);

@@ -229,7 +229,11 @@ fn a_lesson_has_no_counter_and_no_row_of_deleted_entries_below_its_logs() {
     for lesson in ["log-figure-8", "membership-joint"] {
         each_step(lesson, |page| {
             let table = table(page);
-            assert!(table.copies.is_none() && table.roster.is_none() && table.deleted.is_empty());
+            assert!(
+                table.counts.copies.is_none()
+                    && table.counts.roster.is_none()
+                    && table.counts.deleted.is_empty()
+            );
         });
     }
 }

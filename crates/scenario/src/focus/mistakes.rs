@@ -1,0 +1,84 @@
+//! What the parser skipped, and the warnings about it. Playing a lesson needs none of these words, so they are made on request.
+
+use language::tr;
+
+use super::names::MESSAGES;
+use super::parse::FORMS;
+use super::{Comments, Keyword, Need, PREFIX, Variable, Word};
+use crate::{Failure, nearest};
+
+const ACTORS: [&str; 2] = ["leader", "candidate"];
+const IN_MARKS: [&str; 16] = [
+    "voted", "side", "reaches", "has", "entry", "voters", "running", "of", "old", "new", "last", "term",
+    "log", "before", "needs", "entries",
+];
+/// A text of nonsense gets no more warnings than this.
+const MAX_WARNINGS: usize = 50;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Mistake {
+    /// The comment doesn't follow a step.
+    NoStep,
+    /// Another comment after a step. It is a mistake only if this first word looks like `focus`.
+    OtherComment(String),
+    /// A word before a label that names nothing to point at.
+    Target(String),
+    /// A word that is neither a name nor a keyword.
+    Subject(String),
+    /// The words after the first one don't have the form of this example.
+    Form { words: String, example: &'static str },
+}
+
+impl Comments {
+    /// What was ignored, and why.
+    #[must_use]
+    pub fn warnings(&self) -> Vec<Failure> {
+        let warning =
+            |(line, mistake): &(u32, Mistake)| Some(Failure { line: *line, message: mistake.words()? });
+        self.mistakes.iter().filter_map(warning).take(MAX_WARNINGS).collect()
+    }
+}
+
+impl Mistake {
+    fn words(&self) -> Option<String> {
+        Some(match self {
+            Mistake::NoStep => {
+                tr!("this comment is ignored: put it directly after a say, ask or decide line")
+            }
+            Mistake::OtherComment(word) => {
+                nearest(word, &["focus"])?;
+                suggested(tr!("this comment is ignored"), Some(PREFIX.trim_end()))
+            }
+            Mistake::Target(word) if let [b'S' | b'C', _, b'-', b'S' | b'C', _] = word.as_bytes() => {
+                suggested(unknown(word, &[]), Some(&word.replace('-', "->")))
+            }
+            Mistake::Target(word) => unknown(word, &[&["cluster"]]),
+            Mistake::Subject(word) => {
+                unknown(word, &[Keyword::WORDS, Variable::WORDS, &MESSAGES, &["entry", "entries", "shop"]])
+            }
+            Mistake::Form { words, example } => wrong_form(words, example),
+        })
+    }
+}
+
+fn suggested(problem: String, word: Option<&str>) -> String {
+    match word {
+        Some(word) => tr!("{problem}; did you mean “{word}”?"),
+        None => problem,
+    }
+}
+
+/// The warning about a word that isn't one of the `known` ones, and doesn't begin a comment either.
+fn unknown(word: &str, known: &[&[&'static str]]) -> String {
+    let known = [&known.concat()[..], &FORMS.map(|(word, _)| word), &ACTORS].concat();
+    let word: String = word.chars().take(30).collect();
+    let meant = nearest(&word, &known).filter(|meant| *meant != word);
+    suggested(tr!("“{word}” means nothing here, so it is ignored"), meant)
+}
+
+fn wrong_form(words: &str, example: &str) -> String {
+    let known = [&IN_MARKS[..], &ACTORS, Need::WORDS, Word::WORDS].concat();
+    let mut strange = words.split_whitespace().filter(|word| !known.contains(word));
+    let meant = strange.find_map(|word| nearest(word, &known));
+    suggested(tr!("this comment is ignored: write it like “{}”", [PREFIX, example].concat()), meant)
+}
