@@ -16,8 +16,13 @@ impl Player {
         self.has_taught_terms() && !matches!(self.lesson(), Some("election-you-terms" | "election-tie"))
     }
 
+    /// The server as which the reader has to decide now.
+    pub fn deciding_as(&self) -> Option<ServerId> {
+        self.you().filter(|_| self.waits_for_answer())
+    }
+
     /// The server as which the reader decides, if it is cut off. It can't know that, or what has become of the others.
     pub fn deciding_alone(&self) -> Option<ServerId> {
-        self.you().filter(|you| self.waits_for_answer() && is_cut_off(self.world(), *you))
+        self.deciding_as().filter(|you| is_cut_off(self.world(), *you))
     }
 }

@@ -34,6 +34,7 @@
 //! | `seek`, `begin` | going to a place that a host page names; beginning another run |
 //! | `act`, `branches`, `selection`, `explain::spotlight` | acting on the world; other branches; what is selected, and explained |
 //! | `reading` | where the reader is in the open scenario, and what was answered |
+//! | `named` | what the current step names, and the marks that draw its argument |
 //! | `playback` | playing, jumping, and statements that take time |
 //! | `replay` | the moves of a replay, and the first decision that its rule changes |
 //! | `editions`, `known` | line numbers and stored runs after a lesson's text has changed; what a lesson's reader can know |
@@ -64,6 +65,7 @@ mod known;
 mod lesson;
 mod library_page;
 mod linked;
+mod named;
 pub mod names;
 mod notices;
 mod opening;
@@ -107,16 +109,15 @@ pub use frame::OwnWrites;
 pub use host_requests::{HostRequest, StatementError, read_statement};
 pub use lesson::parse_lesson_or_text;
 pub use library_page::LibraryPage;
+pub use named::pointers::Pointer;
+pub use named::step::link_steps;
+pub use named::{Callout, Named, Target, argument};
 pub use notices::{Notice, Notices};
 pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use origin::Origin;
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
-pub use reading::named::argument;
-pub use reading::{
-    ANSWER_FIRST, Callout, Named, Pointer, Prompt, QUESTIONS_FIRST, Quiz, QuizStage, Reading, Target,
-    TaskLine, TaskState, link_steps,
-};
+pub use reading::{ANSWER_FIRST, Prompt, QUESTIONS_FIRST, Quiz, QuizStage, Reading, TaskLine, TaskState};
 pub use refusal::{LOCKED, Unavailable};
 pub use replay::TurningPoint;
 pub use request::NextRequest;

@@ -2,7 +2,6 @@
 
 mod aside;
 mod completion;
-pub(crate) mod named;
 mod position;
 mod questions;
 mod task;
@@ -26,9 +25,6 @@ use crate::undo::Undo;
 
 pub(crate) use completion::Attempt;
 pub use completion::QUESTIONS_FIRST;
-pub use named::pointers::Pointer;
-pub use named::step::link_steps;
-pub use named::{Callout, Named, Target};
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
 pub(crate) use questions::link_reasons;

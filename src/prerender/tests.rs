@@ -99,7 +99,7 @@ fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
     }
 }
 
-/// The picture shows what a step's English names (`player/src/reading/named.rs`), so only the run is independent of all words.
+/// The picture shows the exact names in a step's text (`player/src/named.rs`), so only the run is independent of all words.
 #[test]
 #[ignore = "slow"]
 fn sweep_no_words_change_the_run_of_a_lesson_and_words_that_name_nothing_change_no_picture() {

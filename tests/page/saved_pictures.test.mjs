@@ -265,3 +265,30 @@ for (const scenario of [CROWDED, ...sampleOf(LESSONS, 100)]) {
     assert.deepEqual(errors, []);
   });
 }
+
+/** Each mark, with a scene for it and the words that its picture must have. */
+const MARKS = [
+  ["group", "elect S1; say Look.; # focus group voted S1: ✓ {count} chose", [/[23] of 3 chose/]],
+  [
+    "comparison",
+    "state S1 term 2 log 1 1 1; state S3 term 2 log 1 2; say Look.; # focus compare last S1 S3",
+    [/S3 term 2/, /^>$/, /S1 term 1/],
+  ],
+  ["value", "elect S1; request S1 set x 41; until all value x 41; say Look.; # focus value S1 x", [/x ?= ?41/]],
+  ["ghost row", "state S1 term 7 log 1 1; say Look.; # focus ghost S1 log 1 7: Wanted", [/Wanted/, /7/]],
+];
+
+for (const [mark, scene, words] of MARKS) {
+  test(`a saved picture has the ${mark} of its step`, async () => {
+    const { page } = await figure(`servers 3; ${scene}`.replaceAll("; ", "\n"));
+    const [file] = await savedAs(page, ["both", "slide"]);
+    const texts = await view(file.bytes);
+    for (const word of words) {
+      assert.ok(
+        texts.some((text) => word.test(text.replaceAll("\u00a0", " "))),
+        `${word} in ${texts.join(" | ")}`,
+      );
+    }
+    assert.deepEqual(await viewer.evaluate(misplacedTexts), []);
+  });
+}

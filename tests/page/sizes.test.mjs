@@ -93,7 +93,7 @@ const OF_PARTS = [
   "player::account::(steps|words)",
   "raft_playground::features::logs::marks",
   "raft_playground::features::stage::(facts|marks|focus::(sentence|episode|facts|callouts))",
-  "player::reading::named::(argument|pointers)",
+  "player::named::(argument|pointers)",
   "scenario::focus::(parse|names|group)",
   "experiment::focus_check",
   "player::explain::(belief|decision)",

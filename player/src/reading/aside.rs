@@ -14,7 +14,7 @@ impl Player {
         Some(lesson_line(self.line_of_replay_offer()?.statement.prose()?.as_str()))
     }
 
-    pub(super) fn line_of_replay_offer(&self) -> Option<&Line> {
+    pub(crate) fn line_of_replay_offer(&self) -> Option<&Line> {
         self.solved_task()?.lines.last()?.statement.block()?.first()
     }
 

@@ -3,11 +3,14 @@
 use experiment::{MarkKind, News};
 use language::{lesson_line, translatable, words};
 use raft::ServerId;
+use raft::ServerSet;
+use scenario::focus::Names;
 use scenario::{AnswerKind, Line, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement, Weight};
 use sim::Moment;
 
 use super::{Phase, Quiz, QuizStage};
 use crate::refusal::Unavailable;
+use crate::servers::all_servers;
 use crate::{Player, text};
 
 /// Why time does not go on.
@@ -22,6 +25,26 @@ crate::linked! {
 }
 
 impl Player {
+    /// Whether the current step is a question.
+    pub fn is_at_question(&self) -> bool {
+        self.asked_here().is_some()
+    }
+
+    /// Whether the current step follows a sentence at the same moment, so that the reader has just seen this picture.
+    pub fn follows_sentence_here(&self) -> bool {
+        let before = self.current_stop().and_then(|index| index.checked_sub(1));
+        let is_here = self.first_stop_here().is_some_and(|first| Some(first) <= before);
+        is_here
+            && before
+                .and_then(|index| self.stops().nth(index))
+                .is_some_and(|line| matches!(line.statement, Statement::Say(_)))
+    }
+
+    /// The servers of the cluster whose names are in a text.
+    pub(crate) fn servers_named_in(&self, text: &str) -> ServerSet {
+        Names::in_sentence(text).servers.intersection(all_servers(self.world()))
+    }
+
     pub(crate) fn has_missed(&self) -> bool {
         self.run.director().questions().any(|question| self.is_missed(&question))
     }

@@ -1,14 +1,12 @@
 //! What stands below the logs in free play, beside the tools, and in a server's view of them: the copies of an entry, the lists of
 //! members and the deleted entries. A lesson has `marks` instead, so this code arrives with free play and with a server's card.
 
-use player::sight::{Count, Sight};
+use player::sight::Count;
 
-use super::columns::Column;
 use super::copies::{Copies, copies, draw_count, rival};
 use super::deleted::{Deletion, deleted_rows};
 use super::foot;
 use super::roster::Roster;
-use super::table::Row;
 use crate::features::prelude::*;
 
 /// The counts of one moment.
@@ -35,13 +33,12 @@ pub(super) struct Code {
     pub(super) draw: fn(&Counts, bool) -> DrawnCounts,
     pub(super) foot_lines: fn(&ViewContext) -> usize,
     pub(super) deleted_rows: fn(&Player) -> Vec<Deletion>,
-    pub(super) seen_through: fn(Row, &Sight, &[Column], &Player) -> Row,
 }
 
 player::linked! {
-    static CODE: &'static Code = &Code { of: Counts::of, draw: Counts::draw, foot_lines: foot::lines, deleted_rows, seen_through: Row::seen_through };
+    static CODE: &'static Code = &Code { of: Counts::of, draw: Counts::draw, foot_lines: foot::lines, deleted_rows };
     pub(super) fn code();
-    /// Lets the logs count copies, and show what one server knows.
+    /// Lets the logs count copies.
     pub(crate) fn link_counts();
 }
 

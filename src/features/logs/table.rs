@@ -227,8 +227,8 @@ impl Table {
                 chosen: player.cell.filter(|cell| cell.server == host.id()),
                 ..Row::empty(host, base)
             };
-            Rc::new(match sight.zip(code) {
-                Some((sight, code)) => (code.seen_through)(row, sight, &columns, player),
+            Rc::new(match sight.zip(seen_through()) {
+                Some((sight, seen_through)) => seen_through(row, sight, &columns, player),
                 None => row,
             })
         };
@@ -301,9 +301,16 @@ impl Table {
     }
 }
 
+player::linked! {
+    static SEEN_THROUGH: fn(Row, &Sight, &[Column], &Player) -> Row = Row::seen_through;
+    fn seen_through();
+    /// Lets the logs show what the selected server knows of them.
+    pub(crate) fn link_sight();
+}
+
 impl Row {
     /// The row with what the selected server has last learned of it. A full cell still means that its own server knows of the commit.
-    pub(super) fn seen_through(mut self, sight: &Sight, columns: &[Column], player: &Player) -> Row {
+    fn seen_through(mut self, sight: &Sight, columns: &[Column], player: &Player) -> Row {
         let known = KnownLog::of(self.server, sight);
         if let Some(peer) = sight.knowledge.peer(self.server) {
             self.status = peer.role.unwrap_or(Status::Follower);

@@ -115,7 +115,7 @@ fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     let width_up_to = |index: u64| plan.widths.iter().take(index as usize).sum::<u64>() as f64;
     let pointers = player.pointers();
     let has_outgrown = hosts.iter().any(|host| (plan.widths.len() as u64) < host.log().last_index().0);
-    let has_desk = player.you().is_some() && player.waits_for_answer();
+    let has_desk = player.deciding_as().is_some();
     let argument = inputs.argument();
     let is_full = has_outgrown || argument.values.is_some();
     // The column of values takes about a fifth of the table.

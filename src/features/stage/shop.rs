@@ -18,6 +18,8 @@ use crate::ui::point::{Rect, Vector, scale, translate, vector};
 
 /// The paths are drawn for a unit of this length.
 const DRAWN_UNIT: f64 = 18.0;
+/// The value of a seat that nobody has.
+const FREE: i64 = 0;
 const SMALL_SEAT: &str = "M-5.5 1.5V-6q0-4.5 4.5-4.5h2q4.5 0 4.5 4.5v7.5zM-9.5-.5a1.4 1.4 0 0 1 2.8 0V3h13.4V-.5a1.4 1.4 0 0 1 2.8 0V4q0 3-3 3v3.5h-2V7h-9v3.5h-2V7q-3 0-3-3z";
 
 /// Draws the shop, if the layout has one, and keeps labels off it.
@@ -51,6 +53,7 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
         parts.push(disk(host, &shop, layout, inputs));
     }
     let (state, in_words) = match sold {
+        0 if is_taken(inputs) => ("sold", tr!("The seat is taken.")),
         0 => ("unsold", tr!("Nobody has a ticket for the seat.")),
         1 => ("sold", tr!("There is one ticket for the seat.")),
         _ => ("sold-twice", tr!("There are two tickets for one seat.")),
@@ -62,6 +65,18 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
             <g>{ (sold > 1).then(|| warning(seat_area, space)).flatten() }</g>
         </g>
     }
+}
+
+/// A seat can be taken without a ticket, as when its buyer got no answer. The leader knows that once it has applied all of its log.
+fn is_taken(inputs: StageInputs<'_>) -> bool {
+    let (player, world) = (inputs.player, inputs.run.world());
+    let leader = world.leader().and_then(|leader| world.host(leader));
+    let owner = leader
+        .filter(|leader| {
+            leader.leading().is_some_and(|(state, _)| state.last_applied() == leader.log().last_index())
+        })
+        .and_then(|leader| leader.key_value().get(player.names().key()?));
+    !player.hides_commits() && !player.waits_for_answer() && owner.is_some_and(|owner| owner != FREE)
 }
 
 fn placed(at: Vector, unit: f64) -> String {

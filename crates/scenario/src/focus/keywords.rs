@@ -173,3 +173,13 @@ keywords! {
         Logs = "logs",
     }
 }
+
+/// The words that can begin a comment, each with an example.
+pub(super) const FORMS: [(&str, &str); 6] = [
+    ("group", "group voted S3: {count} voted"),
+    ("compare", "compare last S1 S3"),
+    ("value", "value S1 x"),
+    ("ghost", "ghost S3 log 1 2 3"),
+    ("sentence", "sentence 2 needs logs"),
+    ("word", "word yes: Ja"),
+];

@@ -2,8 +2,8 @@
 
 use language::tr;
 
+use super::keywords::FORMS;
 use super::names::MESSAGES;
-use super::parse::FORMS;
 use super::{Comments, Keyword, Need, PREFIX, Variable, Word};
 use crate::{Failure, nearest};
 

@@ -3,6 +3,7 @@
 use raft::{Duration, ServerSet, Term};
 use sim::{Key, Span};
 
+use super::keywords::FORMS;
 use super::mistakes::Mistake;
 use super::names::{self, spaced};
 use super::places::{CommentLine, comment_lines};
@@ -11,15 +12,6 @@ use super::{
     Owner, PREFIX, Target, Word,
 };
 
-/// The words that can begin a comment, each with an example.
-pub(super) const FORMS: [(&str, &str); 6] = [
-    ("group", "group voted S3: {count} voted"),
-    ("compare", "compare last S1 S3"),
-    ("value", "value S1 x"),
-    ("ghost", "ghost S3 log 1 2 3"),
-    ("sentence", "sentence 2 needs logs"),
-    ("word", "word yes: Ja"),
-];
 /// A longer ghost row would fold.
 const MAX_GHOST: usize = 14;
 

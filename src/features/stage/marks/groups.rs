@@ -63,11 +63,20 @@ fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space:
     let counter = group.dots.map(|(count, total)| Counter { term: Term::ZERO, count, total });
     let with_dots = |words: &String| Some(Plate::line(words, layout).indented(counter?.width(em)));
     let with_sign = |words: &String| Plate::line([tone.sign(), words].concat(), layout);
-    let mut plates =
-        group.words.iter().flat_map(|words| with_dots(words).into_iter().chain([with_sign(words)]));
-    let (plate, at) = plates.find_map(|plate| {
-        let at = space.place(&places(plate.size, group, outline, own, space))?;
-        Some((plate, at))
+    let plates =
+        || group.words.iter().flat_map(|words| with_dots(words).into_iter().chain([with_sign(words)]));
+    // A label that is nearer to a server outside the group seems to be about that server, so a shorter one is better.
+    let distance = |area: Rect, servers: ServerSet| {
+        servers.iter().map(|server| area.distance(layout.position(server))).fold(f64::MAX, f64::min)
+    };
+    let outside = layout.servers.difference(group.servers);
+    let is_clear = |area: &Rect| !layout.shape.is_ring() || distance(*area, own) <= distance(*area, outside);
+    let mut tries =
+        [true, false].into_iter().flat_map(|is_strict| plates().map(move |plate| (plate, is_strict)));
+    let (plate, at) = tries.find_map(|(plate, is_strict)| {
+        let mut places = places(plate.size, group, outline, own, space);
+        places.retain(|area| !is_strict || is_clear(area));
+        Some((plate, space.place(&places)?))
     })?;
     let dots = counter.filter(|_| plate.indent > 0.0).map(|counter| counter.draw(-plate.size.x / 2.0, em));
     Some(

@@ -40,7 +40,14 @@ pub(crate) struct PartitionView {
 pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs<'_>) -> PartitionView {
     let layout = space.layout;
     let groups: Vec<ServerSet> = sides.iter().map(|side| side.servers).collect();
-    let tears = tears::between(&groups, layout);
+    let mut tears = tears::between(&groups, layout);
+    // What a reader knows as a server stands in the place of the logs, and a tear would strike it through.
+    if layout.shape == Shape::Column
+        && let Some(you) = inputs.player.deciding_as()
+    {
+        let edge = layout.cells(you, 1.0).min().x - tears::TOOTH;
+        tears.iter_mut().for_each(|tear| tear.corners.retain(|corner| corner.x < edge));
+    }
     let buttons = if inputs.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };
     let has_islands = match layout.shape {
         Shape::Row => true,

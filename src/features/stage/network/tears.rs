@@ -7,7 +7,7 @@ use crate::features::stage::servers::offers::{self, Offer};
 use crate::ui::point::{Rect, Vector, points, vector};
 
 /// The length of a tooth, and how far it sticks out to either side.
-const TOOTH: f64 = 12.0;
+pub(super) const TOOTH: f64 = 12.0;
 const SWING: f64 = 5.5;
 /// The distance from the edge of the picture.
 const MARGIN: f64 = 2.0;

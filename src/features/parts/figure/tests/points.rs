@@ -183,7 +183,7 @@ fn figure_8_ends_with_a_caption_that_its_picture_bears_out() {
     let mut page = visit("scenario=log-figure-8");
     update(&mut page, Do::Open);
     let last = captions(&mut page).pop().unwrap();
-    assert!(last.contains("S1 deleted its entries 2–3") && !last.contains("wait"), "{last}");
+    assert!(last.contains("S5 has replaced its entries 2 and 3") && !last.contains("wait"), "{last}");
 }
 
 #[test]

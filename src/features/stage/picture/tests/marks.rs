@@ -126,7 +126,7 @@ fn last_entries_are_compared_by_term_and_only_equal_terms_by_index() {
     for (first, second, words) in cases {
         let logs = format!("servers 3; state S1 term 2 log {first}; state S2 term 2 log {second}");
         let picture = last_picture(&format!("{logs}; say Look.; # focus compare last S1 S2"));
-        assert!(picture.ends_with(words), "{picture}");
+        assert!(picture.ends_with(&words.replace('.', ": Last entry of each.")), "{picture}");
     }
 }
 

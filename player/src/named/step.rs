@@ -1,14 +1,13 @@
 //! Which texts choose the focus of the picture at each step, question and answer.
 
 use raft::ServerSet;
-use scenario::focus::{Comment, Focus, Keyword, Names};
+use scenario::focus::{Comment, Focus, Keyword};
 use scenario::{AnswerKind, Instruction, Line, QuizLine, Statement, Text};
 
 use super::argument::Argument;
 use super::{Named, Target};
 use crate::Player;
 use crate::reading::Prompt;
-use crate::servers::all_servers;
 
 /// The code that only a scenario needs.
 #[derive(Clone, Copy)]
@@ -25,11 +24,6 @@ crate::linked! {
 }
 
 impl Player {
-    /// Whether the current step is a question.
-    pub fn is_at_question(&self) -> bool {
-        self.asked_here().is_some()
-    }
-
     /// What the current step and its question name. A step names nothing while the cluster moves on from it.
     pub fn named(&self) -> Named {
         if self.has_guests() && !self.is_moving() {
@@ -102,10 +96,6 @@ impl Player {
         self.step_before(&self.run).filter(|_| self.is_at_step())?;
         let (index, term) = self.marks(&self.run)?.latest_entry()?;
         Some((self.world().servers_where(&|host| host.log().term_at(index) == Some(term)), index.0))
-    }
-
-    pub(crate) fn servers_named_in(&self, text: &str) -> ServerSet {
-        Names::in_sentence(text).servers.intersection(all_servers(self.world()))
     }
 
     /// The steps whose words choose the focus, the most important first.
@@ -188,13 +178,6 @@ impl Player {
             .iter()
             .filter(move |line| (from..number).contains(&line.number))
             .filter(is_option)
-    }
-
-    /// Whether the current step follows a sentence at the same moment, so that the reader has just seen this picture.
-    pub fn follows_sentence_here(&self) -> bool {
-        let before = self.current_stop().and_then(|index| index.checked_sub(1));
-        let is_here = self.first_stop_here().is_some_and(|first| Some(first) <= before);
-        is_here && before.and_then(|index| self.stops().nth(index)).is_some_and(is_sentence)
     }
 
     /// Whether the stop before the current one was the verdict of a question, at an earlier moment.

@@ -132,8 +132,7 @@ impl Player {
     /// A reader who decides as a server sees no marks, because they are about the other servers, too.
     pub(super) fn work_out_argument(&self) -> Argument {
         let mut argument = Argument::default();
-        let is_deciding = self.you().is_some() && self.waits_for_answer();
-        if self.current_line().is_none() || self.is_free() || is_deciding {
+        if self.current_line().is_none() || self.is_free() || self.deciding_as().is_some() {
             return argument;
         }
         let named = self.named();
