@@ -91,9 +91,16 @@ impl Default for Account {
     }
 }
 
+/// What the rest of the player calls.
+#[derive(Clone, Copy)]
+pub(crate) struct Code {
+    new: fn() -> Box<dyn Extension>,
+    pub(crate) subject: fn(&Account) -> Option<&Episode>,
+}
+
 crate::linked! {
-    static NEW: fn() -> Box<dyn Extension> = || Box::new(Account::default());
-    fn constructor();
+    static CODE: Code = Code { new: || Box::new(Account::default()), subject: Account::subject };
+    pub(crate) fn code();
     /// Lets runs have an account. A lesson needs none until its reader changes the run, so it doesn't download this code.
     pub fn link();
 }
@@ -116,7 +123,7 @@ impl Account {
 
     /// A new account for a run with this setup. The log of another implementation lacks the reasons that an account is made from.
     pub(crate) fn for_setup(setup: &sim::Setup) -> Option<Box<dyn Extension>> {
-        if setup.trace.is_some() { None } else { Some(constructor()?()) }
+        if setup.trace.is_some() { None } else { Some((code()?.new)()) }
     }
 
     /// Gives a run its account, unless it has one.

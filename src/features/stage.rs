@@ -41,7 +41,7 @@ pub(crate) use focus::{link_episodes, link_sight};
 pub(crate) use geometry::height_of_rows;
 pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
-pub(crate) use picture::PANE;
+pub(crate) use picture::{PANE, link_pad};
 pub(crate) use planned::include;
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};

@@ -9,7 +9,7 @@ use super::{account, drawer, lesson, more, narrator, playing, run, timeline, ver
 use crate::features::prelude::*;
 use crate::features::shared::context::Narrate;
 use crate::features::shared::part::{DownloadError, entry};
-use crate::features::{link_counts, link_steps, server, stage};
+use crate::features::{link_playing, link_steps, server, stage};
 
 type On = Callback<Command>;
 type View = fn(&ViewContext, &On) -> Html;
@@ -77,7 +77,7 @@ const DETAILS: DetailViews = DetailViews {
 };
 
 entry! { fn load_lesson() -> &'static LessonViews, in lesson { link_steps(); &LESSON } }
-entry! { fn load_playing() -> &'static PlayingViews, in playing { player::account::link(); stage::link_episodes(); link_counts(); &PLAYING } }
+entry! { fn load_playing() -> &'static PlayingViews, in playing { link_playing(); &PLAYING } }
 entry! { fn load_details() -> &'static DetailViews, in details { &DETAILS } }
 
 thread_local! {

@@ -53,7 +53,9 @@ impl Player {
         let chosen = self.caption.chosen_episode.filter(|(_, action)| *action == account.last_action());
         let visited = self.caption.visited_episode.filter(|(_, moment)| *moment == self.run.moment());
         let number = visited.map(|(number, _)| number).or(chosen.map(|(number, _)| number));
-        number.and_then(|number| account.episode(number)).or_else(|| account.subject())
+        number
+            .and_then(|number| account.episode(number))
+            .or_else(|| (crate::account::code()?.subject)(account))
     }
 
     /// The request that is the subject, if one is.

@@ -6,6 +6,7 @@ use sim::{LinkAction, Links, Operation};
 use super::network::tools::{around, change_links, cut_across, partition, toggle_between};
 use super::{State, Tool};
 use crate::features::prelude::*;
+use crate::features::shared::views::Views;
 
 commands! {
     "stage", "Network" {
@@ -93,6 +94,11 @@ impl CommandHandler<State> for Command {
             }
             _ => Availability::Enabled,
         }
+    }
+
+    fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
+        // The area that receives a drawn cut arrives with free play.
+        Vec::from_iter(matches!(self, Command::Cut).then_some(Need::Views(Views::Playing)))
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {

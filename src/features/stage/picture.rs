@@ -124,6 +124,13 @@ player::linked! {
     pub(super) fn link_planned();
 }
 
+player::linked! {
+    static PAD: fn(Layout, Callback<Command>) -> Html = |layout, on| html! { <Pad {layout} {on} /> };
+    fn pad();
+    /// Lets the visitor cut links by drawing across them.
+    pub(crate) fn link_pad();
+}
+
 /// The part of the picture that is under the inspector.
 fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
     let share = f64::from(inputs.inspector.filter(|width| *width > 0)?) / f64::from(inputs.size?.0);
@@ -336,9 +343,7 @@ fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) 
             </g>
             <g>{ background.wires.clone() }</g>
             <g>{ for background.placed.lines.iter().cloned() }</g>
-            if background.cuts {
-                <Pad {layout} {on} />
-            }
+            { pad().filter(|_| background.cuts).map(|pad| pad(layout, on.clone())) }
         </g>
     }
 }
