@@ -48,7 +48,7 @@ test("a measurement can be stopped and started again, and its points open their 
   assert.ok((await page.locator(".values td").count()) > 0, "the values so far stay");
   await control(page, "measure").click();
   await shows(page, (root) => root.querySelector("progress")?.value > 0);
-  await shows(page, (root) => root.querySelector(".values td"));
+  await shows(page, (root) => root.querySelector(".curves .dot"));
   await page.locator(".curves").focus();
   await page.keyboard.press("ArrowRight");
   await shows(page, (root) => /^\d+–\d+ ms: half of the runs within [\d.]+ m?s$/.test(root.querySelector(".reading").innerText));

@@ -145,7 +145,7 @@ test("a lesson's page keeps a tap on Next for the program, and the cluster fits 
   const { page, errors, release } = await openHeld("learn/log-figure-8/", { viewport: { width: 390, height: 844 } });
   await page.getByRole("button", { name: /^Next/ }).click();
   release();
-  await page.locator(".lesson-top").getByText("Step 2 of 7").waitFor();
+  await page.locator(".lesson-top").getByText("Step 2 of 8").waitFor();
   const shape = await page.locator(".picture svg").first().getAttribute("viewBox");
   await page.setViewportSize({ width: 1366, height: 650 });
   await shows(page, (root, shape) => root.querySelector(".picture svg").getAttribute("viewBox") !== shape, shape);

@@ -236,7 +236,7 @@ test("in a subfolder, the address and the title follow the place, and Back, Forw
     assert.deepEqual([page.url(), await page.title()], [root + path, `${title} · Raft Playground`]);
   }
   for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press("PageDown");
-  assert.equal(await step(page), "Step 2 of 7");
+  assert.equal(await step(page), "Step 2 of 8");
   for (const path of ["chapter/safety/", "learn/", ""]) {
     await page.goBack();
     await isAt(page, path);
@@ -245,14 +245,14 @@ test("in a subfolder, the address and the title follow the place, and Back, Forw
     await page.goForward();
     await isAt(page, path);
   }
-  assert.equal(await step(page), "Step 2 of 7");
+  assert.equal(await step(page), "Step 2 of 8");
   await page.reload();
   await ready(page);
-  assert.equal(await step(page), "Step 2 of 7");
+  assert.equal(await step(page), "Step 2 of 8");
   const bookmark = await context.newPage();
   await bookmark.goto(page.url());
   await ready(bookmark);
-  assert.equal(await step(bookmark), "Step 1 of 7");
+  assert.equal(await step(bookmark), "Step 1 of 8");
   await page.goBack();
   await isAt(page, "chapter/safety/");
   assert.deepEqual(errors, []);
@@ -274,7 +274,7 @@ test("what the visitor did in the playground is still there after Back and Forwa
 
 test("an old address opens the lesson at its first step, and Share offers the short one", async () => {
   const { page } = await open("?scenario=log-figure-8", FIRST);
-  assert.deepEqual([await step(page), await page.locator(".drawer").count()], ["Step 1 of 7", 0]);
+  assert.deepEqual([await step(page), await page.locator(".drawer").count()], ["Step 1 of 8", 0]);
   await control(page, "share").press("Enter");
   assert.equal(await page.locator("dialog input[readonly]").inputValue(), `${site.url}learn/log-figure-8/`);
   await page.keyboard.press("Escape");
@@ -330,5 +330,5 @@ test("the last step of a lesson isn't called its end before it is", async () => 
     await page.locator('[data-control="show-answer"], [data-control="next-sentence"]').first().click();
     await holds(page, ({ playing }) => !playing);
   }
-  assert.deepEqual([[...labels].at(-1), await step(page)], ["Step 7 of 7", "The end"]);
+  assert.deepEqual([[...labels].at(-1), await step(page)], ["Step 8 of 8", "The end"]);
 });
