@@ -21,7 +21,7 @@ class DeflatedFile extends ZipPassThrough {
    * @param {Uint8Array} content
    */
   process(content) {
-    this.ondata(null, deflateRawSync(content, { level: 9 }), true);
+    this.ondata(null, new Uint8Array(deflateRawSync(content, { level: 9 })), true);
   }
 }
 
