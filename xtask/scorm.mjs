@@ -21,7 +21,9 @@ class DeflatedFile extends ZipPassThrough {
    * @param {Uint8Array} content
    */
   process(content) {
-    this.ondata(null, new Uint8Array(deflateRawSync(content, { level: 9 })), true);
+    // The memory level sets the size of a block, and which size is best depends on the file.
+    const [smallest] = [6, 7, 8].map((memLevel) => deflateRawSync(content, { level: 9, memLevel })).sort((a, b) => a.length - b.length);
+    this.ondata(null, new Uint8Array(smallest), true);
   }
 }
 
