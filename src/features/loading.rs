@@ -125,7 +125,7 @@ fn status(cx: &FeatureContext<State>, class: &'static str, on: &Callback<AnyComm
     let what = match cx.state.missing.first() {
         Some(Need::Part(part)) => translated(part.words()),
         Some(Need::Views(Views::Playing)) => translated("the playground"),
-        Some(Need::Views(Views::Details)) => translated("the details"),
+        Some(Need::Views(Views::Details | Views::Drawer)) => translated("the details"),
         Some(Need::Views(Views::Lesson) | Need::Lesson(_)) | None => translated("the lesson"),
     };
     let cannot = if cx.state.has_retried { tr!("Still can't load {what}") } else { tr!("Can't load {what}") };

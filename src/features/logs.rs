@@ -41,11 +41,13 @@ pub struct LogView {
     pub is_scrolled_back: bool,
     /// The number of narrow columns that fit.
     pub room: u64,
+    /// Whether the visitor has folded or unfolded the logs above the tools.
+    pub fold: Option<bool>,
 }
 
 impl Default for LogView {
     fn default() -> LogView {
-        LogView { is_scrolled_back: false, room: 15 }
+        LogView { is_scrolled_back: false, room: 15, fold: None }
     }
 }
 
@@ -62,10 +64,25 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::new(Follows::Events, |cx, on| draw(cx, on).into()),
 };
 
+/// Whether the logs above the tools show only one row, in a frame that has them there. Until the visitor chooses, they give way to the tools that need the most room.
+pub(crate) fn is_folded(cx: &ViewContext) -> bool {
+    let (player, screen) = (cx.player, cx.screen);
+    let gives_way = screen.has_sheet(player) && matches!(screen.tab, Tab::Scenario | Tab::Experiments);
+    screen.has_drawer(player)
+        && !screen.has_logs_as_tool(player)
+        && cx.for_feature::<State>().state.fold.unwrap_or(gives_way)
+}
+
 /// The current logs.
 pub(crate) fn draw(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-    let table = Rc::new(Table::new(&cx.for_feature()));
-    html! { <Logs {table} {on} /> }
+    let mut table = Table::new(&cx.for_feature());
+    if is_folded(cx) {
+        let shown = cx.player.world().leader().or(table.rows.first().map(|row| row.server));
+        for row in table.rows.iter_mut().filter_map(Rc::get_mut) {
+            row.is_folded_away = Some(row.server) != shown;
+        }
+    }
+    html! { <Logs table={Rc::new(table)} {on} /> }
 }
 
 /// What stands out in the logs, for the record of all pictures.

@@ -43,7 +43,7 @@ pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
 pub(crate) use picture::{PANE, link_pad};
 pub(crate) use planned::include;
-pub(crate) use servers::menu::beside_server;
+pub(crate) use servers::menu::{beside_server, places_in_row};
 pub(crate) use servers::{plain, timers};
 
 /// Lets the picture follow the steps of a scenario.

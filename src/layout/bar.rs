@@ -7,33 +7,30 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::{self, labeled_button};
 use crate::features::{figure, help, look, share};
 
-/// The bar. On the site, its header has *Share* and *Help*.
+/// The bar. Above the drawer, it shares the row of the tabs, and *More* has its title. On the site, the header has *Share* and *Help*.
 fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
+    let (has_drawer, has_more) = (cx.screen.has_drawer(player), cx.screen.has_more(player));
     let by_hand = screens::of_playing().filter(|_| cx.screen.plays_by_hand(player));
-    let title = player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
-    let title = html! { <b class="played">{ title }</b> };
     let is_figure =
         player.lacks_description() && player.practice().is_none() && !cx.player.origin.is_drawn_logs();
     let playing = if has_tools || !player.has_scenario() { screens::of_playing() } else { None };
     html! {
         <div class="top">
-            <div class="crumbs">{ crumbs(cx, on) }</div>
-            if let Some(details) = screens::of_details(cx) {
-                { (details.run)(cx, title, on) }
-                { (details.stamp)(cx, on) }
-            } else {
-                { title }
+            if !has_drawer {
+                { title(cx, on) }
             }
             if by_hand.is_some() {
                 <h2>{ translated("What happened") }</h2>
-            } else if let Some(playing) = playing {
+            } else if let Some(playing) = playing && !has_more {
                 { (playing.sizes)(cx, on) }
             }
             <span class="grow" />
             if let Some(playing) = by_hand {
                 { (playing.named_controls)(cx, on) }
                 { (playing.signs)(cx, on) }
+            } else if let Some(details) = screens::of_details(cx) && !has_drawer {
+                { (details.signs_in_bar)(cx, on) }
             }
             if let Some(playing) = playing {
                 { (playing.verdict)(cx, on) }
@@ -41,16 +38,27 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if is_figure && !has_tools && cx.screen.location.site.is_some() && cx.screen.offers_figure(player) {
                 { labeled_button(figure::Command::Open, translatable("Edit figure"), on) }
             }
-            if player.student().is_none() && (player.has_scenario() || !has_tools) && by_hand.is_none() {
+            if player.student().is_none() && !has_more {
                 { button(look::Command::Present, None, on) }
             }
             { toggle(cx, has_tools, on) }
-            if cx.screen.location.site.is_none() && by_hand.is_none() {
+            if cx.screen.location.site.is_none() && !has_more {
                 { button(share::Command::Open, None, on) }
                 { button(help::Command::Toggle, None, on) }
             }
         </div>
     }
+}
+
+/// The title of the run, after its place.
+pub(super) fn title(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let title = cx.player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
+    html! { <><div class="crumbs">{ crumbs(cx, on) }</div><b class="played">{ title }</b></> }
+}
+
+/// Whether the tabs of *Details* have taken the place of a scenario's title.
+pub(super) fn lacks_title(cx: &ViewContext) -> bool {
+    cx.player.has_scenario() && cx.screen.has_drawer(cx.player) && cx.screen.panels.shows(Panel::Header)
 }
 
 /// Where the run belongs: a chapter, the practice, a plan or an incident. Homework with questions has its rule there.
@@ -93,7 +101,7 @@ fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
         if cx.screen.open_panel() != Tab::Logs {
             <button type="button" data-control={control.id} title={translated(control.about())} aria-expanded={is_open.to_string()}
                 onclick={click(command, on)}>
-                <span class="of-tools">{ translated(control.label) }</span>
+                <span class={if is_open { "unseen" } else { "of-tools" }}>{ translated(control.label) }</span>
                 // Without room for the account, this button leads to it.
                 if cx.screen.plays_by_hand(cx.player) { <span class="of-account">{ translated("What happened") }</span> }
                 { draw::icon(if is_open { icon::CLOSE } else { icon::FORWARD }) }

@@ -31,9 +31,12 @@ pub(crate) enum PaneSlot {
     Panel,
     Account,
     More,
+    Signs,
+    LastEntries,
+    Branches,
 }
 
-const SLOTS: [PaneSlot; 9] = [
+const SLOTS: [PaneSlot; 12] = [
     PaneSlot::Stage,
     PaneSlot::Logs,
     PaneSlot::Entry,
@@ -43,12 +46,15 @@ const SLOTS: [PaneSlot; 9] = [
     PaneSlot::Panel,
     PaneSlot::Account,
     PaneSlot::More,
+    PaneSlot::Signs,
+    PaneSlot::LastEntries,
+    PaneSlot::Branches,
 ];
 
 /// The panes that are drawn in the same frame.
 const TURNS: [&[PaneSlot]; 3] = [
-    &[PaneSlot::Logs, PaneSlot::Entry],
-    &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card],
+    &[PaneSlot::Logs, PaneSlot::Entry, PaneSlot::LastEntries],
+    &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card, PaneSlot::Signs, PaneSlot::Branches],
     &[PaneSlot::Panel, PaneSlot::Account, PaneSlot::More],
 ];
 
@@ -73,9 +79,15 @@ impl PaneSlot {
             PaneSlot::Account => {
                 return has_account(cx).then_some(("account", screens::of_playing()?.account));
             }
-            PaneSlot::More => {
-                return cx.screen.plays_by_hand(cx.player).then_some(("more", screens::of_playing()?.more));
+            PaneSlot::More => return cx.screen.has_more(cx.player).then_some(("more", MORE)),
+            PaneSlot::Signs => ("header", screens::of_drawer(cx)?.signs),
+            PaneSlot::LastEntries => {
+                let drawer = screens::of_drawer(cx).filter(|_| cx.screen.has_sheet(cx.player));
+                return Some(("last-entries", drawer?.last_entries));
             }
+            // Otherwise the tool *Branches* lists them.
+            PaneSlot::Branches if cx.screen.panels.shows(Panel::Tab(Tab::Compare)) => return None,
+            PaneSlot::Branches => ("tape", screens::of_details(cx)?.branches),
             PaneSlot::Header => ("header", bar::PANE),
             PaneSlot::Card => ("card", tray::PANE),
             PaneSlot::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
@@ -83,6 +95,17 @@ impl PaneSlot {
         cx.screen.visible(cx.player).has(name).then_some((name, pane))
     }
 }
+
+const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
+    // A lesson has its title above its text.
+    let has_title = bar::lacks_title(cx) && cx.screen.mode(cx.player) == Mode::Watching;
+    let heading = html! {
+        if has_title {
+            <div class="menu-heading">{ bar::title(cx, on) }</div>
+        }
+    };
+    screens::of_playing().map(|playing| (playing.more)(cx, heading, on)).unwrap_or_default().into()
+});
 
 /// Whether free play has *What happened* beside the cluster, if there is room. A class only watches.
 pub(super) fn has_account(cx: &ViewContext) -> bool {

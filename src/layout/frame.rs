@@ -6,6 +6,7 @@ use super::{planned, requests, screens, spoken};
 use crate::features::lesson::desk::{self, deciding};
 use crate::features::lesson::step::live;
 use crate::features::prelude::*;
+use crate::features::shared::pane::DrawerContents;
 use crate::features::shared::plan::{Desk, Plan};
 use crate::features::{logs, look, server, stage};
 use crate::ui::style;
@@ -14,7 +15,8 @@ use crate::ui::style;
 pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html {
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
     let details = screens::of_details(cx);
-    let tabs = details.map_or_else(Vec::new, |details| (details.tabs)(cx));
+    // The drawer has its place before its views arrive, so that nothing moves then.
+    let (has_drawer, drawer) = (details.is_some() && cx.screen.has_drawer(player), screens::of_drawer(cx));
     // It is beside the stage, or in the panel on narrow screens. The style sheet decides.
     let compares = cx.screen.tab == Tab::Compare || requests::shows_both_runs(cx);
     let beside = if compares && player.comparison().is_some() {
@@ -23,12 +25,20 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
         None
     };
     let (card, entry) = (drawings.show(PaneSlot::Card, cx), drawings.show(PaneSlot::Entry, cx));
-    let class = classes(cx, mode, !tabs.is_empty());
-    let (popup, after_logs) = if let Some(details) = details
-        && !tabs.is_empty()
-    {
-        let (cards, panel) = (html! { <>{ card }{ entry }</> }, drawings.show(PaneSlot::Panel, cx));
-        (Html::default(), (details.drawer)(cx, tabs, cards, panel, beside.clone().unwrap_or_default(), on))
+    let class = classes(cx, mode, has_drawer);
+    let (popup, after_logs) = if has_drawer {
+        // The headline tells a decision, so a step leaves the room to the tool.
+        let card = if player.shows_decision() { Html::default() } else { card };
+        let contents = DrawerContents {
+            cards: html! { <>{ card }{ entry }</> },
+            panel: drawings.show(PaneSlot::Panel, cx),
+            signs: drawings.show(PaneSlot::Signs, cx),
+            beside: beside.clone().unwrap_or_default(),
+        };
+        (
+            drawings.show(PaneSlot::LastEntries, cx),
+            drawer.map(|views| (views.drawer)(cx, contents, on)).unwrap_or_default(),
+        )
     } else {
         (popup(cx, card), entry)
     };
@@ -56,22 +66,23 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
                 { drawings.show(PaneSlot::Header, cx) }
             }
             <div class="guide">{ screens::guide(cx, mode, on) }</div>
-            if let Some(details) = details {
-                { (details.toolbar)(&cx.for_feature(), mode == Mode::Playing, on) }
-            }
+            { toolbar(cx, on) }
             { cluster(cx, drawings.show(PaneSlot::Stage, cx), beside) }
             { popup }
             if has_logs {
-                <div class="board">{ drawings.show(PaneSlot::Logs, cx) }</div>
+                <div class="board">
+                    { drawer.map(|views| (views.fold_logs)(cx, on)).unwrap_or_default() }
+                    { drawings.show(PaneSlot::Logs, cx) }
+                </div>
             } else {
                 // Yew can't insert the board before an empty component whose next sibling goes away in the same frame.
                 <div hidden=true />
             }
             { after_logs }
             if let Some(playing) = screens::of_playing() {
-                { (playing.playback)(cx, drawings.show(PaneSlot::Timeline, cx), on) }
+                { (playing.playback)(cx, drawings.show(PaneSlot::Timeline, cx), drawings.show(PaneSlot::Branches, cx), on) }
             }
-            if cx.screen.plays_by_hand(player) {
+            if cx.screen.has_more(player) {
                 <div class="more-menu">{ drawings.show(PaneSlot::More, cx) }</div>
             }
             // It comes last, so that the keyboard reaches all else before its many rows.
@@ -80,6 +91,17 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
             }
         </div>
     }
+}
+
+/// The tool for the network that is in use. With *Details*, also the buttons that aren't in *More*.
+fn toolbar(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
+    let Some(playing) = screens::of_playing().filter(|_| has_tools || cx.screen.plays_by_hand(cx.player))
+    else {
+        return Html::default();
+    };
+    let named = has_tools.then(|| (playing.named_controls)(cx, on)).flatten();
+    (playing.toolbar)(&cx.for_feature(), cx.screen.has_toolbar(cx.player), named, on)
 }
 
 /// The kind of screen, and the areas that it has.
@@ -114,8 +136,12 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (plan.is_some() && (player.has_previous_step() || player.is_playing()), "under-way"),
         (has_account(cx), "with-account"),
         (has_drawer && cx.screen.has_sheet(player), "with-sheet"),
-        (has_drawer && matches!(cx.screen.open_panel(), Tab::World | Tab::Cluster), "with-cluster-tools"),
         (has_drawer, "with-drawer"),
+        (cx.screen.has_logs_as_tool(player), "logs-as-tool"),
+        (logs::is_folded(cx), "with-folded-logs"),
+        (cx.screen.has_more(player), "with-more"),
+        (player.shows_trace(), "with-trace"),
+        (!cx.screen.panels.shows(Panel::Caption), "without-caption"),
         (has_drawer && cx.screen.open_panel() == Tab::Roles, "with-roles"),
         (has_card(cx), "with-card"),
         (has_inspector, "with-inspector"),
@@ -129,13 +155,12 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }
 
-/// Logs that stay empty are hidden in a lesson. Empty ones are also hidden in a learner's election, and in free play before its first request.
+/// Logs that stay empty are hidden in a lesson. Empty ones are also hidden in free play before its first request.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
     let player = cx.player;
-    let waits_for_entry = player.has_guests()
-        || cx.screen.plays_by_hand(player)
-            && !player.shows.host_panels
-            && player.run.chronicle().receipts().next().is_none();
+    let waits_for_entry = cx.screen.plays_by_hand(player)
+        && !player.shows.host_panels
+        && player.run.chronicle().receipts().next().is_none();
     let has_use = match cx.screen.plan_of_frame(player) {
         Some(plan) => plan.has_logs() || plan.logs.foot_lines > 0 || player.has_entry(),
         None => {

@@ -16,7 +16,7 @@ use crate::features::shared::draw::labeled_button;
 pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     html! {
         <>
-            { text::area(cx, caption::caption(cx, phase, on), turn::turn(cx, phase, on)) }
+            { text::area(cx, caption::caption(cx, phase, on), turn::turn(cx, phase, on), on) }
             { lesson::desk::desk(cx.player).unwrap_or_default() }
             { way::way(cx, phase, on) }
         </>
@@ -32,7 +32,7 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
     html! {
         <>
-            { text::area(cx, caption::of_trial(cx), turn::group(player, told.unwrap_or_default(), actions)) }
+            { text::area(cx, caption::of_trial(cx), turn::group(player, told.unwrap_or_default(), actions), on) }
             // The place of the desk, so that the way stays the same element and keeps the focus.
             <></>
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }

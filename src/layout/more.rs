@@ -1,90 +1,181 @@
-//! The menu *More* of free play, with the controls that are rarely needed.
+//! The menu *More*, with the controls that are rarely needed. Free play has the same menu with and without *Details*.
 
 use experiment::Feat;
+use sim::Setup;
 
 use super::requests;
-use super::run;
 use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::draw;
-use crate::features::time::transport;
-use crate::features::{cluster, figure, help, look, share, tries};
-use crate::ui::menu;
+use crate::features::{cluster, figure, help, lesson, look, scenarios, share, stage, time, tries};
+use crate::ui::{Select, menu};
 
-/// The controls that this visitor may use, each with its id.
-fn controls(cx: &ViewContext, on: &Callback<Command>) -> Vec<(&'static str, Html)> {
-    let player = cx.player;
-    let is_site = cx.screen.location.site.is_some();
-    let item =
-        |command: Command| (command.id(), draw::labeled_button(command.clone(), command.control().label, on));
-    let choice =
-        |name: &'static str, choices: Html| html! { <label><span>{ name }</span>{ choices }</label> };
-    let mut all = vec![item(cluster::Command::StartAgain.into())];
-    if !player.is_presenting {
-        all.push((Command::from(tries::Command::Toggle).id(), things_to_try(cx, on)));
-        all.push((
-            Command::from(cluster::Command::Resize(1)).id(),
-            choice(translated("Cluster"), run::sizes(cx, on)),
-        ));
-    }
-    all.push(("speed", choice(translated("Speed"), transport::speeds(player.speed(), false, on))));
-    all.retain(|(id, _)| cx.screen.allowed.allows(id));
+/// A control, with its id.
+type Item = (&'static str, Html);
+
+/// The controls that this visitor may use, in groups.
+fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
+    let (player, panels) = (cx.player, cx.screen.panels);
+    let item = |is_offered: bool, command: Command, label: &'static str| {
+        let id = command.id();
+        let item = (is_offered && !player.is_presenting).then(|| cx.menu_item(command, label, on));
+        Some((id, item??))
+    };
+    let has_transport = panels.shows(Panel::Transport);
+    let has_network = !cx.screen.has_toolbar(player);
+    let lacks_actions = has_network && cx.screen.mode(player) != Mode::Playing;
+    // What concerns the run as a whole belongs to the panel `header`.
+    let has_header = panels.shows(Panel::Header) || cx.screen.plays_by_hand(player);
     // A class and the readers of a host page aren't authors.
-    let others: [(Command, bool); 4] = [
-        (figure::Command::Open.into(), is_site && cx.screen.offers_figure(player)),
-        (look::Command::Present.into(), player.student().is_none()),
-        (share::Command::Open.into(), !is_site),
-        (help::Command::Toggle.into(), !is_site),
+    let is_site = has_header && cx.screen.location.site.is_some();
+    let is_embed = has_header && cx.screen.location.site.is_none();
+    let has_scenario = has_header && player.has_scenario();
+    let is_free = has_header && player.is_free_play() && !player.is_presenting;
+    let logs = if panels.shows(Panel::Tab(Tab::Logs)) {
+        translated("Hide the logs")
+    } else {
+        translated("Show the logs")
+    };
+    let groups = [
+        vec![
+            player.has_guests().then(|| for_picture("replay", translated("Replay the run"))),
+            player.has_guests().then(|| for_picture("logs", logs)),
+            item(has_transport, time::Command::Undo.into(), translatable("Undo")),
+            item(has_transport, time::Command::Redo.into(), translatable("Redo")),
+        ],
+        vec![
+            item(lacks_actions, stage::Command::Send.into(), translatable("Send a request")),
+            item(has_network, stage::Command::Cut.into(), translatable("Draw a cut across links")),
+            item(has_network, stage::Command::Choose.into(), translatable("Choose the sides of a split")),
+            item(lacks_actions, stage::Command::HealAll.into(), translatable("Heal all")),
+        ],
+        vec![
+            has_header.then(|| start_again(cx, on)).flatten(),
+            item(has_header, cluster::Command::NewSeed.into(), translatable("Random run")),
+            (has_header && !player.is_presenting).then(|| labeled_sizes(cx, on)).flatten(),
+            item(
+                has_scenario,
+                scenarios::Command::Show(ScenarioTab::Text).into(),
+                translatable("Show the scenario text"),
+            ),
+            item(
+                has_scenario,
+                lesson::Command::Leave.into(),
+                Command::from(lesson::Command::Leave).control().label,
+            ),
+        ],
+        vec![
+            cx.screen.plays_by_hand(player).then(|| open_tools(cx, on)).flatten(),
+            (is_free && panels.shows(Panel::Caption)).then(|| things_to_try(cx, on)).flatten(),
+            item(
+                is_site && cx.screen.offers_figure(player),
+                figure::Command::Open.into(),
+                translatable("Make a figure"),
+            ),
+            item(
+                is_site && is_free,
+                look::Command::Show(Scene::Exam).into(),
+                translatable("Draw your own logs"),
+            ),
+            item(is_embed, scenarios::Command::ShowMap.into(), translatable("Lessons")),
+            item(
+                has_header && player.student().is_none(),
+                look::Command::Present.into(),
+                translatable("Present"),
+            ),
+            item(is_embed, share::Command::Open.into(), translatable("Share")),
+            item(is_embed, help::Command::Toggle.into(), translatable("Help")),
+        ],
     ];
-    for (command, is_offered) in others {
-        if is_offered && !player.is_presenting && !cx.is_locked(command.clone()) {
-            let label = if matches!(command, Command::Help(_)) {
-                translatable("Help")
-            } else {
-                command.control().label
-            };
-            all.push((command.id(), draw::labeled_button(command, label, on)));
-        }
-    }
-    all
+    groups.map(|group| group.into_iter().flatten().collect())
 }
 
-fn things_to_try(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let command = tries::Command::Toggle;
+/// An item for the picture of *Write Raft*, which `www/write/view/picture.js` carries out.
+fn for_picture(name: &'static str, label: &'static str) -> Item {
+    (name, html! { <button type="button" data-for-picture={name}>{ label }</button> })
+}
+
+/// A second way to *Details*, because a phone calls that button *What happened*.
+fn open_tools(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
+    let command = look::Command::ShowTools;
+    let has_tools =
+        !cx.player.is_presenting && cx.screen.open_panel() != Tab::Logs && !cx.is_locked(command.clone());
+    has_tools.then(|| {
+        ("", html! { <button type="button" onclick={click(command, on)}>{ translated("Details and tools") }</button> })
+    })
+}
+
+fn start_again(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
+    let command = Command::from(cluster::Command::StartAgain);
+    let id = command.id();
+    (!cx.is_locked(&command)).then(|| {
+        let button = html! {
+            <button type="button" data-control={id} title={translated(command.control().help)} onclick={click(command, on)}>
+                { translated("Start again") }{ " " }<small>{ translated("seed ") }<span data-show="seed">{ cx.player.seed() }</span></small>
+            </button>
+        };
+        (id, button)
+    })
+}
+
+/// The number of servers in free play, unless that can't be changed.
+pub(super) fn sizes(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    let name = |size| if size == 1 { tr!("1 server") } else { tr!("{size} servers") };
+    let names: Vec<String> = (1..=Setup::MAX_SERVERS).map(name).collect();
+    let chosen = usize::from(cx.player.world().setup().servers) - 1;
+    let resize = on.reform(|index: usize| cluster::Command::Resize(index as u8 + 1).into());
+    (cx.availability(cluster::Command::Resize(1)) == Availability::Enabled).then(|| {
+        html! { <Select id="servers" label={translatable("Cluster")} help={translatable("Start again with this many servers")} {names} {chosen} on={resize} /> }
+    })
+}
+
+fn labeled_sizes(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
+    let id = Command::from(cluster::Command::Resize(1)).id();
+    Some((id, html! { <label><span>{ translated("Cluster") }</span>{ sizes(cx, on)? }</label> }))
+}
+
+fn things_to_try(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
+    let command = Command::from(tries::Command::Toggle);
+    let id = command.id();
     let count = tr!("{} of {}", cx.screen.ticks(cx.player).iter().count(), Feat::ALL.len());
-    html! {
-        <button type="button" data-control={command.control().id} aria-expanded={requests::lists_things_to_try(cx).to_string()} onclick={click(command, on)}>
-            { translated("Things to try") }{ " " }<span class="ticks">{ count }</span>
-        </button>
+    (!cx.is_locked(&command)).then(|| {
+        let button = html! {
+            <button type="button" data-control={id} aria-expanded={requests::lists_things_to_try(cx).to_string()} onclick={click(command, on)}>
+                { translated("Things to try") }{ " " }<small class="ticks">{ count }</small>
+            </button>
+        };
+        (id, button)
+    })
+}
+
+/// The controls that the host page has named, which keep their buttons outside the menu.
+pub(super) fn named_by_host(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    let groups = cx.screen.allowed.names_any().then(|| groups(cx, on))?;
+    let named: Vec<Item> = groups.into_iter().flatten().filter(|(id, _)| cx.keeps_button(id)).collect();
+    (!named.is_empty()).then(|| named.into_iter().map(|(_, control)| control).collect())
+}
+
+/// The menu. `heading` says where the run belongs, if the bar has no room for that.
+pub(super) fn more(cx: &ViewContext, heading: Html, on: &Callback<Command>) -> Html {
+    let group = |mut items: Vec<Item>| {
+        items.retain(|(id, _)| !cx.keeps_button(id));
+        (!items.is_empty())
+            .then(|| html! { <div>{ for items.into_iter().map(|(_, control)| control) }</div> })
+    };
+    let groups: Vec<Html> = groups(cx, on).into_iter().filter_map(group).collect();
+    if groups.is_empty() {
+        return Html::default();
     }
-}
-
-fn stays_in_bar(id: &str, cx: &ViewContext) -> bool {
-    cx.screen.allowed.names(id) && !cx.player.is_presenting
-}
-
-/// The controls that the host page has named, which keep their buttons in the bar.
-pub(super) fn named_by_host(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    controls(cx, on).into_iter().filter(|(id, _)| stays_in_bar(id, cx)).map(|(_, control)| control).collect()
-}
-
-fn more(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let items =
-        controls(cx, on).into_iter().filter(|(id, _)| !stays_in_bar(id, cx)).map(|(_, control)| control);
     let content = html! {
         <>
-            { for items }
+            { heading }
+            { for groups }
             // On a phone, this menu has the place of the site's (www/site/navigation.js).
             if cx.screen.location.site.is_some() && !cx.player.is_presenting {
                 <button type="button" class="site-menu">{ translated("Sharing, help and other pages") }{ draw::icon(icon::FORWARD) }</button>
             }
         </>
     };
-    menu(
-        Classes::new(),
-        html! { <><span>{ translated("More") }</span>{ draw::icon(icon::MENU) }</> },
-        content,
-    )
+    let name = html! { <><span>{ translated("More") }</span>{ draw::icon(icon::MENU) }</> };
+    menu(classes!("of-items"), name, content)
 }
-
-pub(super) const PANE: Pane = Pane::new(Follows::Events, |cx, on| more(cx, on).into());

@@ -1,13 +1,12 @@
 //! Free play: a request, a timeout, a crash and a split are one click each.
 
 use player::servers::is_any_cut;
-use sim::{SettingKind, SettingUnit};
 
 use super::narrator::narrator;
 use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{self, labeled_button, switch};
-use crate::features::{evidence, evidence_card, look, server, stage, time};
+use crate::features::shared::draw::{self, labeled_button};
+use crate::features::{evidence_card, server, stage, time};
 
 /// The guide of a run without a lesson.
 pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
@@ -29,41 +28,6 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
             { stage::requests_card(&cx.for_feature(), on).unwrap_or_default() }
         </>
     }
-}
-
-/// For the bar: the switch of a rule that is off, and the options that are on.
-pub(super) fn signs(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let rule = cx.player.world().setup().flaws().iter().next().map(|flaw| {
-        let (command, refusal) = cx.checked(evidence::Command::Switch(flaw, false));
-        let label =
-            html! { <span title={translated(scenario::flaw_does(flaw))}>{ translated("Rule") }</span> };
-        switch(command, false, refusal, label, on)
-    });
-    html! { <>{ rule }{ options(cx, on) }</> }
-}
-
-/// Names the options that are on, because they change what Raft does. It leads to their switches.
-fn options(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
-    let setup = cx.player.world().setup();
-    let usual = sim::Setup::default();
-    let is_on = |kind: &&SettingKind| {
-        kind.description().unit == SettingUnit::Switch
-            && setup.value(**kind).is_some()
-            && usual.value(**kind).is_none()
-    };
-    let names: Vec<&str> =
-        SettingKind::ALL.iter().filter(is_on).map(|kind| kind.description().name).collect();
-    let words = match names[..] {
-        [] => return None,
-        [name] => name.to_owned(),
-        _ => tr!("{} options", names.len()),
-    };
-    let label = tr!("Enabled options: {}", language::list(&names));
-    let open = look::Command::Open(Tab::FigureTwo);
-    let onclick = (cx.availability(open.clone()) == Availability::Enabled).then(|| click(open, on));
-    Some(html! {
-        <button type="button" class="options-on" title={label.clone()} aria-label={label} disabled={onclick.is_none()} {onclick}>{ words }</button>
-    })
 }
 
 /// The four buttons, except those that the host page has locked. *Show me*, the pause at a harm and its replay have their own.

@@ -5,14 +5,18 @@
 
 use std::cell::Cell;
 
-use super::{account, drawer, lesson, more, narrator, playing, run, timeline, verdict, welcome};
+use super::{
+    account, drawer, last_entries, lesson, more, narrator, playing, signs, timeline, verdict, welcome,
+};
 use crate::features::prelude::*;
 use crate::features::shared::context::Narrate;
+use crate::features::shared::pane::DrawerContents;
 use crate::features::shared::part::{DownloadError, entry};
 use crate::features::{link_playing, link_steps, server, stage};
 
 type On = Callback<Command>;
 type View = fn(&ViewContext, &On) -> Html;
+type OptionalView = fn(&ViewContext, &On) -> Option<Html>;
 
 /// What [`Views::Lesson`] draws.
 struct LessonViews {
@@ -31,13 +35,14 @@ pub(super) struct PlayingViews {
     narrator: Narrate,
 
     pub(super) signs: View,
-    pub(super) named_controls: View,
-    pub(super) more: Pane,
+    pub(super) named_controls: OptionalView,
+    pub(super) more: fn(&ViewContext, Html, &On) -> Html,
     pub(super) account: Pane,
-    pub(super) sizes: View,
+    pub(super) sizes: OptionalView,
     pub(super) verdict: View,
+    pub(super) toolbar: fn(&FeatureContext<stage::State>, bool, Option<Html>, &On) -> Html,
     pub(super) timeline: Pane,
-    pub(super) playback: fn(&ViewContext, Html, &On) -> Html,
+    pub(super) playback: fn(&ViewContext, Html, Html, &On) -> Html,
 }
 
 const PLAYING: PlayingViews = PlayingViews {
@@ -45,45 +50,57 @@ const PLAYING: PlayingViews = PlayingViews {
     actions: playing::actions,
     narrator: narrator::words,
 
-    signs: playing::signs,
+    signs: signs::in_bar,
     named_controls: more::named_by_host,
-    more: more::PANE,
+    more: more::more,
     account: account::PANE,
-    sizes: run::sizes,
+    sizes: more::sizes,
     verdict: verdict::verdict,
+    toolbar: stage::toolbar,
     timeline: timeline::PANE,
     playback: timeline::playback,
 };
 
 /// What [`Views::Details`] draws.
 pub(super) struct DetailViews {
-    pub(super) run: fn(&ViewContext, Html, &On) -> Html,
-    pub(super) stamp: View,
-    pub(super) toolbar: fn(&FeatureContext<stage::State>, bool, &On) -> Html,
+    pub(super) signs_in_bar: View,
+    pub(super) branches: Pane,
     pub(super) beside: View,
     pub(super) server: fn(&FeatureContext<server::State>, &Host, &On) -> Html,
-    pub(super) tabs: fn(&ViewContext) -> Vec<drawer::Group>,
-    pub(super) drawer: fn(&ViewContext, Vec<drawer::Group>, Html, Html, Html, &On) -> Html,
 }
 
 const DETAILS: DetailViews = DetailViews {
-    run: run::run,
-    stamp: run::stamp,
-    toolbar: stage::toolbar,
+    signs_in_bar: signs::with_tools,
+    branches: timeline::BRANCHES,
     beside: stage::beside,
     server: server::panel,
-    tabs: drawer::tabs,
+};
+
+/// What [`Views::Drawer`] draws.
+pub(super) struct DrawerViews {
+    pub(super) signs: Pane,
+    pub(super) last_entries: Pane,
+    pub(super) fold_logs: View,
+    pub(super) drawer: fn(&ViewContext, DrawerContents, &On) -> Html,
+}
+
+const DRAWER: DrawerViews = DrawerViews {
+    signs: signs::PANE,
+    last_entries: last_entries::PANE,
+    fold_logs: drawer::fold_logs,
     drawer: drawer::drawer,
 };
 
 entry! { fn load_lesson() -> &'static LessonViews, in lesson { link_steps(); &LESSON } }
 entry! { fn load_playing() -> &'static PlayingViews, in playing { link_playing(); &PLAYING } }
 entry! { fn load_details() -> &'static DetailViews, in details { &DETAILS } }
+entry! { fn load_drawer() -> &'static DrawerViews, in drawer { &DRAWER } }
 
 thread_local! {
     static LOADED_LESSON: Cell<Option<&'static LessonViews>> = const { unless_split(&LESSON) };
     static LOADED_PLAYING: Cell<Option<&'static PlayingViews>> = const { unless_split(&PLAYING) };
     static LOADED_DETAILS: Cell<Option<&'static DetailViews>> = const { unless_split(&DETAILS) };
+    static LOADED_DRAWER: Cell<Option<&'static DrawerViews>> = const { unless_split(&DRAWER) };
 }
 
 /// A program in one file has its tables from the start.
@@ -97,6 +114,7 @@ pub(crate) async fn load(views: Views) -> Result<(), DownloadError> {
         Views::Lesson => LOADED_LESSON.set(Some(load_lesson().await?)),
         Views::Playing => LOADED_PLAYING.set(Some(load_playing().await?)),
         Views::Details => LOADED_DETAILS.set(Some(load_details().await?)),
+        Views::Drawer => LOADED_DRAWER.set(Some(load_drawer().await?)),
     }
     views.set_arrived(true);
     Ok(())
@@ -110,6 +128,11 @@ pub(super) fn of_playing() -> Option<&'static PlayingViews> {
 /// The views of *Details*, if that is open and they have arrived.
 pub(super) fn of_details(cx: &ViewContext) -> Option<&'static DetailViews> {
     if cx.screen.detail(cx.player) == Detail::Tools { LOADED_DETAILS.get() } else { None }
+}
+
+/// The views of the drawer, if that is open and they have arrived.
+pub(super) fn of_drawer(cx: &ViewContext) -> Option<&'static DrawerViews> {
+    if cx.screen.has_drawer(cx.player) { LOADED_DRAWER.get() } else { None }
 }
 
 /// The guide for where the visitor is: the text and the buttons around the cluster.

@@ -32,22 +32,20 @@ fn texts(page: &Page) -> Vec<String> {
 const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (
         &[
-            "✓ safe",
-            "✓ No guarantee broken",
-            "✓ no mistake",
+            "✓ Safe",
             "All checked guarantees hold so far",
             "Every decision follows Raft",
             "Everything went as predicted",
         ],
-        &[" is broken", "✕ mistake$", "broken$"],
+        &[" is broken", "✕ Unsafe$"],
     ),
     (&["Everything went as predicted"], &["Goal not reached", "Expected S2"]),
     (&["Every decision follows Raft."], &["will be broken"]),
-    (&["✓ safe$", "✓ no mistake$"], &["Line "]),
+    (&["✓ Safe$"], &["Line "]),
     (&["No entry is committed.", "No entry is marked committed."], &[", committed$"]),
     (&["Nothing has happened yet."], &[" servers. S"]),
     (&["No client has sent a request yet."], &["asks to set", "Linearizable so far"]),
-    (&["are no longer checked"], &["✓ Linearizability", "✓ safe", "✓ No guarantee broken"]),
+    (&["are no longer checked"], &["✓ Linearizability", "✓ Safe"]),
     (&["ithout a majority"], &["The others are still a"]),
     (&["No server is running"], &[", leader,"]),
     (&["is broken"], &["will be broken at"]),
@@ -113,7 +111,7 @@ impl Found {
     fn look(&mut self, page: &Page, when: &str) {
         let texts = texts(page);
         let has = |text: &str, words: &str| match words.strip_suffix('$') {
-            Some(end) => text.ends_with(end) && !text.starts_with("✓ No guarantee") || text == end,
+            Some(end) => text.ends_with(end),
             // A broken link is no broken guarantee, and a paused leader is not running.
             None => {
                 text.contains(words) && !text.contains("link between") && !text.contains(", paused, leader,")

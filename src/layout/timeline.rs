@@ -3,42 +3,44 @@
 use super::requests;
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
-use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, cursor, here};
+use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, branches, cursor, here};
 use crate::features::time::transport;
 
-use crate::ui::drawn;
-
-/// The timeline and the playback.
-pub(super) fn playback(cx: &ViewContext, timeline: Html, on: &Callback<Command>) -> Html {
+/// The row of playback, which is the same wherever it appears. `branches` stand below it.
+pub(super) fn playback(cx: &ViewContext, timeline: Html, branches: Html, on: &Callback<Command>) -> Html {
     let shows = |panel| cx.screen.visible(cx.player).shows(panel);
-
     html! {
         if shows(Panel::Transport) || shows(Panel::Timeline) {
             <div class="bottom">
                 <h2 class="unseen">{ translated("Playback") }</h2>
+                if shows(Panel::Transport) {
+                    { transport::buttons(&cx.for_feature(), on) }
+                }
                 { timeline }
                 if shows(Panel::Transport) {
-                    { drawn("transport", transport::state(&cx.for_feature()), transport::transport(&cx.for_feature(), on)) }
-                    if cx.screen.detail(cx.player) == Detail::Tools {
-                        { transport::now(cx.player) }
-                    }
+                    { transport::time_menu(&cx.for_feature(), on) }
                 }
+                <div class="below-playback">{ branches }</div>
             </div>
         }
     }
 }
 
+/// Whether the timeline would show what a question asks about.
+fn gives_away(player: &Player) -> bool {
+    player.waits_for_answer() && (!player.run.is_at_end() || player.hides_commits())
+}
+
 pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, _| {
-    Drawing::Moving(Box::new(TimelineBackdrop(
-        Rc::new(TimelineView::new(
-            cx.player,
-            requests::chances(cx),
-            cx.screen.detail(cx.player) == Detail::Tools,
-        )),
-        here(cx.player),
-    )))
+    let timeline = TimelineView::new(cx.player, requests::chances(cx));
+    Drawing::Moving(Box::new(TimelineBackdrop(Rc::new(timeline), here(cx.player))))
 })
-.unless(|player| player.waits_for_answer() && (!player.run.is_at_end() || player.hides_commits()));
+.unless(gives_away);
+
+/// The branches, for a host page that shows the timeline without the tool *Branches*.
+pub(super) const BRANCHES: Pane = Pane::new(Follows::Time, |cx, on| {
+    html! { if !gives_away(cx.player) { { branches(cx.player, on) } } }.into()
+});
 
 /// The timeline without its cursor.
 struct TimelineBackdrop(Rc<TimelineView>, Here);

@@ -11,8 +11,6 @@ use crate::ui::menu;
 
 /// A broken guarantee, or a wrong decision.
 struct Alert {
-    /// *Election Safety broken*, or only *broken* if it is still to come.
-    short: String,
     headline: String,
     detail: String,
     at: Time,
@@ -24,22 +22,21 @@ fn now(violations: &[Verdict], (index, count): (usize, usize)) -> Alert {
     let first = &violations[index];
     let Sentence { headline, detail, .. } = narrate_verdict(first);
     let control = Command::Evidence(evidence::Command::Broken(index));
-    let short = tr!("{} broken", translated(first.property.name()));
-    Alert { short, headline, detail: with_repeat_count(&detail, count), at: first.at, control }
+    Alert { headline, detail: with_repeat_count(&detail, count), at: first.at, control }
 }
 
 /// A guarantee that will be broken.
 fn later((property, moment): (Property, Moment)) -> Alert {
     let headline = tr!("{} will be broken on this branch", translated(property.name()));
     let control = Command::Evidence(evidence::Command::BrokenLater(moment));
-    Alert { short: tr!("broken"), headline, detail: String::new(), at: moment.at, control }
+    Alert { headline, detail: String::new(), at: moment.at, control }
 }
 
 /// A wrong decision of another implementation.
 fn decided(wrong: &WrongDecision) -> Alert {
     let Sentence { headline, detail, .. } = narrate_mistake(wrong.server, wrong.mistake);
     let control = Command::Evidence(evidence::Command::GoToBreak(wrong.moment));
-    Alert { short: tr!("mistake"), headline, detail, at: wrong.moment.at, control }
+    Alert { headline, detail, at: wrong.moment.at, control }
 }
 
 /// What Raft doesn't allow: broken guarantees, now or later on this branch, and the first wrong decision in a log.
@@ -59,49 +56,21 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
     {
         let (headline, control) =
             (tr!("A read missed a confirmed write"), evidence::Command::GoToBreak(moment).into());
-        broken.push(Alert {
-            short: tr!("stale read"),
-            headline,
-            detail: String::new(),
-            at: moment.at,
-            control,
-        });
+        broken.push(Alert { headline, detail: String::new(), at: moment.at, control });
     }
     let doubt = if broken.is_empty() { doubt(player) } else { None };
     let gaps = run.judges().gaps();
     let partly_checked = Gap::properties(&gaps);
     // The rules are checked for each decision in a log, so its verdict is about those.
     let is_about_decisions = gaps == [Gap::Replay];
-    let (class, short) = match (broken.first(), later.first()) {
-        (Some(_), _) if cx.screen.plays_by_hand(player) => ("broken", tr!("✕ unsafe")),
-        (Some(first), _) => ("broken", format!("✕ {}", first.short)),
-        (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
-        (None, Some(_)) if is_about_decisions => ("safe", tr!("✓ no mistake so far")),
-        (None, None) if is_about_decisions => ("safe", tr!("✓ no mistake")),
-        (None, _) if !gaps.is_empty() => ("partial", tr!("? partly checked")),
-        (None, Some(_)) => ("safe", tr!("✓ safe so far")),
-        (None, None) => ("safe", tr!("✓ safe")),
+    let (class, status) = match (broken.first(), later.first()) {
+        (Some(_), _) => ("broken", translated("✕ Unsafe")),
+        (None, _) if let Some((short, _)) = doubt => ("unread", short),
+        (None, _) if !gaps.is_empty() && !is_about_decisions => ("partial", translated("? Partly checked")),
+        (None, Some(_)) => ("safe", translated("✓ Safe so far")),
+        (None, None) => ("safe", translated("✓ Safe")),
     };
-    let in_full = match (class, &partly_checked[..]) {
-        ("safe", []) => Some(tr!("✓ No guarantee broken")),
-        ("partial", [only]) => Some(tr!("? {} not fully checked", translated(only.name()))),
-        ("partial", several) => Some(tr!("? {} guarantees not fully checked", several.len())),
-        _ => None,
-    };
-    let is_checked = |property: &Property| !partly_checked.contains(property) && applies(*property, run);
-    let name = html! {
-        <>
-            if let Some(in_full) = in_full && later.is_empty() && cx.screen.plays_by_hand(player) {
-                <span class="in-full">{ in_full }</span>
-            }
-            <span data-verdict={class}>{ short }</span>
-            if let Some(next) = later.first() {
-                <span class="later">{ tr!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>
-            } else if doubt.is_none() && !is_about_decisions {
-                <small>{ checked_count(Property::ALL.into_iter().filter(is_checked).count()) }</small>
-            }
-        </>
-    };
+    let name = html! { <span data-verdict={class}>{ status }</span> };
     let events = text::events(player.world().events());
     let details = html! {
         <ul>
@@ -132,25 +101,25 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     let world = player.world();
     if player.run.director().warnings().next().is_some() {
         let why = translated("Raft can never reach this starting state, so its guarantees don't apply.");
-        return Some((translated("? impossible start"), why));
+        return Some((translated("? Impossible start"), why));
     }
     let trace = world.setup().trace.as_ref().filter(|_| world.is_replaying())?;
     let is_in_file =
         player.log().is_some_and(|(log, shown)| matches!(log.suspicions.get(shown), Some(Some(_))));
     if is_in_file || !world.suspicions().is_empty() {
         return Some((
-            translated("? suspicious"),
+            translated("? Suspicious"),
             translated("A decision is wrong, unless something happened that the log doesn't show."),
         ));
     }
     if trace.has_decisions() && trace.is_partly_checked() && player.shows_trace() {
         return Some((
-            "? partly checked",
+            translated("? Partly checked"),
             "Not everything in this log was checked. The notes above the cluster say what.",
         ));
     }
     (!trace.has_decisions()).then_some((
-        translated("? nothing checked"),
+        translated("? Nothing checked"),
         translated("This log contains no decisions, so there is nothing to check."),
     ))
 }
@@ -158,12 +127,6 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
 /// Whether Raft promises a property in this run. A command takes effect only once if its client has a session (§8).
 fn applies(property: Property, run: &Experiment) -> bool {
     property != Property::ExactlyOnce || run.world().setup().config.sessions
-}
-
-/// How many guarantees are fully checked.
-fn checked_count(checked: usize) -> String {
-    let all = Property::ALL.len();
-    if checked == all { tr!("{} guarantees", all) } else { tr!("{checked} of {all} guarantees") }
 }
 
 /// *✓ Election Safety, §5.2*. A property that isn't fully checked has no tick.
@@ -191,13 +154,13 @@ fn with_repeat_count(detail: &str, count: usize) -> String {
 }
 
 /// A button that goes to a violation and shows the evidence.
-fn violation(Alert { headline, detail, at, control, .. }: &Alert, on: &Callback<Command>) -> Html {
+fn violation(Alert { headline, detail, at, control }: &Alert, on: &Callback<Command>) -> Html {
     let description = control.control();
     html! {
         <li>
             <button type="button" class="violation" data-control={description.id} title={translated(description.help)}
                 onclick={click(control, on)}>
-                <b>{ "✕ " }{ headline }</b><time>{ text::seconds(*at) }</time>
+                <b>{ "✕ " }{ headline }</b><time>{ text::seconds(*at) }{ " s" }</time>
                 if !detail.is_empty() {
                     <small>{ detail }</small>
                 }

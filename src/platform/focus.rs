@@ -140,7 +140,7 @@ impl FocusHistory {
         if (here.is_none() || here == self.to)
             && let Some(from) = from
         {
-            focus_without_scroll(&from);
+            focus_without_scroll(&name_of_closed_menu(&from).unwrap_or(from));
         }
         // What had the focus before may be hidden by now.
         if focused(root) == here {
@@ -150,11 +150,23 @@ impl FocusHistory {
     }
 }
 
+/// The name of the closed menu that has this item. It stands for the item.
+fn name_of_closed_menu(item: &HtmlElement) -> Option<HtmlElement> {
+    item.closest(".menu:not([open])").ok()??.first_element_child()?.dyn_into().ok()
+}
+
 /// The Tab key goes on from the element that has lost the focus to the playground.
 pub(crate) fn resume(root: &HtmlElement, left: &HtmlElement) {
     if root.matches(":focus").unwrap_or(false) {
         focus_without_scroll(left);
     }
+}
+
+/// Moves the focus to the tab of the open tool, or to the menu that stands for it.
+pub(crate) fn put_on_open_tab(root: &HtmlElement) {
+    const TAB: &str = ".tabs [aria-selected='true']";
+    let is_shown = find::<HtmlElement>(root, TAB).is_some_and(|tab| 0 < tab.offset_width());
+    put(root, Some(if is_shown { TAB } else { ".tabs summary" }.to_owned()));
 }
 
 /// Moves the focus into the open panel, and into its search field if it has one.

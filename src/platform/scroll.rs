@@ -1,7 +1,7 @@
 //! Scrolling within a part of the page.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::{Element, HtmlElement, MouseEvent};
 
 use crate::platform::find;
 
@@ -33,5 +33,21 @@ pub(crate) fn reveal(panel: &Element, selector: &str) {
             let before_start = (space.top() - ours.top()).max(0.0);
             panel.set_scroll_top(panel.scroll_top() + (past_end - before_start) as i32);
         }
+    }
+}
+
+/// Opens or closes the section whose summary was clicked. One that opens moves to the top of its panel, so that its content is in sight.
+pub(crate) fn raise_unfolded(event: &MouseEvent) {
+    let section =
+        event.target().and_then(|target| target.dyn_into::<Element>().ok()?.closest("details").ok()?);
+    let Some((section, panel)) =
+        section.and_then(|section| section.parent_element().map(|panel| (section, panel)))
+    else {
+        return;
+    };
+    event.prevent_default();
+    if section.toggle_attribute("open") == Ok(true) {
+        let below_top = section.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
+        panel.set_scroll_top(panel.scroll_top() + below_top as i32);
     }
 }

@@ -147,8 +147,19 @@ fn the_main_bundle_names_nothing_of_a_part_but_its_commands_and_entries() {
 
 #[test]
 fn the_frame_reaches_the_views_of_a_kind_of_screen_only_through_their_tables() {
-    const VIEWS: [&str; 10] = [
-        "account", "more", "lesson", "welcome", "playing", "narrator", "timeline", "verdict", "run", "drawer",
+    const VIEWS: [&str; 12] = [
+        "account",
+        "more",
+        "lesson",
+        "welcome",
+        "playing",
+        "narrator",
+        "timeline",
+        "verdict",
+        "signs",
+        "drawer",
+        "tabs",
+        "last_entries",
     ];
     let is_view =
         |path: &Names| matches!(&path[..], [top, name, ..] if top == "layout" && VIEWS.contains(&&**name));

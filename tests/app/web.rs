@@ -166,7 +166,7 @@ async fn a_dropped_message_never_arrives() {
         Page::open(&[("seed", "5"), ("servers", "3"), ("speed", "1"), ("paused", ""), ("panels", "all")])
             .await;
     while messages(&page.state()).next().is_none() {
-        page.click("[data-control='next-event']").await;
+        page.click("[data-control='next-decision']").await;
     }
     let asked: Vec<Value> = messages(&page.state()).cloned().collect();
     assert_eq!(asked.len(), 2);

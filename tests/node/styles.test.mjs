@@ -14,15 +14,18 @@ const sourceOf = async (sheet) =>
     )
   ).join("\n");
 
-test("a sheet in a folder of www/styles is named after a feature or a layout, and only the parts are in the folder tools", () => {
+test("a sheet in a folder of www/styles is named after a feature, a layout or a widget, and only the parts are in the folder tools", () => {
   const first = ["src/features", "src/layout"];
-  const folders = { playground: first, panels: first.flatMap((folder) => [folder, `${folder}/lesson`]), tools: ["src/features/parts"] };
+  const panels = [...first.flatMap((folder) => [folder, `${folder}/lesson`]), "src/ui"];
+  const folders = { playground: first, panels, tools: ["src/features/parts"] };
+  // The drawer is a layout, but also a part.
+  const isOfDrawer = (folder, file) => `${folder}/${file}` === "tools/drawer.css";
   for (const entry of readdirSync("www/styles", { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
     assert.ok(entry.name in folders, `the build doesn't read www/styles/${entry.name}`);
     // figure-pictures.css is for figure/pictures.rs.
     const hasModule = (file) =>
       folders[entry.name].some((folder) => existsSync(`${folder}/${file.replace("-", "/").replace(/css$/, "rs")}`));
-    for (const file of featureSheets(entry.name)) assert.ok(hasModule(file), file);
+    for (const file of featureSheets(entry.name)) assert.ok(hasModule(file) || isOfDrawer(entry.name, file), file);
   }
 });
 

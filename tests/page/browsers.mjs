@@ -59,7 +59,13 @@ async function scrubToTheMiddle(browser) {
   await browser.drag(at(0.95), at(0.8), at(0.6), at(0.4));
 }
 
-/** Waits until Write Raft shows these words below the code. */
+/** Presses Run in Write Raft, because a failure is only shown after that. */
+async function pressRun(browser) {
+  await browser.until(() => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".bar > .run"));
+  await browser.run(() => document.querySelector("raft-playground").shadowRoot.querySelector(".bar > .run").click());
+}
+
+/** Waits until the result in Write Raft has these words. */
 const resultHas = (browser, words) =>
   browser.until(
     (words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".result")?.textContent.includes(words),
@@ -98,6 +104,7 @@ const JOURNEYS = {
 
   async "a learner's code runs in the sandbox, without an origin and without a network"(browser, site) {
     await browser.goTo(`${site.url}?write=11`);
+    await pressRun(browser);
     await resultHas(browser, "which Raft forbids");
     await browser.until(find, ".servers.loaded");
     const line = RAFT.split("\n").findIndex((line) => line.startsWith("function isUpToDate(")) + 2;
@@ -117,9 +124,11 @@ const JOURNEYS = {
     const start = async (code, words) => {
       await browser.run((text) => localStorage.setItem("raft-playground write", JSON.stringify({ "all-python": { text } })), code);
       await browser.goTo(`${site.url}?write=all-python`);
+      await pressRun(browser);
       await resultHas(browser, words);
     };
     await browser.goTo(`${site.url}?write=all-python`);
+    await pressRun(browser);
     await resultHas(browser, "No server ever asks for votes");
     await start(changed('"voted_for", ', ""), "restarts without its vote");
     await start(changed("self.current_term += 1", "self.on_election_timeout()"), "RecursionError");
@@ -150,6 +159,23 @@ const JOURNEYS = {
       (words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words),
       "Right: the answer is",
     );
+  },
+
+  async "each tool opens from its menu, and the cluster stays where it is"(browser, site) {
+    await browser.goTo(`${site.url}playground/?seed=1&autoplay=false`);
+    await browser.until(find, ".account");
+    const place = await browser.run(box, '[data-server="3"] .body');
+    await clickOn(browser, '[data-control="all-tools"]');
+    for (const tool of ["why-not", "clients", "cluster", "roles", "scenario", "compare", "experiments"]) {
+      await clickOn(browser, ".tabs summary");
+      await clickOn(browser, `.tabs [open] [data-opens="open-${tool}"]`);
+      await browser.until(find, `.tabs .menu:not([open]) [data-opens="open-${tool}"][aria-current]`);
+      assert.deepEqual(await browser.run(box, '[data-server="3"] .body'), place, tool);
+    }
+    await clickOn(browser, ".more-menu summary");
+    await browser.until(find, ".more-menu [open]");
+    await clickOn(browser, ".headline");
+    await browser.until(find, ".more-menu .menu:not([open])");
   },
 
   async "the reason for an election is listed"(browser, site) {
@@ -315,6 +341,8 @@ const JOURNEYS = {
     const parted = await browser.run(state);
     assert.notEqual(parted.branch, paused.branch, "it is another branch");
     assert.equal(parted.branches.length, 2);
+    await clickOn(browser, ".tabs summary");
+    await clickOn(browser, '.tabs [open] [data-opens="open-compare"]');
     await browser.until(find, "[data-branch]");
     await browser.press("Control+z");
     const undone = await browser.run(state);

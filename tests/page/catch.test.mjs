@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { openPanel, start, until } from "./visit.mjs";
+import { item, openPanel, start, until } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -22,8 +22,7 @@ async function choose(page, name) {
 
 test("a visitor catches a bug with the keyboard, sees both runs, and finds the test again after a reload", async () => {
   const { page, errors } = await open("?seed=1&panels=all");
-  await page.getByRole("tab", { name: "Rules" }).press("Enter");
-  await page.getByRole("tab", { name: "Catch the bug" }).press("Enter");
+  await item(page, "Catch the bug").press("Enter");
   await choose(page, "The forgotten vote");
   const text = page.getByRole("textbox", { name: "Your test" });
   await text.focus();

@@ -9,7 +9,7 @@ import { installLayoutCheck } from "./layout.mjs";
 import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { allThere, axeFindings, control, look, newPage, ready, shows, start, state, unfoldWorld, until } from "./visit.mjs";
+import { allThere, axeFindings, control, item, look, newPage, ready, shows, start, state, unfoldWorld, until } from "./visit.mjs";
 
 const { site, browser, open, openPage, stop } = await start();
 after(stop);
@@ -203,10 +203,11 @@ test("Write Raft words its task, its comments and its verdict in Chinese, and qu
   const { page, errors } = await newPage(browser, { ...FIRST, realFrames: true });
   await page.goto(`${site.url}zh/?write=1`);
   await page.locator(".servers.loaded").waitFor();
-  assert.match(await page.locator(".pane").innerText(), /在任期\s1 投票给 S\d/);
+  await page.locator(".bar > .run").click();
+  assert.match(await page.locator(".result:not(.stale) .broken").innerText(), /在任期\s1 投票给 S\d/);
   assert.match(await page.locator(".servers .app").innerText(), /任期/);
   assert.match(await page.locator(".file").innerText(), /\/\/ 如果本服务器把票投给这个候选人/);
-  assert.match(await page.locator(".task blockquote").innerText(), /返回 false[^]*Reply false if/);
+  assert.match(await page.locator("blockquote").innerText(), /返回 false[^]*Reply false if/);
   assert.match(await page.getByRole("link", { name: "查看课程" }).getAttribute("href"), /\?lang=zh-Hans&scenario=/);
   assert.deepEqual(errors, []);
 });
@@ -216,9 +217,9 @@ test("a stored starting text stays English, and still counts as the start", asyn
   const stored = JSON.stringify({ all: { text: ALL_OF_RAFT.start } });
   await page.addInitScript((stored) => window === parent && localStorage.setItem("raft-playground write", stored), stored);
   await page.goto(`${site.url}zh/?write=all`);
-  await page.locator(".result .before", { hasText: /1,000/ }).waitFor();
+  await page.locator(".result", { hasText: /1,000/ }).waitFor();
   assert.match(await page.locator(".cm-content").innerText(), /Each of the five servers/);
-  await page.getByRole("button", { name: "重新开始" }).first().click();
+  await item(page, "重新开始").click();
   await page.locator(".cm-content", { hasText: "五台服务器都运行这个文件" }).waitFor();
 });
 
@@ -239,5 +240,5 @@ test("on a laptop, the drawer's tabs stand in one line, and no value of World is
   const clipped = await page
     .locator(".world input")
     .evaluateAll((all) => all.filter((one) => one.clientWidth < one.scrollWidth).map(({ value }) => value));
-  assert.deepEqual([rows, clipped], [[1, 1], []]);
+  assert.deepEqual([rows, clipped], [[1], []]);
 });

@@ -18,7 +18,7 @@ async function clients(path, options) {
 
 test("a request uses the selected client, and a client can give up", async () => {
   const { page, errors } = await clients("?seed=1&servers=3&speed=1&load=0");
-  await page.locator(".transport [data-control='pause']").click();
+  await page.locator(".bottom [data-control='pause']").click();
   await page.locator(".linearizable", { hasText: "No client has sent a request yet." }).waitFor();
   await page.getByLabel("Client", { exact: true }).selectOption("C7");
   await page.getByLabel("Send to").selectOption("S2");

@@ -4,7 +4,7 @@ import { after } from "node:test";
 import { sampleOf } from "../sweep.mjs";
 import { startHost, versionsRun } from "./host.mjs";
 import { test } from "./test.mjs";
-import { allThere, holds, ready, start, until } from "./visit.mjs";
+import { allThere, holds, inMenu, ready, start, until } from "./visit.mjs";
 import { learner, result } from "./writing.mjs";
 
 const { browser, stop } = await start();
@@ -96,8 +96,9 @@ test("an open Write Raft goes on to a task whose script is gone", async () => {
   await page.goto(`${host.url}?write=1`);
   await result(page);
   host.deploy();
-  await page.locator(".groups a").last().click();
-  await page.locator(".groups a:last-child[aria-current]").waitFor();
+  await inMenu(page.getByText("Beyond Figure 2")).click();
+  await page.getByRole("link", { name: "Catch up quickly" }).click();
+  await page.getByText("Exercise 13 of 20").waitFor();
   assert.deepEqual(await page.evaluate(versionsRun), [host.version]);
 });
 

@@ -109,7 +109,7 @@ test("a session with manual actions is embedded as a link with its history", asy
   assert.match(snippet, /<raft-playground link="r1z\.[\w-]+" /);
   const { page: other, comesTo, close: closeOther } = await openSnippet(browser, site, "tag", snippet);
   await comesTo(digest);
-  await other.evaluate(() => document.querySelector("raft-playground").shadowRoot.querySelector('[data-control="previous-event"]').click());
+  await other.locator(".app").press("ArrowLeft");
   await holds(other, (state, events) => state.events === events - 1, events);
   await closeOther();
   assert.deepEqual(errors, []);
@@ -179,7 +179,7 @@ test("the dialog works with the keyboard alone, and no key reaches the page behi
   await control(page, "copy-markdown").focus();
   await page.keyboard.press("Enter");
   await page.locator(".embed .told", { hasText: /clipboard/ }).waitFor();
-  const inner = page.locator('.preview [data-control="next-event"]').first();
+  const inner = page.locator('.preview [data-control="next-decision"]').first();
   await inner.focus();
   await page.keyboard.press("Enter");
   await preview(page, hasLeft, digest);

@@ -97,6 +97,6 @@ test("logs that contradict each other aren't called safe, and nothing in them co
   const text = "servers 6\nstate S1 log 1 1 3 3 3 5\nstate S2 log 1 1 2 2 3\nstate S3 S4 S5 S6 log 1 1";
   await page.evaluate((text) => document.querySelector("raft-playground").open(text), text);
   await named(page, "Next").click();
-  await shows(page, (root) => root.querySelector("[data-verdict]")?.textContent === "? impossible start");
+  await shows(page, (root) => root.querySelector("[data-verdict]")?.textContent === "? Impossible start");
   assert.equal(await page.getByText(/entr(y is|ies are) committed/).count(), 0);
 });

@@ -13,6 +13,7 @@ test("with the keyboard alone, a line leads to where it last fired and filters t
   await page.keyboard.press("Space");
   const later = await state(page);
   await page.keyboard.press("F");
+  await page.getByRole("button", { name: /^Candidates/ }).press("Enter");
   const line = page.locator('[data-rule="Candidates 2"]');
   await line.focus();
   await page.keyboard.press("Enter");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
+import { aLeader, holds, look, openPanel, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -87,7 +87,7 @@ test("the flaw label leads to the switch, even on a phone, and a violation to it
   await page.keyboard.press("Space");
   await switchOn(page, "commit-without-quorum");
   await provoke(page);
-  await page.locator('[role="tab"]').first().click();
+  await openPanel(page, "why");
   await page.locator(".stamp").click();
   await shows(page, (root) => {
     const { top, bottom } = root.querySelector("[data-flaw='commit-without-quorum']")?.getBoundingClientRect() ?? {};

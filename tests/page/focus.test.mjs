@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, control, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
+import { aLeader, control, holds, inMenu, list, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -82,7 +82,7 @@ const CLICKED = {
   "": [
     ".logs tbody th",
     '[data-control="open-space-time"]',
-    '[data-control="next-event"]',
+    '[data-control="next-decision"]',
     "[data-tape]",
     '[data-server="3"]',
     '[data-control="cut"]',
@@ -99,8 +99,7 @@ test("after a click on any control, Space plays and the arrow keys step", async 
       if (place.length === 1) await page.keyboard.press(place);
       else if (place) await control(page, place).click();
       if (place === "open-world") await unfoldWorld(page);
-      const one = page.locator(place.startsWith("open") ? `.panel >> ${selector}` : selector).first();
-      await one.scrollIntoViewIfNeeded();
+      const one = inMenu(page.locator(place.startsWith("open") ? `.panel >> ${selector}` : selector).first());
       await one.click();
       const before = await controlValues(page);
       assert.ok(await hasKeys(page), selector);
@@ -112,8 +111,9 @@ test("after a click on any control, Space plays and the arrow keys step", async 
 
 test("a menu that was opened with the pointer and closed without a choice leaves the keys to the page", async () => {
   const { page, errors } = await open("?seed=1&speed=1&paused");
-  await page.locator('[data-menu="speed"]').click();
-  await page.keyboard.press("Escape");
+  await list(page, "speed").click();
+  // The first closes the list, and the second the menu around it.
+  for (const _ of [1, 2]) await page.keyboard.press("Escape");
   assert.ok(await hasKeys(page));
   assert.equal((await state(page)).speed, "1");
   assert.deepEqual(errors, []);
@@ -147,10 +147,10 @@ test("who reaches a switch, a slider or a menu with the keyboard can use it, and
 
 test("after a click, Tab goes on from there", async () => {
   const { page, errors } = await open("?seed=1&paused");
-  await control(page, "next-event").click();
+  await control(page, "next-decision").click();
   await page.keyboard.press("Tab");
-  assert.equal(await focused(page), "end");
-  await control(page, "next-event").click();
+  assert.ok(await look(page, (root) => root.activeElement.matches("[data-tape]")));
+  await control(page, "next-decision").click();
   await page.keyboard.press("Shift+Tab");
   assert.equal(await focused(page), "play");
   assert.deepEqual(errors, []);
@@ -230,15 +230,14 @@ for (const [how, enter, leave] of [
   });
 }
 
-test("a dialog that was opened with Tab and Enter returns the focus to its button", async () => {
+test("a dialog that was opened with Tab and Enter returns the focus to the menu that has its button", async () => {
   const { page, errors } = await open("?seed=1&paused");
   for (const name of ["share", "help"]) {
-    await control(page, name).focus();
-    await page.keyboard.press("Enter");
+    await control(page, name).press("Enter");
     await page.locator("dialog[open]").waitFor();
     await page.keyboard.press("Escape");
     await page.locator("dialog").waitFor({ state: "detached" });
-    assert.equal(await focused(page), name);
+    assert.ok(await look(page, (root) => root.activeElement.matches(".more-menu summary")), name);
   }
   assert.deepEqual(errors, []);
 });
@@ -249,9 +248,9 @@ test("a shortcut moves the focus, and Escape returns it", async () => {
   for (const key of ["2", "Escape"]) await page.keyboard.press(key);
   assert.ok(await hasKeys(page));
   assert.equal(await page.locator(".card").count(), 0);
-  await control(page, "next-event").focus();
+  await control(page, "next-decision").focus();
   for (const key of [":", "Escape"]) await page.keyboard.press(key);
-  assert.equal(await focused(page), "next-event");
+  assert.equal(await focused(page), "next-decision");
   // A server that was reached with Tab keeps the focus.
   await page.locator('[data-server="3"]').focus();
   for (const key of ["Enter", "Escape"]) await page.keyboard.press(key);
@@ -262,9 +261,9 @@ test("a shortcut moves the focus, and Escape returns it", async () => {
 test("a menu closes after a choice, on Escape and on a click elsewhere, and then Space plays", async () => {
   const { page, errors } = await open("?seed=1&paused");
   const playing = async () => (await state(page)).playing;
-  await page.locator(".run summary").click();
+  await page.locator(".more-menu summary").click();
   await control(page, "again").click();
-  assert.equal(await isOpen(page, ".run"), false, "after a choice");
+  assert.equal(await isOpen(page, ".more-menu .menu"), false, "after a choice");
   await page.locator(".verdict summary").click();
   await page.locator(".verdict li").first().click();
   assert.equal(await isOpen(page, ".verdict"), true, "a click inside the list does not close it");
@@ -277,7 +276,7 @@ test("a menu closes after a choice, on Escape and on a click elsewhere, and then
   assert.equal(await isOpen(page, ".verdict"), false, "on a click elsewhere");
 
   // With the keyboard alone the focus stays with the menu.
-  await page.locator(".run summary").focus();
+  await page.locator(".more-menu summary").focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Escape");
@@ -287,7 +286,7 @@ test("a menu closes after a choice, on Escape and on a click elsewhere, and then
 
 test("after choosing a speed with the pointer, Space plays and the arrow keys step", async () => {
   const { page, errors } = await open("?seed=1&speed=1&paused");
-  const speed = page.locator('[data-menu="speed"]');
+  const speed = list(page, "speed");
   await speed.click();
   await speed.selectOption({ index: 2 });
   const chosen = (await state(page)).speed;

@@ -65,12 +65,12 @@ for (const path of ["playground/", "write/"]) {
     assert.deepEqual(asked, []);
     await held[0].continue();
     await ready(page);
-    if (path === "write/") await page.getByText("✕").first().waitFor();
+    if (path === "write/") await page.locator(".servers.loaded").waitFor();
     await idle(page);
     await hasFonts(page);
     await drawn(page);
-    assert.match(await fontsOf(visit, inPlayground(path === "write/" ? ".task h2" : ".headline")), /Charis/);
-    assert.match(await fontsOf(visit, inPlayground(path === "write/" ? ".task p" : ".detail")), /Inter/);
+    assert.match(await fontsOf(visit, inPlayground(path === "write/" ? ".left h2" : ".headline")), /Charis/);
+    assert.match(await fontsOf(visit, inPlayground(path === "write/" ? ".instruction" : ".detail")), /Inter/);
     assert.deepEqual(errors, []);
   });
 }

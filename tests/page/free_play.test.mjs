@@ -203,11 +203,13 @@ test("an episode stays in sight when it opens in a long list, and More closes af
   assert.equal(await page.locator(".menu[open]").count(), 0);
 });
 
-test("a phone has at most ten controls outside the picture and the logs, whether time runs or not", async () => {
+test("a phone has at most eight controls besides the picture, the logs and the five of playback, whether time runs or not", async () => {
   const page = await play(PHONE);
   const controls = page.locator(":is(a, button, select, summary, [role=slider], [role=button]):not(.stage *, .logs *, .skip *):visible");
+  const ofPlayback = controls.and(page.locator(".bottom *"));
   for (const next of ["pause", "play"]) {
-    assert.ok((await controls.count()) <= 10, String(await controls.allTextContents()));
+    assert.equal(await ofPlayback.count(), 5);
+    assert.ok((await controls.count()) <= 8 + 5, String(await controls.allTextContents()));
     await control(page, next).tap();
   }
 });

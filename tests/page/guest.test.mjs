@@ -211,7 +211,7 @@ test("in a narrow box stepping, speed and time are available, whatever style the
     },
   );
   await allThere(page);
-  for (const part of ['[data-control="previous-event"]', '[data-control="next-event"]', '[data-menu="speed"]', ".now b"]) {
+  for (const part of ['.bottom [data-control^="previous-"]', '.bottom [data-control^="next-"]', ".time-menu .now b"]) {
     assert.ok(await page.locator(part).isVisible(), part);
   }
   const style = await look(page, (root) => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, holds, look, start, state } from "./visit.mjs";
+import { aLeader, control, holds, look, start, state, toolOpens } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -142,14 +142,14 @@ test("every shortcut in the help works", async () => {
 
   // What is shown.
   await press(page, ["b", "w"], "why not", () => true);
-  await shows('[data-control="open-why-not"][aria-selected="true"]');
+  await toolOpens(page, "why-not");
   await page.keyboard.press(":");
   await shows('[data-field="statement"]:focus');
   await page.keyboard.type("?:c");
   await page.locator(".help").waitFor({ state: "detached" });
-  await page.getByRole("tab", { name: "Events" }).click();
+  await page.getByRole("tab", { name: "What happened" }).click();
   await page.keyboard.press("G");
-  await shows('[data-control="open-clients"][aria-selected="true"]');
+  await toolOpens(page, "clients");
   await page.keyboard.press("S");
   const span = (text) => page.locator(".strip-acts b", { hasText: text }).waitFor();
   await span("120 ms");
@@ -161,7 +161,7 @@ test("every shortcut in the help works", async () => {
     await span(text);
   }
   for (const key of ["[", "]"]) await page.keyboard.press(key);
-  await shows('[data-control="strip-to-cursor"]');
+  await control(page, "strip-to-cursor").waitFor({ state: "attached" });
   await page.keyboard.press("?");
   await shows(".help");
   await page.keyboard.press("Escape");

@@ -19,8 +19,8 @@ const LOADS = IS_BRIEF ? 1 : 7;
 const SECONDS_OF_FRAMES = IS_BRIEF ? 0.3 : 10;
 /** How long a page gets to calm down before it is measured. */
 const CALMING_MS = IS_BRIEF ? 0 : 1_000;
-/** The panels that change as time passes. */
-const PANELS = ["why", "figure-2", "space-time", "clients", "world", "scenario"];
+/** The tools of Details. */
+const PANELS = "why space-time figure-2 world why-not clients cluster roles scenario compare experiments catch".split(" ");
 const MINUTE_US = IS_BRIEF ? 1e6 : 60e6;
 /** When the memory is measured during the hour, in virtual minutes. */
 const LOOKS = [1, 10, 20, 30, 40, 50, 60];

@@ -68,13 +68,13 @@ test("several servers are replaced at once through a joint configuration", async
   for (const id of leaving) await control(id, "choose-voter").uncheck();
   for (const id of [4, 5]) await control(id, "choose-voter").check();
   await page.keyboard.press("Escape");
-  await page.locator(".transport [data-control='pause']").click();
+  await page.locator(".bottom [data-control='pause']").click();
   await replace.click();
   const joint = (await state(page)).servers[leader - 1];
   assert.deepEqual([joint.outgoing, joint.voters], [[1, 2, 3], [leader, 4, 5].toSorted()]);
   assert.match(await page.locator(`[data-member="${leaving[0]}"]`).innerText(), /voter, old/);
   assert.match(await page.locator('[data-member="5"]').innerText(), /voter, new/);
-  await page.locator(".transport [data-control='play']").click();
+  await page.locator(".bottom [data-control='play']").click();
   await settled(page, [leader, 4, 5].toSorted());
   assert.deepEqual(errors, []);
 });

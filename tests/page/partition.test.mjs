@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, holds, look, start, state } from "./visit.mjs";
+import { aLeader, control, holds, look, openPanel, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -62,7 +62,7 @@ test("with shortcuts alone the leader is separated from the majority, which elec
 
 test("a loop around a server, or a line across the ring, makes a partition; its button heals it", async () => {
   const { page, errors } = await open("?seed=1&paused");
-  await page.locator('[data-control="cut"]').click();
+  await control(page, "cut").click();
   const { x, y } = await middle(page, 1);
   const [wide, high] = [62, 58];
   const around = [
@@ -168,14 +168,16 @@ for (const viewport of [
 
 test("no tool covers the name of a server, whatever panel is open, and a double click selects no text", async () => {
   const { page, errors } = await open("?seed=1&paused", { viewport: { width: 1440, height: 900 } });
-  for (const panel of ["open-why", "open-scenario"]) {
-    await page.locator(`[role=tab][data-control="${panel}"]`).click();
+  for (const panel of ["why", "scenario"]) {
+    await openPanel(page, panel);
+    await control(page, "choose").click();
     const overlaps = await look(page, (root) => {
       const boxes = (selector) => [...root.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
       const touch = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
       return boxes(".server .name").filter((name) => boxes(".tool-row button").some((tool) => touch(name, tool))).length;
     });
     assert.equal(overlaps, 0, panel);
+    await page.keyboard.press("Escape");
   }
   await page.locator('[data-server="2"] .body').dblclick();
   assert.equal(await page.evaluate(() => String(getSelection())), "");

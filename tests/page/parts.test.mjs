@@ -346,7 +346,7 @@ test("in Write Raft, the learner can try again if the picture of the servers fai
   await again.waitFor();
   await page.unroute(fileOf("sandbox"));
   await again.click();
-  await page.locator(".servers [data-wrong]").waitFor();
+  await page.locator(".servers.loaded .server").first().waitFor();
 });
 
 test("after a panic, the new instance of the program gets parts of its own", async () => {

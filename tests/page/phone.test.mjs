@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
-import { aLeader, control, drawn, holds, inHeader, look, start } from "./visit.mjs";
+import { aLeader, control, drawn, holds, inHeader, look, openPanel, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -44,7 +44,7 @@ for (const viewport of WINDOWS) {
   test(`at ${size} stage, panels, timeline and playback controls are visible, and so is an open card`, async () => {
     const { page, errors } = await open("?seed=1&speed=1", { viewport });
     await aLeader(page);
-    const parts = [".picture", ".tab-list:not(.inner)", ".bottom"];
+    const parts = [".picture", ".tabs", ".bottom"];
     // A phone has the four buttons where the tabs would be.
     const first = viewport.width < 560 ? parts.with(1, ".actions") : parts;
     for (const part of first) assert.ok(await isInSight(page.locator(part)), part);
@@ -122,7 +122,7 @@ for (const [how, viewport, adjust] of sampleOf(READERS, 4)) {
     await tools.keyboard.press("1");
     await tools.locator(".card").waitFor();
     await check(tools, "card");
-    await control(tools, "open-world").click();
+    await openPanel(tools, "world");
     await check(tools, "world");
     await closeTools();
     assert.deepEqual(
@@ -231,7 +231,7 @@ test("on a phone the main targets are 44 px high", async () => {
 test("at 400 % zoom nothing is hidden, and the page scrolls in one direction", async () => {
   const { page, errors } = await open("?seed=1&speed=1", { viewport: { width: 320, height: 256 } });
   await aLeader(page);
-  for (const part of [".picture", ".tab-list", ".panel", ".tape", '[data-control="share"]', '[data-control="cut"]']) {
+  for (const part of [".picture", ".tabs", ".panel", ".tape", ".more-menu summary"]) {
     const found = page.locator(part).first();
     await found.scrollIntoViewIfNeeded();
     assert.ok(await found.isVisible(), part);

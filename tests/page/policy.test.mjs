@@ -7,7 +7,22 @@ import { fileURLToPath } from "node:url";
 import { digestOf } from "../../xtask/site/html.mjs";
 import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
-import { aLeader, control, holds, inShare, look, newPage, openPanel, ready, saved, shows, start, state, until } from "./visit.mjs";
+import {
+  aLeader,
+  control,
+  holds,
+  inShare,
+  look,
+  newPage,
+  openPanel,
+  ready,
+  saved,
+  shows,
+  start,
+  state,
+  toolOpens,
+  until,
+} from "./visit.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 /** The policy in the page's own <meta> element. Here the server also sends it as a header. */
@@ -106,7 +121,7 @@ test("a whole visit breaks no rule of the policy, and contacts no other server",
 
   for (const panel of ["why", "why-not", "figure-2", "world", "cluster", "scenario", "clients"]) {
     await openPanel(page, panel);
-    await shows(page, (root, name) => root.querySelector(`[data-control="open-${name}"][aria-selected="true"]`), panel);
+    await toolOpens(page, panel);
   }
   await page.locator(".history").waitFor();
 
@@ -128,6 +143,7 @@ test("a whole visit breaks no rule of the policy, and contacts no other server",
   await page.keyboard.press(String(leader));
   await page.keyboard.press("c");
   await holds(page, (state) => state.branches.length === 2);
+  await openPanel(page, "compare");
   await page.locator("[data-branch] [data-control=compare]").first().click();
   await page.locator(".difference").waitFor();
   await page.keyboard.press("b");

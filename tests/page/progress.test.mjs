@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { chooseFile, drawn, newPage, saved, start, state, until } from "./visit.mjs";
+import { chooseFile, drawn, inMenu, item, newPage, saved, start, state, until } from "./visit.mjs";
 import { learner, result, textIn } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
 
-const button = (page, name) => page.getByRole("button", { name, exact: true });
+const button = (page, name) => inMenu(page.getByRole("button", { name, exact: true, includeHidden: true }).first());
 const load = (page, buffer) =>
   chooseFile(page, { name: "a.txt", mimeType: "text/plain", buffer }, () => button(page, "Load progress").press("Enter"));
 
@@ -31,10 +31,10 @@ test("Learn and Write Raft load each other's file, keep the work of both, and ru
   await page.getByText(/^Added from the file: finished lessons \(1\), .* versions of code in Write Raft \(1\)/).waitFor();
   await page.getByText("Some of this code came from a file").waitFor();
   assert.equal(await textIn(page), "return true;");
-  await button(page, "Earlier version").click();
+  await item(page, "Earlier version").click();
   await button(page, "Run").click();
   assert.equal((await result(page)).code, "return false;");
-  await button(page, "Earlier version").click();
+  await item(page, "Earlier version").click();
   await page.getByText("Some of this code came from a file").waitFor();
 
   await load(learn.page, Buffer.from("servers 3"));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { allThere, axeFindings, holds, start, until } from "./visit.mjs";
+import { allThere, axeFindings, holds, list, start, until } from "./visit.mjs";
 
 const { openPage, stop } = await start();
 after(stop);
@@ -149,7 +149,7 @@ test("in a form it changes no field and submits nothing", async () => {
   await page.getByRole("button", { name: "crash", exact: true }).first().click();
   await note(page).waitFor();
   await page.locator('[data-control="all-tools"]').click();
-  await page.locator('[data-menu="speed"]').selectOption({ label: "1/10×" });
+  await list(page, "speed").selectOption({ label: "1/10×" });
   await until(page, () => document.getElementById("one").state.speed === "1/10");
   assert.deepEqual(await page.evaluate(() => heard), []);
   // Enter presses the first submit button, which must not be one in the playground.

@@ -27,7 +27,6 @@ const sentenceIs = (page, place) => holds(page, (state, place) => state.scenario
 
 test("a scenario is stepped through, edited, corrected and run, with the keyboard alone", async () => {
   const { page, errors } = await open("?seed=1&speed=1&load=250");
-  await page.locator(".run summary").press("Enter");
   await control(page, "show-library").press("Enter");
   await tabTo(page, "INPUT");
   await page.keyboard.type("log partition");
@@ -77,7 +76,7 @@ test("a scenario is stepped through, edited, corrected and run, with the keyboar
   assert.equal(await text.getAttribute("aria-invalid"), "true");
   await appears(page, page.locator('.text [role="status"]', { hasText: "line 2, column 1" }));
   await page.keyboard.press("PageDown");
-  await tabTo(page, "run-text", "Shift+Tab");
+  await tabTo(page, "run-text");
   await page.keyboard.press("Enter");
   await page.locator(".notice", { hasText: "line 2" }).waitFor();
   assert.equal(await focused(page), "TEXTAREA", "the caret is at the error");
@@ -91,7 +90,7 @@ test("a scenario is stepped through, edited, corrected and run, with the keyboar
   await page.keyboard.press("Backspace");
   await page.keyboard.type("# mended");
   await page.locator(".errors").waitFor({ state: "detached" });
-  await tabTo(page, "run-text", "Shift+Tab");
+  await tabTo(page, "run-text");
   await page.keyboard.press("Enter");
   await holds(page, (state) => state.scenario?.name === null);
   assert.equal(await text.inputValue(), before.replace("\n", "\n# mended\n"));
@@ -111,13 +110,12 @@ test("edited text can be restored after opening another scenario", async () => {
   await page.keyboard.press("O");
   await page.locator("textarea").fill("title Mine\nservers 3\n");
   await page.keyboard.press("Escape");
-  await page.locator(".run summary").click();
   await control(page, "show-library").click();
   await chooseLesson(page, "client-retry");
   await page.keyboard.press("O");
-  await page.locator('[data-control="bring-back"]').click();
+  await control(page, "bring-back").click();
   assert.equal(await page.locator("textarea").inputValue(), "title Mine\nservers 3\n");
-  await page.locator('[data-control="revert-text"]').click();
+  await control(page, "revert-text").click();
   assert.match(await page.locator("textarea").inputValue(), /^title An answer gets lost/);
   assert.deepEqual(errors, []);
 });
@@ -127,12 +125,10 @@ test("free play can be resumed, and a scenario can be started again", async () =
   assert.equal((await state(page)).servers.length, 7);
   await page.keyboard.press("PageDown");
   await holds(page, (state) => 0 < state.events);
-  await page.locator(".run summary").click();
-  await page.locator('[data-control="again"]').click();
+  await control(page, "again").click();
   await holds(page, (state) => state.events === 0);
   assert.equal((await scenario(page)).name, "log-figure-7");
-  await page.locator(".run summary").click();
-  await page.locator('[data-control="free-play"]').click();
+  await control(page, "free-play").click();
   await holds(page, (state) => state.scenario === null);
   assert.equal((await state(page)).servers.length, 3);
   assert.deepEqual(errors, []);

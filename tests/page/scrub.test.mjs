@@ -25,7 +25,7 @@ test("the page follows a pointer along an hour of events, and returns to the sam
   await move(0.5);
   await page.mouse.down();
   const seen = [];
-  for (const part of [0.5, 0.1, 0.102, 0.6, 0.02, 0.35, 0.348, 0.346]) {
+  for (const part of [0.5, 0.1, 0.105, 0.6, 0.02, 0.35, 0.345, 0.34]) {
     await move(part);
     await drawn(page);
     const { now_us, end_us, digest } = await state(page);
@@ -38,11 +38,11 @@ test("the page follows a pointer along an hour of events, and returns to the sam
     assert.ok(Number(shown.told) <= now_us / 1e6 && now_us / 1e6 - Number(shown.told) < 5, "what happened follows");
     assert.ok((await tape.getAttribute("aria-valuetext")).startsWith(`${shown.now} of `));
   }
-  // Time is where the pointer is, along the whole tape.
+  // Time is where the pointer is, along the whole tape, to within one pixel.
   const perPart = (seen[0].now_us - seen[4].now_us) / (seen[0].part - seen[4].part);
   for (const { part, now_us } of seen) {
     const expected = seen[0].now_us + perPart * (part - seen[0].part);
-    assert.ok(Math.abs(now_us - expected) < perPart / 500, `${now_us} at ${part}, not ${expected}`);
+    assert.ok(Math.abs(now_us - expected) < perPart / box.width, `${now_us} at ${part}, not ${expected}`);
   }
   assert.equal(new Set(seen.map(({ digest }) => digest)).size, seen.length);
   // Dragging past the end stops at the end, even when the pointer has left the timeline.

@@ -68,7 +68,7 @@ test("no shortcut and no button opens a hidden panel", async () => {
   for (const key of ["S", "G", "W", "O", "w", ":", "b", "1", "Enter"]) await page.keyboard.press(key);
   assert.deepEqual(await shown(page), before);
   assert.deepEqual((await state(page)).digest, asked.digest);
-  await page.locator(".run summary").click();
+  await page.locator(".more-menu summary").click();
   assert.equal(await page.locator("[data-control='show-library'], [data-control='show-text']").count(), 0);
   assert.deepEqual(errors, []);
 });
@@ -119,7 +119,7 @@ test("`write` without a value opens the first exercise that isn't solved", async
   const { page } = await newPage(browser);
   await page.addInitScript(() => (localStorage["raft-playground write"] = JSON.stringify({ 1: { solved: "x" }, 3: { solved: "x" } })));
   await page.goto(`${site.url}?write`);
-  assert.match(await page.locator(".tasks [aria-current=page]").getAttribute("href"), /write=2$/);
+  assert.match(await page.locator(".chapters [aria-current=page]").getAttribute("href"), /write=2$/);
 });
 
 test("a run can start paused at a time or at a line", async () => {
@@ -202,12 +202,12 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
       const size = `${width} × ${height}, ${query}`;
       const seen = await look(page, (root) => {
         const box = (selector) => root.querySelector(selector).getBoundingClientRect();
-        const buttons = [...root.querySelectorAll(".bottom button, .bottom select")].filter((button) => button.checkVisibility());
+        const buttons = [...root.querySelectorAll(".bottom :is(button, summary)")].filter((button) => button.checkVisibility());
         return {
           picture: box(".picture > svg").height,
           buttons: buttons.map((button) => {
             const { left, right, top, bottom, width, height } = button.getBoundingClientRect();
-            const name = button.dataset.control ?? button.dataset.menu;
+            const name = button.dataset.control ?? "the time";
             return { name, left, right, top, bottom, width, height };
           }),
           overflows: document.documentElement.scrollWidth > innerWidth,
@@ -216,7 +216,7 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
       assert.ok(seen.picture > height * 0.55, `${size}: the picture is ${seen.picture} high`);
       assert.ok(!seen.overflows, size);
       const names = seen.buttons.map(({ name }) => name);
-      assert.deepEqual(names, ["previous-event", "play", "next-event", "speed"], size);
+      assert.deepEqual(names, ["previous-decision", "play", "next-decision", "the time"], size);
       for (const { name, left, right, top, bottom, width: w, height: h } of seen.buttons) {
         assert.ok(w >= 24 && h >= 24, `${size}: ${name} can be hit`);
         assert.ok(left >= 0 && right <= width && top >= 0 && bottom <= height, `${size}: ${name} is in sight`);
@@ -235,6 +235,6 @@ test("in the smallest frame a card covers the stage, and can be closed", async (
   assert.ok(await page.locator("[data-control='play']").isVisible());
   await page.page().keyboard.press("Escape");
   await page.locator(".card").waitFor({ state: "detached" });
-  await page.locator("[data-control='next-event']").click();
+  await page.locator("[data-control='next-decision']").click();
   assert.deepEqual(errors, []);
 });

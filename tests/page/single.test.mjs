@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { test } from "./test.mjs";
-import { aLeader, holds, newPage, ready, shows, start, state } from "./visit.mjs";
+import { aLeader, control, holds, newPage, openPanel, ready, shows, start, state } from "./visit.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 const NAME = "raft-playground.html";
@@ -41,7 +41,7 @@ test("it works from a disk without a network, with settings in the address, and 
   assert.deepEqual([seed, servers.length], [7, 3]);
   await aLeader(page);
   await page.keyboard.press("Space");
-  for (const panel of ["why-not", "space-time", "scenario", "world"]) await page.locator(`[data-control="open-${panel}"]`).click();
+  for (const panel of ["why-not", "space-time", "scenario", "world"]) await openPanel(page, panel);
   await page.locator('[aria-label="World"]').waitFor();
   await page.evaluate(() => document.querySelector("raft-playground").open("log-figure-8"));
   assert.equal((await state(page)).scenario.name, "log-figure-8");
@@ -106,7 +106,7 @@ test("in a frame without an origin it works and creates links", async (t) => {
     await holds(frame, (state) => state.leader);
     assert.equal(await frame.evaluate(() => origin), "null", "it has no origin");
     if (how === "src") assert.equal((await state(frame)).seed, 3);
-    await frame.locator("[data-control=share]").click();
+    await control(frame, "share").click();
     await shows(frame, (root) => root.querySelector("dialog input")?.value);
     // The browser does not let a frame of another origin take the focus, and that is fine.
     assert.deepEqual(

@@ -323,12 +323,13 @@ test("Enter on a server moves the focus into its card, and Escape back", async (
 });
 
 test("the last step of a lesson isn't called its end before it is", async () => {
-  const { page } = await open("learn/log-figure-8/", FIRST);
+  const { page } = await open("learn/safety-you-vote/", FIRST);
   const labels = new Set();
   while (!(await page.locator("raft-playground .known").count())) {
     labels.add(await step(page));
     await page.locator('[data-control="show-answer"], [data-control="next-sentence"]').first().click();
     await holds(page, ({ playing }) => !playing);
   }
-  assert.deepEqual([[...labels].at(-1), await step(page)], ["Step 8 of 8", "The end"]);
+  assert.match([...labels].at(-1), /^Step (\d+) of \1$/);
+  assert.equal(await step(page), "The end");
 });

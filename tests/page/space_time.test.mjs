@@ -94,7 +94,7 @@ test("an election has lanes, arrows and its term, and a dropped message and a cr
   await page.keyboard.press(String(other));
   await page.keyboard.press("c");
   await page.locator(".drawing .life.crashed").waitFor({ state: "attached" });
-  await isListed(page, `you: crash S${other}[^]*S${other} crashes`);
+  await isListed(page, `You crashed S${other}`);
   assert.equal(await page.locator(".chosen-lane").count(), 1);
   assert.deepEqual(errors, []);
 });
@@ -122,7 +122,7 @@ test("it scrolls and zooms with keys, buttons and the pointer, and returns to th
   await page.mouse.move(box.x + 320, box.y + 152, { steps: 4 });
   assert.notEqual(await place(page), dragged);
   await page.mouse.up();
-  await page.locator('[data-control="strip-to-cursor"]').click();
+  await control(page, "strip-to-cursor").click();
   await page.locator('[data-control="strip-to-cursor"]').waitFor({ state: "detached" });
   const there = await state(page);
   assert.deepEqual(

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { installLayoutCheck } from "./layout.mjs";
 import { test } from "./test.mjs";
-import { appears, axeFindings, control, pass, shows, start } from "./visit.mjs";
+import { appears, axeFindings, control, look, pass, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -56,7 +56,10 @@ test("a reader plays the whole story with the buttons at the bottom of a phone",
     await appears(page, page.getByText("You did it."));
     assert.deepEqual(await page.locator("raft-playground .people li").allTextContents(), people);
     await page.evaluate(() => window.testClock.draw());
-    await shows(page, (root) => root.getAnimations().every((one) => !(one instanceof CSSTransition)));
+    // A ticket that is still fading out would count as a text in sight.
+    await look(page, (root) => {
+      for (const one of root.getAnimations()) if (one instanceof CSSTransition) one.finish();
+    });
     assert.deepEqual(await page.evaluate(() => window.layoutCheck.faults()), [], `lesson ${number + 1}`);
   }
   assert.deepEqual(await axeFindings(page), []);

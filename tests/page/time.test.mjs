@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, holds, start, state } from "./visit.mjs";
+import { aLeader, control, holds, list, openPanel, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -54,12 +54,12 @@ test("a step has the chosen size at every speed", async () => {
   const { page, errors } = await ran(3_000_000);
   const steps = [];
   for (const speed of ["1/1000", "10"]) {
-    await page.getByRole("combobox", { name: "Speed" }).selectOption(`${speed}×`);
+    await list(page, "speed").selectOption(`${speed}×`);
     await page.keyboard.press("Home");
-    await page.locator('[data-menu="step-by"]').selectOption("commit");
+    await list(page, "step-by").selectOption("commit");
     for (let step = 0; step < 3; step += 1) await page.locator('[data-control="next-commit"]').click();
     await page.locator('[data-control="previous-commit"]').click();
-    await page.locator('[data-menu="step-by"]').selectOption("event");
+    await list(page, "step-by").selectOption("event");
     await page.locator('[data-control="next-event"]').click();
     const { events, now_us, digest } = await state(page);
     steps.push({ events, now_us, digest });
@@ -70,7 +70,7 @@ test("a step has the chosen size at every speed", async () => {
 
 test("the speed menu shows the current speed, even after a choice", async () => {
   const { page, errors } = await open("?seed=1&paused");
-  const menu = page.getByRole("combobox", { name: "Speed" });
+  const menu = list(page, "speed");
   const shown = () => menu.evaluate((menu) => menu.selectedOptions[0].textContent);
   await menu.selectOption("1/20×");
   await page.keyboard.press("+");
@@ -89,7 +89,7 @@ test("an action in the past creates a branch that can be opened, compared, renam
   await page.keyboard.press("c");
   let now = await state(page);
   assert.deepEqual(
-    now.branches.map((branch) => branch.name),
+    now.branches.map((branch) => branch.name.replace(" synced", "")),
     ["the first run", `crash S${leader} instead`],
   );
   assert.equal(now.branches[1].fork_us, past.now_us);
@@ -98,6 +98,7 @@ test("an action in the past creates a branch that can be opened, compared, renam
   await page.keyboard.press("Space");
   await holds(page, (now, old) => now.leader && now.leader !== old, leader);
   await page.keyboard.press("Space");
+  await openPanel(page, "compare");
   assert.equal(await page.locator("[data-branch]").count(), 2);
 
   // Compare the two branches.
@@ -147,7 +148,7 @@ test("undo goes back to before the last action, and redo returns", async () => {
   assert.deepEqual([undone.digest, undone.now_us, undone.branch], [before.digest, before.now_us, before.branch]);
   await page.keyboard.press("Control+Shift+z");
   assert.equal((await state(page)).digest, done.digest);
-  await page.locator('[data-control="undo"]').click();
+  await control(page, "undo").click();
   await page.keyboard.press(String(before.leader));
   await page.keyboard.press("c");
   const other = await state(page);
@@ -181,7 +182,8 @@ test("a finger drags the timeline, and the branches fit a phone", async () => {
   await holds(page, (now) => !now.playing && !now.is_at_end);
   await page.keyboard.press("1");
   await page.keyboard.press("c");
-  await page.locator(".lane").waitFor();
+  await openPanel(page, "compare");
+  await page.locator(".lane").first().waitFor();
   const width = await page.evaluate(() => document.scrollingElement.scrollWidth);
   assert.ok(width <= 320, `${width} px wide`);
   for (const button of await page.locator(".row button:visible").all()) {

@@ -5,7 +5,7 @@ import { LOST_WRITE, makeFigure } from "./figures.mjs";
 import { test } from "./test.mjs";
 import { aLeader, control, drawn, holds, named, ready, start, state, unfoldWorld, until } from "./visit.mjs";
 import { Dice } from "./walk/dice.mjs";
-import { learner, result } from "./writing.mjs";
+import { learner, result, run } from "./writing.mjs";
 
 const { browser, site, open, openPage, stop } = await start();
 after(stop);
@@ -124,7 +124,7 @@ test("without the Cut tool, a finger on the cluster scrolls the host page, and c
 
 test("a finger chooses the servers of a partition by tapping them", async () => {
   const { page } = await open("?seed=1&paused&servers=3", PHONE);
-  await named(page, "Partition").tap();
+  await control(page, "choose").tap();
   await page.locator('[data-server="1"] .body').tap();
   await page.locator('.tools [data-control="part"]').last().tap();
   assert.deepEqual((await state(page)).cut.map(String), ["1,2", "1,3", "2,1", "3,1"]);
@@ -204,9 +204,10 @@ test("a finger pans the space–time diagram as far as it moves", async () => {
 test("both dividers of Write Raft follow a finger", async () => {
   const { page } = await learner(browser, `${site.url}?write=9`, TABLET);
   await result(page);
+  await run(page);
   for (const [name, right, down] of [
     ["Width of the code", 90, 0],
-    ["Height of the result", 0, 90],
+    ["Height of the code", 0, 60],
   ]) {
     const divider = page.getByRole("separator", { name });
     const from = await pointOn(divider);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { chooseFile, holds, start } from "./visit.mjs";
+import { chooseFile, control, holds, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -39,8 +39,7 @@ for (const kind of ["drop", "paste"]) {
 
 test("with the keyboard alone, a visitor opens a log, looks around and returns to the wrong decision", async () => {
   const { page, errors } = await open("?seed=1");
-  await page.locator("[data-control='share']").focus();
-  await page.keyboard.press("Enter");
+  await control(page, "share").press("Enter");
   // The dialog takes the focus when it opens.
   await page.locator("dialog.share:focus, dialog.share :focus").waitFor();
   await page.locator("dialog summary").press("Enter");
@@ -95,7 +94,7 @@ test("a saved run shows its seed, and a mistake without consequences", async () 
   const late = { ...state, event: "RequestVote", from: "S2", args, reply: { term: 2, voteGranted: false } };
   await bring(page, "drop", "seed-86.jsonl", [{ run: "seed 86", servers: 3 }, state, late].map((line) => JSON.stringify(line)).join("\n"));
   await page.getByText("Line 3: S1 stays in term 1, but S2's reply has term 2. This is harmless").waitFor();
-  assert.equal(await page.locator('[data-show="seed"]').innerText(), "86");
+  assert.equal(await page.locator('[data-show="seed"]').textContent(), "86");
   assert.equal(await page.getByText("Every decision follows Raft.").count(), 0);
 });
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { axeFindings, control, drawn, holds, look, notice, onServer, openPanel, pass, shows, start, state } from "./visit.mjs";
+import { axeFindings, control, drawn, holds, list, look, notice, onServer, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -29,32 +29,12 @@ test("each audience has a page, whose entries lead to lessons, panels and other 
   assert.deepEqual(errors, []);
 });
 
-test("five tabs have all the tools, and opening one or a server's card doesn't move the cluster", async () => {
+test("a server's card doesn't move the cluster", async () => {
   const { page } = await open("?seed=1&paused", { viewport: { width: 1366, height: 650 } });
   const servers = () =>
     look(page, (root) => JSON.stringify([...root.querySelectorAll(".server .body")].map((body) => body.getBoundingClientRect())));
   await drawn(page);
   const before = await servers();
-  for (const name of [
-    "why-not",
-    "figure-2",
-    "roles",
-    "catch",
-    "space-time",
-    "clients",
-    "compare",
-    "world",
-    "cluster",
-    "scenario",
-    "experiments",
-    "why",
-  ]) {
-    await openPanel(page, name);
-    await page.locator(`.tab-list.inner [aria-selected=true][data-control$="${name}"]`).waitFor();
-    assert.deepEqual(await page.locator(".tab-list:not(.inner) > *").allTextContents(), ["Events", "Messages", "Cluster", "Rules", "Lab"]);
-    await drawn(page);
-    assert.equal(await servers(), before, name);
-  }
   await page.keyboard.press("2");
   await page.locator(".card").waitFor();
   await drawn(page);
@@ -65,7 +45,7 @@ test("the headline doesn't repeat the list of events, and one control sets the s
   const { page } = await open("playground/", { firstVisit: true });
   await control(page, "all-tools").click();
   assert.match(await page.locator(".headline").textContent(), /^S\d leads term \d\.$/);
-  await page.locator('[data-menu="servers"]').selectOption("9 servers");
+  await list(page, "servers").selectOption("9 servers");
   assert.equal((await state(page)).servers.length, 9);
 });
 

@@ -268,11 +268,51 @@ export const shows = (page, condition, argument) =>
 /** Free play has these controls among its four buttons, too, before those of the open card or tool. */
 const TWICE = ["crash", "restart", "time-out", "part"];
 
+/** Opens the menu that has this element, if it is in a closed one, as a visitor does before a choice. */
+async function openMenuOf(locator, isByKey) {
+  const handle = await locator.evaluateHandle((element) => {
+    const menu = element.closest(".menu-body")?.parentElement;
+    return menu && !menu.open ? menu.querySelector("summary") : null;
+  });
+  const summary = handle.asElement();
+  await (isByKey ? summary?.press("Enter") : summary?.click());
+  return summary;
+}
+
+/** A locator whose actions first open the menu that it is in. After a choice in a list, they close that menu again. */
+export function inMenu(locator) {
+  for (const action of ["click", "tap", "press", "focus", "selectOption"]) {
+    const act = locator[action].bind(locator);
+    locator[action] = async (...parameters) => {
+      const summary = await openMenuOf(locator, action === "press");
+      const outcome = await act(...parameters);
+      if (action === "selectOption")
+        await summary?.evaluate(
+          (summary) =>
+            summary.checkVisibility() &&
+            summary.parentElement.open &&
+            summary.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, detail: 1 })),
+        );
+      return outcome;
+    };
+  }
+  return locator;
+}
+
+/** Waits until the tool with this name is open. */
+export const toolOpens = (page, name) => shows(page, (root, name) => root.querySelector(`[data-opens="open-${name}"][aria-current]`), name);
+
 /** The first button or field of a control. */
-export const control = (page, name) => page.locator(`[data-control="${name}"]`).nth(TWICE.includes(name) ? -1 : 0);
+export const control = (page, name) => inMenu(page.locator(`[data-control="${name}"]`).nth(TWICE.includes(name) ? -1 : 0));
+
+/** The list with this name. */
+export const list = (page, name) => inMenu(page.locator(`[data-menu="${name}"]`).first());
 
 /** The button or link with this name. */
 export const named = (page, name) => page.getByRole("button", { name, exact: true }).or(page.getByRole("link", { name, exact: true }));
+
+/** The item of a menu with this text. */
+export const item = (page, text) => inMenu(page.locator(".menu-body :is(button, a)").filter({ hasText: text }).first());
 
 /** Does something to a server, with its menu or its card. */
 export async function onServer(page, number, name) {
@@ -280,13 +320,13 @@ export async function onServer(page, number, name) {
   await page.locator(`.card [data-control="${name}"]`).click();
 }
 
-/** Opens a panel with the pointer: its tab, and then the panel if the tab has several. */
+/** Opens a tool with the pointer: by its tab, or else in the menu of the tools. */
 export async function openPanel(page, name) {
   const id = name === "catch" ? "catch" : `open-${name}`;
-  await page.locator(`[role=tab][data-panels~="${id}"]`).first().click();
+  await page.locator(".tabs").waitFor();
+  const tab = page.locator(`[role=tab][data-control="${id}"]:visible`);
+  await ((await tab.count()) ? tab : inMenu(page.locator(`.tabs [data-opens="${id}"]`))).click();
   await settled(page);
-  const other = page.locator(`.tab-list.inner [data-control="${id}"][aria-selected=false]`).first();
-  if (await other.count()) await other.click();
 }
 
 /** Opens all folded sections of the World panel, which has to be open. */

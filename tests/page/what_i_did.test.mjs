@@ -48,7 +48,7 @@ test("recorded actions give the same digest in the terminal", async () => {
   const here = await state(page);
   assert.ok(here.leader && 1 < here.branches.length);
 
-  await page.locator('[data-control="what-i-did"]').click();
+  await control(page, "what-i-did").click();
   await page
     .locator(".scenario")
     .getByText(/request +set x 1/)

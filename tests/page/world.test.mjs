@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
+import { aLeader, holds, item, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -69,7 +69,7 @@ test("a value is typed exactly, changed with the slider's keys, and undone; an i
     ["12.5 %", 1],
     ["0 %", 0],
   ]) {
-    await page.locator('.transport [data-control="undo"]').click();
+    await item(page, "Undo").click();
     await fieldIs("loss", text);
     assert.equal(await events(), before + count);
   }
@@ -90,7 +90,7 @@ test("a slider or a handle has no effect before it is released", async () => {
   await page.mouse.up();
   await holds(page, (state, before) => before < state.events, before);
   assert.equal(await events(), before + 1);
-  await page.locator('.transport [data-control="undo"]').click();
+  await item(page, "Undo").click();
   await fieldIs("latency", "10–20 ms");
 
   const handle = page.locator('[data-handle="timeout-max"]');
@@ -137,7 +137,7 @@ test("the verdict of §5.6 follows the settings, and matches the run", async () 
   // The current leader can stay, because its heartbeats are already in flight, but no new one can be elected.
   await page.locator(`[data-server='${leader}']`).click();
   await page.locator(".card [data-control='crash']").click();
-  await page.locator(".transport [data-control='play']").click();
+  await page.locator(".bottom [data-control='play']").click();
   await holds(page, (state, term) => state.servers.some((server) => term + 10 < server.term), term);
   assert.deepEqual(errors, []);
 });
@@ -186,13 +186,13 @@ test("the chaos preset is one action, and calm resets everything", async () => {
   await pressed("chaos");
   assert.ok(start + 4 < (await events()), "it changes several settings");
   assert.notDeepEqual(await values(), before);
-  await page.locator('.transport [data-control="undo"]').click();
+  await item(page, "Undo").click();
   await pressed("calm");
   assert.deepEqual([await values(), await events()], [before, start], "undone as one");
   await control("chaos").click();
-  await page.locator(".transport [data-control='play']").click();
+  await page.locator(".bottom [data-control='play']").click();
   await holds(page, (state, now) => now + 10_000_000 < state.now_us, (await state(page)).now_us);
-  await page.locator(".transport [data-control='pause']").click();
+  await page.locator(".bottom [data-control='pause']").click();
   assert.equal(await page.locator('[data-verdict="partial"]').count(), 1, "nothing is broken, but clients have retried");
   await control("calm").click();
   await pressed("calm");

@@ -5,8 +5,8 @@ import { pathToFileURL } from "node:url";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { FILES, DIST, serveDist } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, control, elapse, holds, saved, start, state, until } from "./visit.mjs";
-import { RAFT, editor, learner, pauseTyping, plain, result, textIn, write } from "./writing.mjs";
+import { axeFindings, control, elapse, holds, item, named, saved, start, state, until } from "./visit.mjs";
+import { editor, learner, pauseTyping, plain, RAFT, result, run, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -14,7 +14,7 @@ after(stop);
 const open = (path, options) => learner(browser, site.url + path, options);
 const solution = (number) => EXERCISES[number - 1].solution;
 
-test("it is one click from the start page, loads nothing before, and opens at what goes wrong", async () => {
+test("it is one click from the start page, loads nothing before, and opens just before what goes wrong", async () => {
   const { page, context, errors } = await open("", { firstVisit: true });
   const requested = [];
   context.on("request", (request) => requested.push(request.url()));
@@ -27,9 +27,12 @@ test("it is one click from the start page, loads nothing before, and opens at wh
   await page.getByRole("link", { name: "Write Raft" }).click();
   const { exercise, message } = await result(page);
   assert.equal(exercise, "1");
+  await page.locator(".servers.loaded").waitFor();
+  assert.equal(await page.locator(".frame[data-wrong]").count(), 0);
+  await run(page);
   await page.locator(".frame[data-wrong]").waitFor();
   assert.equal(await page.locator(".headline").textContent(), message);
-  assert.ok(await page.locator(".headline").isHidden(), "the result has said it");
+  assert.equal(await page.locator(".result h3").textContent(), `✕ ${message}`);
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
 });
@@ -44,22 +47,9 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
   await page.keyboard.type(mine);
   await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
-  assert.match(await page.locator(".work > [role=status]").textContent(), /^Your servers followed Raft/);
+  assert.match(await page.locator(".left > [role=status]").textContent(), /^Your servers followed Raft/);
   await page.keyboard.press("Escape");
-  for (const _ of [
-    "the fold",
-    "Run",
-    "Replay",
-    "Copy link",
-    "Start again",
-    "the divider",
-    "Save progress",
-    "Load progress",
-    "Test your own Raft",
-    "the tabs",
-    "the result",
-    "Next",
-  ])
+  for (const _ of ["the fold", "the divider", "the tabs", "our solution", "Run", "Hint", "See the lesson", "Next"])
     await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.waitForURL(/write=8/);
@@ -109,7 +99,7 @@ test("in another language, a result leads to the same lines and notes the same e
     await page.locator(".cm-content").fill("\nreturn votedfor;");
     await page.keyboard.press("Control+Enter");
     await result(page, ({ result }) => result === "error");
-    const lines = await page.locator(".result .line").allTextContents();
+    const lines = await page.locator(":is(.result, .pane) .line").allTextContents();
     return [lines.map((line) => line.match(/\d+/)[0]).sort(), await page.locator(".wrong").getAttribute("data-note")];
   };
   const english = await marks("");
@@ -161,12 +151,14 @@ test("a click acts on the learner's servers, also in the past", async () => {
 test("the logs show what the learner's leader has committed, not what ours would have", async () => {
   const { page } = await open("?write=10");
   assert.equal((await result(page)).message, "S1 never commits entry 1");
+  await run(page);
   await page.locator('[data-server="1"] .body').click();
   assert.match(await page.locator(".card").innerText(), /commitIndex\s+0/);
 });
 
 test("on a phone, the lines of the solution can be chosen", async () => {
   const { page, errors } = await open("?write=11", { viewport: { width: 390, height: 844 }, hasTouch: true });
+  await named(page, "Pick lines").tap();
   for (const line of solution(11).split("\n")) await page.locator(".choices").getByText(line.trim(), { exact: true }).tap();
   await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
@@ -203,30 +195,29 @@ async function embedded(exercise, width) {
   return page;
 }
 
-test("a low embed shows the learner's lines, Run and the headline, which leads to the result", async () => {
-  const page = await embedded(1, 640);
-  const isInside = (selector) =>
-    page
-      .locator(selector)
-      .boundingBox()
-      .then(({ x, y, width, height }) => 0 <= y && y + height <= 428 && x + width <= page.viewportSize().width);
-  await page.locator(".to-result").getByText("S2 votes for S1").waitFor();
-  assert.ok(await isInside(".cm-content"));
-  for (const width of [1100, 360]) {
-    await page.setViewportSize({ width, height: 600 });
-    for (const selector of [".task", ".run", ".to-result"]) assert.ok(await isInside(selector), `${selector} at ${width} px`);
+test("a low embed shows the instruction, the learner's lines and Run, and after Run the headline and the picture", async () => {
+  for (const width of [1100, 640, 360]) {
+    const page = await embedded(1, width);
+    const assertInside = async (...selectors) => {
+      for (const selector of selectors) {
+        const box = await page.locator(selector).boundingBox();
+        assert.ok(0 <= box.y && box.y + box.height <= 428 && box.x + box.width <= width, `${selector} at ${width} px`);
+      }
+    };
+    await assertInside(".instruction", ".cm-content", ".run");
+    await run(page);
+    await page.locator(".frame[data-wrong]").waitFor();
+    await assertInside(".result h3", ".reason", '[data-server="1"] .body');
   }
-  await page.locator(".to-result").click();
-  await page.locator(".to-result").waitFor({ state: "hidden" });
-  assert.ok(await isInside(".result h3"));
 });
 
 test("if the learner's candidates never lead, the picture has no leader either", async () => {
   const page = await embedded(4, 640);
+  await run(page);
   await page
     .locator(".servers [data-caption]")
     .getByText(/asks? for votes$/)
-    .waitFor();
+    .waitFor({ state: "attached" });
   await page.locator(".servers").getByText("5 of 5 votes").first().waitFor();
 });
 
@@ -284,7 +275,7 @@ test("all of Raft begins with an empty file, and ends with a picture, a link and
   await page.getByLabel("Your student number").fill("4711");
   await page.keyboard.press("Enter");
   assert.match(await page.locator("output code").textContent(), /^raft1\.write-all\.4711\./);
-  await page.getByText("Copy link").click();
+  await item(page, "Copy link").click();
   await page.getByText("Copied").waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const other = await context.newPage();

@@ -5,8 +5,8 @@ import { joined } from "../../www/write/tasks/raft-file.js";
 import { fileOf, loadTask, taskOf } from "../../www/write/tasks/tasks.js";
 import { FILES } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, start } from "./visit.mjs";
-import { editor, learner, withoutSyntaxErrors, pauseTyping, RAFT, result, textIn, write } from "./writing.mjs";
+import { axeFindings, item, named, start } from "./visit.mjs";
+import { editor, learner, outputOf, pauseTyping, RAFT, result, run, textIn, withoutSyntaxErrors, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -18,7 +18,8 @@ const STORE = joined(fileOf("19", solution("19")));
 
 test("the page shows the contradiction, and after the solution, snapshots and clients", async () => {
   const { page, errors } = await open("?write=19");
-  assert.match((await result(page)).message, /^Client 2 read x = 1/);
+  await result(page);
+  assert.match((await run(page)).message, /^Client 2 read x = 1/);
   const bars = page.getByRole("group", { name: "Clients" }).getByRole("button");
   await page.locator(".contradiction").waitFor();
   assert.deepEqual(await bars.locator("b").allTextContents(), ["→ was 1", "→ 1"]);
@@ -55,15 +56,22 @@ test("on a phone, the groups show their progress, and each exercise leads to its
     requested.filter((address) => /later|beyond/.test(address)),
     [],
   );
-  const groups = page.getByRole("navigation", { name: "Exercises" }).getByRole("link", { name: / of / });
-  await groups.last().tap();
+  await page.getByText("Exercise 1 of 20").tap();
+  await page.getByText("Beyond Figure 2").tap();
+  await page.getByRole("link", { name: "Catch up quickly" }).tap();
   await page.waitForURL(/write=13/);
+  await named(page, "Pick lines").tap();
   for (const line of solution("13").split("\n")) await page.locator(".choices").getByText(line.trim(), { exact: true }).tap();
   await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
-  assert.deepEqual(await page.locator(".groups a").allTextContents(), ["Elections 0 of 5", "The log 0 of 8", "Beyond Figure 2 1 of 9"]);
+  assert.deepEqual(await page.locator(".chapters summary").allTextContents(), [
+    "Elections 0 of 5",
+    "The log 0 of 7",
+    "Beyond Figure 2 1 of 8",
+  ]);
   assert.ok(await page.locator(".columns").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page), []);
+  await named(page, "Hint").tap();
   assert.match(await page.getByRole("link", { name: "See the lesson" }).getAttribute("href"), /\?scenario=log-skip-term$/);
   assert.deepEqual(withoutSyntaxErrors(errors), []);
 });
@@ -77,12 +85,13 @@ test("the store begins with the learner's own Raft or with ours, and ends with t
   await page.reload();
   assert.match((await result(page)).message, /never applies entry 1/);
   assert.ok((await textIn(page)).endsWith(own));
-  await page.getByRole("button", { name: "Start with our Raft" }).click();
+  await item(page, "Start with our Raft").click();
   await editor(page).waitFor();
   assert.equal(await textIn(page), taskOf("store").start);
-  const { message, output } = await write(page, STORE);
+  const { message } = await write(page, STORE);
   assert.equal(message, "My store survived 200 runs");
-  assert.match(output, /raft-lab judge my_store.js[^]*raft-lab new/);
+  await page.getByText("Continue in a terminal").click();
+  assert.match(await outputOf(page), /raft-lab judge my_store.js[^]*raft-lab new/);
   assert.deepEqual(errors, []);
 });
 

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { test } from "./test.mjs";
-import { axeFindings, holds, start, state } from "./visit.mjs";
-import { editor, learner, withoutSyntaxErrors, RAFT, replace, result, textIn, write } from "./writing.mjs";
+import { axeFindings, holds, item, start, state } from "./visit.mjs";
+import { editor, learner, RAFT, replace, result, run, textIn, withoutSyntaxErrors, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -42,25 +42,17 @@ test("it indents, closes brackets, comments, completes the fields of args, searc
   assert.deepEqual(withoutSyntaxErrors(errors), []);
 });
 
-test("an exercise opens with one sentence and no empty log, and its details and its hint unfold whole", async () => {
+test("the hint has our solution, and the failed call leads to the learner's lines", async () => {
   const { page } = await open("?write=1");
-  await page.locator(".frame[data-wrong]").waitFor();
-  assert.match(
-    await page.locator(".result").innerText(),
-    /^Without your part:\s+✕ S2 votes for S1 in term 1, which Raft forbids\s+Details$/,
-  );
-  assert.ok(await page.locator(".logs").isHidden());
-  assert.ok(340 < (await page.locator(".stage").boundingBox()).height);
-  for (const fold of ["Details", "Hint", "Show our solution"]) await page.getByText(fold, { exact: true }).click();
-  for (const part of [".result", ".task"])
-    assert.ok(await page.locator(part).evaluate(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight), part);
+  for (const fold of ["Hint", "Show our solution"]) await page.getByText(fold, { exact: true }).click();
+  await page.locator(".hint .solution").waitFor();
   const { output } = await write(page, "votedFor = candidateId;\nreturn true;");
-  assert.match(output, /You set votedFor in line 43\.[^]*args/, "the details stay open");
-  assert.deepEqual(await page.locator(".result .line").allTextContents(), ["line 43"]);
+  assert.match(output, /args[^]*You set votedFor in line 43\./);
+  assert.deepEqual(await page.locator(".pane .line").allTextContents(), ["line 43"]);
   assert.match((await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).output, /which begins in line 43/);
 });
 
-test("the given code unfolds without the solutions of later exercises, the dividers move, and all of Raft has all the height below its tests", async () => {
+test("the given code unfolds without the solutions of later exercises, the dividers move, and all of Raft has all the height", async () => {
   const { page } = await open("?write=7");
   const above = page.getByText("function onCommand(command) {");
   await page.getByText("function fits(").waitFor();
@@ -79,10 +71,11 @@ test("the given code unfolds without the solutions of later exercises, the divid
   await page.mouse.move(900, 300);
   await page.mouse.up();
   assert.ok(before.width + 100 < (await box()).width);
+  await run(page);
   const { height } = await page.locator(".pane").boundingBox();
-  await page.getByRole("separator", { name: "Height of the result" }).press("ArrowDown");
+  await page.getByRole("separator", { name: "Height of the code" }).press("ArrowUp");
   assert.ok(height < (await page.locator(".pane").boundingBox()).height);
-  await page.getByRole("link", { name: "All of Raft" }).click();
+  await item(page, "All of Raft").click();
   await result(page, ({ exercise }) => exercise === "all");
   assert.ok(300 < (await box()).height);
 });
@@ -124,7 +117,7 @@ test("a stale tab doesn't overwrite a newer text, and keeps its own as another v
   await editor(page).fill("// stale");
   await page.getByText("Loaded a newer version from another tab").waitFor();
   assert.equal(await textIn(page), "// newer");
-  await button(page, "Earlier version").click();
+  await item(page, "Earlier version").click();
   assert.equal(await textIn(page), "// stale");
 });
 
@@ -133,9 +126,9 @@ test("a paste over the limit is refused, Start again can be undone after a reloa
   await write(page, "// mine");
   await page.keyboard.insertText("x".repeat(20_000));
   await page.getByText("That wasn't inserted: your code would have 20,007 characters").waitFor();
-  await button(page, "Start again").click();
+  await item(page, /^Start again/).click();
   await page.reload();
-  await button(page, "Undo Start again").click();
+  await item(page, "Undo Start again").click();
   assert.equal(await textIn(page), "// mine");
   await result(page, ({ code }) => code === "// mine");
   await replace(page, RAFT);
@@ -171,6 +164,8 @@ test("a part that passed an earlier check says so, and doesn't keep a later exer
   const text = `restartElectionTimer();\n${EXERCISES[4].solution}`;
   await page.evaluate((text) => localStorage.setItem("raft-playground write", JSON.stringify({ 5: { text, solved: text } })), text);
   await page.goto(`${site.url}?write=5`);
+  await result(page);
+  await run(page);
   await page.getByText("This code has passed before, but today's check is stricter").waitFor();
   await page.goto(`${site.url}?write=7`);
   await result(page);

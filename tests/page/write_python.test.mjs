@@ -10,8 +10,8 @@ import { changed, SOLUTION } from "../judge/python/programs.mjs";
 import { IS_WHOLE } from "../sweep.mjs";
 import { DIST, FILES } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, named, saved, start } from "./visit.mjs";
-import { learner, replace, result, textIn, write } from "./writing.mjs";
+import { axeFindings, item, named, saved, start } from "./visit.mjs";
+import { learner, replace, result, run, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -34,7 +34,7 @@ test("choosing Python downloads it with a progress bar, and each language keeps 
   assert.equal(await page.locator(".languages :focus[aria-pressed=true]").textContent(), "Python");
   arrive();
   assert.equal((await result(page)).exercise, "all-python");
-  assert.match(await page.locator(".result").innerText(), /Begin with on_election_timeout/);
+  assert.match((await run(page)).output, /Begin with on_election_timeout/);
   assert.deepEqual(await axeFindings(page), []);
 
   const files = [...paths].filter((path) => /python/.test(path) && !path.startsWith("?"));
@@ -57,10 +57,10 @@ test("choosing Python downloads it with a progress bar, and each language keeps 
   const text =
     "class Raft(Server):\n    def on_vote(self, args):\n        if args.candidate_id:\n            self.restart_election_timer\n            return\n        #";
   assert.deepEqual(await page.locator(".open .keyword").allTextContents(), ["class", "def", "if", "return"]);
-  assert.equal(String((await saved(page, () => named(page, "Save file").click())).bytes), text);
+  assert.equal(String((await saved(page, () => item(page, "Save file").click())).bytes), text);
   await named(page, "JavaScript").click();
   await page.locator(".cm-content", { hasText: "// In JavaScript" }).waitFor();
-  await page.getByRole("link", { name: "All of Raft" }).click();
+  await item(page, "All of Raft").click();
   await page.locator(".cm-content", { hasText: "on_vote" }).waitFor();
   assert.equal(await textIn(page), text);
   assert.deepEqual(errors, []);

@@ -3,13 +3,14 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { storeAfter } from "../judge/staged_store.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, holds, start, until } from "./visit.mjs";
-import { learner, pauseTyping, RAFT, replace, result } from "./writing.mjs";
+import { axeFindings, holds, inMenu, start, until } from "./visit.mjs";
+import { backToCode, learner, pauseTyping, RAFT, replace, result, run } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
 
-const button = (page, name) => page.getByRole("region", { name: "Stages and tests" }).getByRole("button", { name });
+const button = (page, name) =>
+  inMenu(page.getByRole("region", { name: "Stages and tests" }).getByRole("button", { name, includeHidden: true }));
 
 test("the store goes on to the next stage, and by keyboard a test runs alone without solving the task", async () => {
   const { page } = await learner(browser, undefined, { viewport: { width: 390, height: 664 } });
@@ -17,13 +18,15 @@ test("the store goes on to the next stage, and by keyboard a test runs alone wit
   await page.addInitScript((stored) => window === top && localStorage.setItem("raft-playground write", stored), stored);
   await page.goto(`${site.url}?write=store`);
   await result(page);
-  assert.equal(await page.locator(".result .before").textContent(), "In the test “Add, set and get”:");
-  assert.equal(await page.locator(".stages [aria-current=step]").getAttribute("aria-label"), "Answer, failed");
+  await run(page);
+  await backToCode(page);
+  assert.equal(await page.locator(".pane .before").textContent(), "In the test “Add, set and get”:");
+  assert.equal(await page.locator(".checklist [aria-current=step]").getAttribute("aria-label"), "Answer, failed");
   assert.match(await page.locator(".checklist [role=status]").textContent(), /^Stage 2 of 7: Answer\. onCommand gets/);
   assert.ok(await page.locator(".columns").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page, {}, ".checklist, .editor"), []);
   await button(page, "Apply, passed").press("Enter");
-  await button(page, "Tests").focus();
+  await page.evaluate(() => (window.results.length = 0));
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: "“Every server applies the log” passes" }).waitFor();
@@ -74,10 +77,10 @@ test("on a laptop, the store's result shows its sentences without scrolling, and
   const stored = JSON.stringify({ store: { text: storeAfter(2).replace("?.term === entry.term) waiting", ") waiting") } });
   await page.addInitScript((stored) => window === top && localStorage.setItem("raft-playground write", stored), stored);
   await page.goto(`${site.url}?write=store`);
-  await page.locator(".operations mark").waitFor({ state: "attached" });
-  const [pane, call] = await Promise.all([".result", ".result .call"].map((part) => page.locator(part).boundingBox()));
-  assert.ok(call.y < pane.y + pane.height, JSON.stringify([pane, call]));
-  await page.getByRole("button", { name: "Clients" }).click();
+  await result(page);
+  await run(page);
+  await page.locator(".operations mark").waitFor();
+  assert.ok(await page.locator(".result").evaluate(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight));
   const heights = await page.locator(".rows > span").evaluateAll((labels) => labels.map(({ offsetHeight }) => offsetHeight));
   assert.ok(Math.max(...heights) < 20, String(heights));
 });

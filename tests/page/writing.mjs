@@ -66,12 +66,29 @@ export async function replace(pageOrFrame, code) {
   await editor(pageOrFrame).page().keyboard.insertText(code);
 }
 
-/** Types this instead of the learner's part, and runs it. The result also has the text of the tab Result, as `output`. */
+/** In a narrow frame, leaves the result. */
+export async function backToCode(pageOrFrame) {
+  const back = pageOrFrame.getByRole("button", { name: "Back to the code" });
+  if (await back.isVisible()) await back.click();
+}
+
+/** The headline, the reason and the details of the result. */
+export const outputOf = async (pageOrFrame) => (await pageOrFrame.locator(".result, .pane .details").allInnerTexts()).reverse().join("\n");
+
+/** Presses Run, and waits for the result. It also has the text that the learner reads, as `output`. */
+export async function run(pageOrFrame) {
+  await pageOrFrame.evaluate(() => (window.results.length = 0));
+  await pageOrFrame.locator(".bar > .run").click();
+  return { ...(await result(pageOrFrame)), output: await outputOf(pageOrFrame) };
+}
+
+/** Types this instead of the learner's part, and runs it, with the same result as `run`. */
 export async function write(pageOrFrame, code) {
+  await backToCode(pageOrFrame);
   await (code ? replace(pageOrFrame, code) : editor(pageOrFrame).fill(code));
   await pageOrFrame.evaluate(() => (window.results.length = 0));
   await editor(pageOrFrame).press("Control+Enter");
-  return { ...(await result(pageOrFrame, (one) => one.code === code)), output: await pageOrFrame.locator(".result").innerText() };
+  return { ...(await result(pageOrFrame, (one) => one.code === code)), output: await outputOf(pageOrFrame) };
 }
 
 /** Drops the syntax errors of the learner's code, which the browser reports because the code runs whenever the typing pauses. */

@@ -22,10 +22,27 @@ const stopPropagation = (event) => event.stopPropagation();
 export function isolateEvents(host, root, isEmbedded, signal) {
   root.addEventListener("keydown", (event) => keepUsedKey(/** @type {KeyboardEvent} */ (event)), { signal });
   root.addEventListener("click", (event) => ignoreSecondClick(/** @type {MouseEvent} */ (event)), { signal, capture: true });
+  closeMenusFromOutside(root, signal);
   // Typing in here must not change a form on the host page.
   root.addEventListener("input", stopPropagation, { signal });
   // Not on the root, because Chromium does not wait for listeners there.
   if (isEmbedded) host.addEventListener("wheel", (event) => scrollHostPage(event, host), { signal, passive: false });
+}
+
+/**
+ * Closes an open menu when the visitor presses anything else, also on the host page or outside its frame. Once the focus has left
+ * the menu, Escape no longer reaches it, so that is handled here too.
+ *
+ * @param {ShadowRoot} root
+ * @param {AbortSignal} signal
+ */
+function closeMenusFromOutside(root, signal) {
+  const close = (/** @type {Event} */ event) => {
+    for (const menu of root.querySelectorAll(".menu[open]")) if (!event.composedPath().includes(menu)) menu.removeAttribute("open");
+  };
+  document.addEventListener("pointerdown", close, { signal, capture: true });
+  document.addEventListener("keydown", (event) => event.key === "Escape" && close(event), { signal, capture: true });
+  addEventListener("blur", close, { signal });
 }
 
 /**

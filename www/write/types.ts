@@ -292,7 +292,8 @@ export interface Dialect {
 
 /** An exercise or a whole-file task. */
 export interface Task {
-  task: string;
+  /** The text under Why it matters. */
+  why: string;
   /** The initial text of the editor. */
   start: string;
   /** Makes an initial text from the learner's own Raft, instead of `start`. `has` says whether that Raft declares a name. */
@@ -316,7 +317,10 @@ export interface Task {
 
 /** A task in which the learner writes one part of a given file. */
 export interface Exercise extends Task {
-  why: string;
+  /** The instruction. Its goal stands between `**`. */
+  task: string;
+  /** The names that the solution needs, each with its meaning. */
+  needs: Fact[];
   /** The rule as the paper words it. `source` says where. */
   figure: { original: string; translation?: string };
   source: string;

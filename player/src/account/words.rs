@@ -65,6 +65,11 @@ impl Words {
     }
 }
 
+/// The sentence for an action: what the visitor did, or else what happened.
+pub fn of_action(action: &sim::Action, is_by_visitor: bool) -> String {
+    if is_by_visitor { deeds::you_did(action) } else { deeds::what_happened(action) }
+}
+
 impl Episode {
     /// What has happened in it and why, or how it stands at the cursor of its run.
     pub fn words(&self, run: &Experiment, voice: Voice) -> Words {

@@ -88,7 +88,7 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
     let has_no_match = known.is_none() && row.progress.is_some_and(|marks| marks.matched == 0);
     let margin = known.and_then(KnownLog::margin);
     html! {
-        <tr class={classes!(row.status.name(), unheard, row.is_selected.then_some("selected"), row.is_named.then_some("named"))} data-log={row.server.number().to_string()}>
+        <tr class={classes!(row.status.name(), unheard, row.is_selected.then_some("selected"), row.is_named.then_some("named"), row.is_folded_away.then_some("folded-away"))} data-log={row.server.number().to_string()}>
             <th scope="row" class={has_no_match.then_some("match")}>{ row.side.map(|side| html! { <small>{ side }</small> }) }{ row.server }{ " " }{ text::sign(row.status) }</th>
             if 0 < covered {
                 <td class={classes!("cell", "snapshot", unknown_snapshot, row.named.iter().any(|index| *index <= row.base).then_some("named"))} colspan={covered.to_string()} data-index={row.base.to_string()}

@@ -11,6 +11,8 @@ commands! {
         End = button("end-of-logs", "End", "Scroll to the end of the logs").icon(icon::END);
         /// Close the card of an entry.
         CloseEntry = button("close-entry", "", "Close the entry").icon(icon::CLOSE).always();
+        /// Fold the logs above the tools to the leader's row, or unfold them.
+        Fold(bool) = button("fold-logs", "Logs", "Fold or unfold the logs").always();
         /// Select a cell.
         Choose(LogCell);
         /// The logs were scrolled, or their width has changed.
@@ -33,7 +35,8 @@ impl CommandHandler<State> for Command {
                 }
                 player.select_cell(Some(cell));
             }
-            Command::Scroll(view) => *state = view,
+            Command::Fold(is_folded) => state.fold = Some(is_folded),
+            Command::Scroll(view) => *state = LogView { fold: state.fold, ..view },
         }
     }
 }

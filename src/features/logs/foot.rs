@@ -24,7 +24,7 @@ pub(super) fn lines(cx: &ViewContext) -> usize {
 /// How many lines to keep free below the logs: for the lesson's table, or else for the tally.
 fn lines_below(player: &Player, screen: &Screen) -> usize {
     match () {
-        () if screen.detail(player) == Detail::Values || player.has_guests() => 0,
+        () if screen.detail(player) == Detail::Values => 0,
         () if player.shows(Symbol::Disks) => 4,
         () if player.shows(Symbol::Serials) => 2,
         () => super::roster::lines(player),

@@ -102,6 +102,8 @@ pub(crate) struct Row {
     pub(crate) needs_terms: bool,
     /// Whether its server is selected.
     pub(crate) is_selected: bool,
+    /// Whether it is hidden where the logs can be folded.
+    pub(crate) is_folded_away: bool,
     /// The selected cell, if it is in this row.
     pub(crate) chosen: Option<LogCell>,
 }
@@ -367,6 +369,7 @@ impl Row {
             is_plain: false,
             needs_terms: true,
             is_selected: false,
+            is_folded_away: false,
             chosen: None,
         }
     }

@@ -85,7 +85,7 @@ impl Page {
         let card = self.screen.looks_inside(&self.player).then_some(Need::Part(Part::Inside));
         card.into_iter()
             .chain(lesson.map(Need::Lesson))
-            .chain([Views::Lesson, Views::Playing, Views::Details].map(Need::Views))
+            .chain([Views::Lesson, Views::Playing, Views::Details, Views::Drawer].map(Need::Views))
             .chain(readers.iter().copied().chain(parts).map(Need::Part))
             .filter(Need::is_missing)
     }
@@ -171,6 +171,9 @@ impl Page {
         };
         if self.screen.detail(&self.player) == Detail::Tools {
             views.extend(Views::OF_TOOLS);
+        }
+        if self.screen.has_drawer(&self.player) {
+            views.push(Views::Drawer);
         }
         views
     }

@@ -83,12 +83,14 @@ impl Feature for State {
 
 /// What it adds to the server's panel among the tools.
 fn in_panel(cx: &ViewContext, host: &Host, decision: Option<&Decision>, on: &Callback<AnyCommand>) -> Html {
-    let steps = cx.visible_buttons([time::Command::PreviousDecision, time::Command::NextDecision], on);
+    // Usually the row of playback has them.
+    let steps = (!cx.screen.panels.shows(Panel::Transport))
+        .then(|| cx.visible_buttons([time::Command::PreviousDecision, time::Command::NextDecision], on));
     let body = match decision {
         Some(decision) => Some(decides::body(decision, cx.player)),
         None => links::switches(cx, host.id(), on),
     };
-    html! { <div class="inside in-panel"><div class="by-decision">{ steps }</div>{ body }</div> }
+    html! { <div class="inside in-panel">if let Some(steps) = steps { <div class="by-decision">{ steps }</div> }{ body }</div> }
 }
 
 /// The heading of a card. On a phone it covers the headline, and so says that instead.

@@ -41,6 +41,8 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Toggle => {
                 player.end_demonstration();
+                // The list has the place of the tools.
+                screen.shows_tools = false;
                 state.is_list_open ^= true;
                 screen.focus(Focus::Control(if state.is_list_open { "open-try" } else { "things-to-try" }));
             }

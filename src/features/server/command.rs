@@ -62,7 +62,7 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
         .help("Freeze it. It keeps its memory, but doesn't handle messages").keys(&["p"])),
     (ServerAction::Resume, button("resume-server", "Resume", "Resume")
         .help("Resume it. It handles the messages that arrived in the meantime").keys(&["p"])),
-    (ServerAction::Compact, button("compact", "Compact", "Compact the log")
+    (ServerAction::Compact, button("compact", "Compact to a snapshot", "Compact the log")
         .help("Replace the entries that it has applied with a snapshot (§7)").keys(&["o"])),
     (ServerAction::CrashSynced, button("crash-synced", "Crash, keep writes", "Crash after pending writes")
         .help("Crash it, but let pending disk writes finish")),

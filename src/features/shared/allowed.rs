@@ -61,6 +61,11 @@ impl Allowed {
         self.named.contains(&id)
     }
 
+    /// Whether the host page has asked for any control by its own id.
+    pub fn names_any(&self) -> bool {
+        !self.named.is_empty()
+    }
+
     /// The id that visitors would need for a control, if they may not use it.
     pub fn missing(&self, control: &Control) -> Option<&'static str> {
         let alternatives = if control.allowed_by.is_empty() {

@@ -38,12 +38,12 @@ pub(crate) trait FeatureState {
 /// A view of one feature that another one embeds without importing it. Only parts do, so the main bundle has none of these.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
+    Branches,
     Catch,
     Causes,
     Console,
     DueReviews,
     TaskActions,
-    VariantsOfRaft,
     Symbols,
 }
 

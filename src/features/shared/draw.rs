@@ -23,6 +23,32 @@ impl ViewContext<'_> {
         button(command, refusal, on)
     }
 
+    /// A command as an item of a menu, with its key; `None` if it is locked or hidden.
+    pub(crate) fn menu_item(
+        &self,
+        command: Command,
+        label: &'static str,
+        on: &Callback<Command>,
+    ) -> Option<Html> {
+        let (command, refusal) = self.checked_if_visible(command)?;
+        let control = command.control();
+        let title = refusal.map_or_else(|| translated(control.about()).to_owned(), Unavailable::sentence);
+        Some(html! {
+            <button type="button" data-control={control.id} {title} aria-disabled={refusal.map(|_| "true")} onclick={click(command, on)}>
+                { translated(label) }
+                if let Some(key) = control.key() {
+                    <kbd aria-hidden="true">{ key }</kbd>
+                }
+            </button>
+        })
+    }
+
+    /// Whether a control stands outside its menu, because the host page has named it, and its text may refer to the button. Write
+    /// Raft names all controls that it allows, and a presentation has no room for them.
+    pub(crate) fn keeps_button(&self, id: &str) -> bool {
+        self.screen.allowed.names(id) && !self.player.is_presenting && !self.player.has_guests()
+    }
+
     /// The buttons of several commands, except the locked ones.
     pub(crate) fn buttons<C: Into<Command>>(
         &self,
@@ -73,6 +99,17 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
             aria-disabled={disabled} onclick={click(command, on)}>
             { icon(control.icon) }{ translated(control.label) }
         </button>
+    }
+}
+
+/// The menu ⋯ of a tool. It is left out if all its items are locked.
+pub(crate) fn overflow_menu(items: impl IntoIterator<Item = Option<Html>>) -> Html {
+    let items: Vec<Html> = items.into_iter().flatten().collect();
+    let name = html! { <><span class="unseen">{ translated("More actions") }</span>{ icon(crate::control::icon::DOTS) }</> };
+    html! {
+        if !items.is_empty() {
+            { crate::ui::menu(classes!("of-items", "overflow"), name, items.into_iter().collect()) }
+        }
     }
 }
 

@@ -120,6 +120,21 @@ impl Screen {
         }
     }
 
+    /// Whether the frame has the menu *More*.
+    pub(crate) fn has_more(&self, player: &Player) -> bool {
+        let has_items = || {
+            self.panels.shows(Panel::Header)
+                || self.panels.shows(Panel::Transport)
+                || !self.has_toolbar(player)
+        };
+        self.plays_by_hand(player) || self.detail(player) == Detail::Tools && has_items()
+    }
+
+    /// Whether the buttons for requests and the network stand in a row of their own, because the frame has no other actions.
+    pub(crate) fn has_toolbar(&self, player: &Player) -> bool {
+        self.mode(player) == Mode::Watching && !player.has_guests()
+    }
+
     fn offers_actions(&self, player: &Player) -> bool {
         // A host page that hides the card doesn't want buttons for the actions on a server.
         let has_panels = self.panels.shows(Panel::Card)

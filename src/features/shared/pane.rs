@@ -128,3 +128,12 @@ pub(crate) struct PanelEntry {
     pub(crate) control: Control,
     pub(crate) pane: Pane,
 }
+
+/// What the frame has drawn for the drawer of *Details*.
+pub(crate) struct DrawerContents {
+    pub(crate) cards: Html,
+    pub(crate) panel: Html,
+    pub(crate) signs: Html,
+    /// The cluster on another branch, for frames that have no room for it on the stage.
+    pub(crate) beside: Html,
+}

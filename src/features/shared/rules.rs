@@ -8,8 +8,8 @@ use raft::{Config, Rule};
 /// A box of the panel.
 pub(crate) struct FigureBox {
     pub(crate) name: &'static str,
-    /// When its lines apply.
-    pub(crate) when: &'static str,
+    /// Where its lines come from, unless that is Figure 2.
+    pub(crate) source: &'static str,
     pub(crate) shown: Visibility,
     lines: &'static [RuleLine],
 }
@@ -67,7 +67,7 @@ pub(crate) const ON_DISK: RuleLine = line(
 /// The boxes below *State*, as in the paper.
 pub(crate) const LEFT: &[FigureBox] = &[FigureBox {
     name: "AppendEntries",
-    when: translatable("when it arrives"),
+    source: "",
     shown: Visibility::Always,
     lines: &[
         line(
@@ -103,7 +103,7 @@ pub(crate) const LEFT: &[FigureBox] = &[FigureBox {
 pub(crate) const RIGHT: &[FigureBox] = &[
     FigureBox {
         name: "RequestVote",
-        when: translatable("when it arrives"),
+        source: "",
         shown: Visibility::Always,
         lines: &[
             line(
@@ -123,7 +123,7 @@ pub(crate) const RIGHT: &[FigureBox] = &[
     },
     FigureBox {
         name: translatable("Rules for servers"),
-        when: "",
+        source: "",
         shown: Visibility::Always,
         lines: &[
             heading(translatable("All servers")),
@@ -206,7 +206,7 @@ pub(crate) const RIGHT: &[FigureBox] = &[
 pub(crate) const MORE: &[FigureBox] = &[
     FigureBox {
         name: "InstallSnapshot",
-        when: translatable("when it arrives · Figure 13"),
+        source: translatable("From Figure 13"),
         shown: Visibility::With(Rule::Compaction),
         lines: &[
             line(
@@ -251,7 +251,7 @@ pub(crate) const MORE: &[FigureBox] = &[
     },
     FigureBox {
         name: translatable("More rules"),
-        when: translatable("from the text and the thesis"),
+        source: translatable("From the paper's text and the thesis"),
         shown: Visibility::OneByOne,
         lines: &[
             heading(translatable("Terms and leaders")),

@@ -84,7 +84,7 @@ pub enum Detail {
     Values,
     /// Servers with their terms, and the logs.
     Logs,
-    /// Also the drawer, and all of the playback.
+    /// Also the drawer with the tools, and the playback.
     Tools,
 }
 
@@ -183,6 +183,17 @@ impl Screen {
     /// Whether the visitor plays freely with the picture and its four buttons, and without the tools.
     pub(crate) fn plays_by_hand(&self, player: &Player) -> bool {
         player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
+    }
+
+    /// Whether *Details* is open and has a tool. A host page may show only the logs or the playback.
+    pub(crate) fn has_drawer(&self, player: &Player) -> bool {
+        let is_shown_tool = |tab: &Tab| *tab != Tab::Logs && self.panels.shows(Panel::Tab(*tab));
+        self.detail(player) == Detail::Tools && Tab::ALL.iter().any(is_shown_tool)
+    }
+
+    /// Whether the logs have the place of the tool, if *Details* is a sheet.
+    pub(crate) fn has_logs_as_tool(&self, player: &Player) -> bool {
+        self.tab == Tab::Logs && self.has_sheet(player)
     }
 
     /// Whether *Details* is a sheet over the rest of the frame, if that is narrow. The panels that a host page names stay in sight.
@@ -299,7 +310,8 @@ impl Screen {
     pub(crate) fn needs_for(&self, tab: Tab) -> Vec<Need> {
         let is_catching = tab == Tab::Scenario && self.scenario_tab == ScenarioTab::Catch;
         let own = tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch)));
-        own.chain(Views::OF_TOOLS.map(Need::Views)).collect()
+        let drawer = (tab != Tab::Logs).then_some(Views::Drawer);
+        own.chain(Views::OF_TOOLS.into_iter().chain(drawer).map(Need::Views)).collect()
     }
 
     /// Whether a panel is open.

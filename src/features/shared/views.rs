@@ -12,13 +12,15 @@ pub enum Views {
     Lesson,
     /// The narrator and the actions of free play, the playback, and the verdict.
     Playing,
-    /// What *Details* adds to those of free play, except its panels.
+    /// What *Details* adds to those of free play, except its drawer.
     Details,
+    /// The tabs and the drawer around a tool. *Write Raft* and a host page without tools don't need them.
+    Drawer,
 }
 
 thread_local! {
     /// For all playgrounds on the page.
-    static ARRIVED: [Cell<bool>; 3] = const { [const { Cell::new(!cfg!(feature = "split")) }; 3] };
+    static ARRIVED: [Cell<bool>; 4] = const { [const { Cell::new(!cfg!(feature = "split")) }; 4] };
 }
 
 impl Views {

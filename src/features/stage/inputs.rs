@@ -250,7 +250,7 @@ impl<'a> StageInputs<'a> {
                 || player.replays_taps() && !player.names().are_given(),
 
             // Otherwise *Heal* is one of the four actions, or a lesson does it.
-            offers_healing: has_tools || is_by_hand && !is_plain && !player.has_own_buttons(),
+            offers_healing: has_tools && !has_guests || is_by_hand && !is_plain && !player.has_own_buttons(),
             offers_restart: plays_freely
                 && (has_tools || sight.is_none())
                 && screen.visible(player).shows(Panel::Caption)

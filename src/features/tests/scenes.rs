@@ -141,7 +141,7 @@ fn a_task_shows_only_the_actions_that_it_needs_and_an_action_lets_time_run() {
     let menu = texts(page.view_context().feature_view(LazyFeature::Inside, &Callback::noop()));
     let has = |label| menu.iter().any(|text| text == label);
     assert_eq!(
-        ["Crash", "Compact", "Request", "Time out", "More"].map(has),
+        ["Crash", "Compact to a snapshot", "Request", "Time out", "More"].map(has),
         [true, true, true, false, false]
     );
     crash(&mut page, S2);

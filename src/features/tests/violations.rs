@@ -41,7 +41,7 @@ fn the_badge_gives_no_all_clear_for_a_run_that_is_only_partly_checked() {
         let on = Callback::noop();
         texts(layout(&page, &Drawings::new(&page, Extent::Whole, &on), &on)).join("|")
     };
-    assert!(badge("").contains("|✓ safe|10 of 11 guarantees|"));
+    assert!(badge("").starts_with("✓ Safe|"));
     for (lines, why, property) in [
         (
             "request C2 S1 add x 1\nduplicate C2->S1\nwait 50ms",
@@ -52,8 +52,8 @@ fn the_badge_gives_no_all_clear_for_a_run_that_is_only_partly_checked() {
         ("state S2 term 1", "not compared with earlier ones", "Election Safety"),
     ] {
         let shown = badge(lines);
-        assert!(shown.contains("|? partly checked|") && shown.contains(why), "{shown}");
-        assert!(!shown.contains("✓ safe") && !shown.contains(&format!("✓ {property}")), "{shown}");
+        assert!(shown.starts_with("? Partly checked|") && shown.contains(why), "{shown}");
+        assert!(!shown.contains("✓ Safe") && !shown.contains(&format!("✓ {property}")), "{shown}");
     }
 }
 

@@ -59,7 +59,7 @@ fn no_lesson_needs_a_part_for_its_first_step() {
 
 /// A page that has only its main bundle and these views.
 fn with_views(own: Views, query: &str) -> Page {
-    for views in [Views::Lesson, Views::Playing, Views::Details] {
+    for views in [Views::Lesson, Views::Playing, Views::Details, Views::Drawer] {
         views.set_arrived(views == own);
     }
     first_file(query)

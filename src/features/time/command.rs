@@ -47,6 +47,8 @@ commands! {
         Slower = button("slower", "Slower", "Slower").keys(&["−", "-", "_"]);
         /// Choose the step size of the step buttons; `None` is one event.
         StepBy(Option<Landmark>) => STEP_SIZES;
+        /// Let the step buttons go by decision again.
+        StepByDecision = button("step-by-decision", "decision", "Step by decision");
         /// Set the playback speed.
         SetSpeed(Speed) = button("speed", "", "Set the playback speed");
         /// Go to this time with the next frame and pause, while the visitor drags the timeline.
@@ -169,6 +171,9 @@ impl CommandHandler<State> for Command {
             {
                 Availability::Hidden
             }
+            Command::StepByDecision => {
+                Availability::visible_if(cx.view.availability(Command::NextDecision) != Availability::Hidden)
+            }
             Command::PreviousDecision => Availability::disabled_if(
                 cx.player.previous_decision().is_none(),
                 translatable("There is no earlier decision"),
@@ -225,7 +230,8 @@ impl CommandHandler<State> for Command {
             Command::PreviousDecision => player.go_to_previous_decision(),
             Command::To(Step::Next(landmark)) => player.go_to_next(landmark),
             Command::To(Step::Previous(landmark)) => player.go_to_previous(landmark),
-            Command::StepBy(size) => state.step_by = size,
+            Command::StepBy(size) => *state = State { step_by: size, has_chosen_size: true },
+            Command::StepByDecision => *state = State::default(),
             Command::Seek(place) => player.seek(place),
             Command::Beginning => player.go(Destination::Beginning),
             Command::GoTo(moment) => player.go_to_moment(moment),

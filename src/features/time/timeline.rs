@@ -1,6 +1,6 @@
-//! The timeline: a bar with a cursor at the current time. Below it are the other branches, each starting
-//! where it splits off.
+//! The timeline: a bar with a cursor at the current time. The list of branches has a thin one for each.
 
+mod branches;
 mod label;
 mod rows;
 mod scale;
@@ -11,15 +11,15 @@ use web_sys::Element;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::features::{branches, compare, time};
+use crate::features::time;
 use crate::platform::zoom;
 use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
 
-use label::Label;
 use rows::{Band, RowView};
 use scale::Scale;
 
+pub(crate) use branches::branches;
 pub(crate) use rows::TimelineView;
 
 /// The cursor and the end of the run, in percent of the timeline. They are rounded to about a pixel, so that smaller
@@ -92,38 +92,28 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
     let width = use_width(&track, WIDTH);
     let hover = use_state_eq(|| None::<f64>);
     let pointer = pointer(track.clone(), timeline.scale, hover.setter(), on.clone());
-    let (shown, is_branched) = (&timeline.rows[0], 1 < timeline.rows.len());
     let CursorView { now, end, window } = *cursor;
     // At the end it would be hidden.
     let ahead = if now < end { now } else { 100.0 };
     html! {
-        <div class={classes!("tape", is_branched.then_some("branched"))} role="group" aria-label={translated("Timeline")}>
-            <div class="row shown" data-branch={shown.branch.0.to_string()}>
-                if is_branched {
-                    <Label branch={shown.branch} name={shown.name.clone()} is_shown={true} {on} />
-                }
-                <div class="track" data-tape="" role="slider" tabindex="0" aria-label={translated("Time")} ref={track}
-                    aria-valuemin={millis(timeline.scale.from)} aria-valuemax={&here.end_millis}
-                    aria-valuenow={&here.now_millis} aria-valuetext={&here.description} aria-describedby="tape-summary"
-                    onpointerdown={&pointer} onpointermove={&pointer} onpointerleave={&pointer}>
-                    <div class="frames">
-                        { memo(marks, (timeline.clone(), width)) }
-                        <i class="ahead" ~style={moved(ahead)} />
-                        <i class="blank" ~style={moved(end)} />
-                    </div>
-                    <i class="cursor" ~style={moved(now)} />
-                    if let Some([from, width]) = window {
-                        <i class="bracket" ~style={moved(from)}><i ~style={style(format!("width: {}%", thousandths(width)))} /></i>
-                    }
-                    if let Some(fraction) = *hover {
-                        { tooltip(timeline, fraction, width) }
-                    }
+        <div class="tape" role="group" aria-label={translated("Timeline")}>
+            <div class="track" data-tape="" role="slider" tabindex="0" aria-label={translated("Time")} ref={track}
+                aria-valuemin={millis(timeline.scale.from)} aria-valuemax={&here.end_millis}
+                aria-valuenow={&here.now_millis} aria-valuetext={&here.description} aria-describedby="tape-summary"
+                onpointerdown={&pointer} onpointermove={&pointer} onpointerleave={&pointer}>
+                <div class="frames">
+                    { memo(marks, (timeline.clone(), width)) }
+                    <i class="ahead" ~style={moved(ahead)} />
+                    <i class="blank" ~style={moved(end)} />
                 </div>
-                if is_branched {
-                    <p class="lane-acts">{ translated("shown") }</p>
+                <i class="cursor" ~style={moved(now)} />
+                if let Some([from, width]) = window {
+                    <i class="bracket" ~style={moved(from)}><i ~style={style(format!("width: {}%", thousandths(width)))} /></i>
+                }
+                if let Some(fraction) = *hover {
+                    { tooltip(timeline, fraction, width) }
                 }
             </div>
-            { memo(lanes, (timeline.clone(), width, on.clone())) }
             <p class="unseen" id="tape-summary">{ &timeline.summary }</p>
             <ul class="unseen" aria-label={translated("Your actions and violations")}>
                 for named in timeline.named.iter() {
@@ -177,7 +167,6 @@ fn tooltip(timeline: &TimelineView, fraction: f64, width: u64) -> Html {
 /// The bands and marks of the current branch.
 fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
     let shown = &timeline.rows[0];
-    let forks = timeline.rows.iter().enumerate().skip(1).filter(|(index, row)| row.rise == *index);
     html! {
         <>
             // The part after the end is hidden by an overlay.
@@ -190,9 +179,6 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
             }
             if 1 < timeline.chances.len() {
                 { chances(timeline) }
-            }
-            for (_, row) in forks {
-                <i class="joint" ~style={at(timeline.scale.percent(row.from))} />
             }
         </>
     }
@@ -212,48 +198,6 @@ fn chances(timeline: &TimelineView) -> Html {
     }
 }
 
-/// The other branches.
-fn lanes((timeline, width, on): &(Rc<TimelineView>, u64, Callback<Command>)) -> Html {
-    let lane = |row: &RowView| {
-        html! {
-            <div class="row lane" key={row.branch.0} data-branch={row.branch.0.to_string()}>
-                <Label branch={row.branch} name={row.name.clone()} is_shown={false} {on} />
-                { lane(timeline, row, *width, on) }
-                <p class="lane-acts">
-                    { button(compare::Command::Compare(row.branch), None, on) }
-                    { button(branches::Command::Delete(row.branch), None, on) }
-                </p>
-            </div>
-        }
-    };
-    html! {
-        if 1 < timeline.rows.len() {
-            <div class="lanes" role="group" aria-label={translated("Other branches")}>
-                { for timeline.rows.iter().skip(1).map(lane) }
-            </div>
-        }
-    }
-}
-
-/// A thin timeline, connected to the branch that it splits off from.
-fn lane(timeline: &TimelineView, row: &RowView, width: u64, on: &Callback<Command>) -> Html {
-    let (scale, branch) = (timeline.scale, row.branch);
-    let (from, end) = (scale.percent(row.from), scale.percent(row.end));
-    let clip = format!("clip-path: inset(0 {}% 0 {}%)", thousandths(100.0 - end), thousandths(from));
-    let joint = format!("left: {}%; height: calc({} * var(--lane) - 5px)", thousandths(from), row.rise);
-    let onclick = on.reform(move |event: MouseEvent| {
-        let track = event.target_dyn_into::<Element>().and_then(|element| element.closest(".track").ok()?);
-        let fraction = track.and_then(|track| fraction(&track, event.client_x()));
-        branches::Command::GoTo(branch, fraction.map(|fraction| scale.time(fraction))).into()
-    });
-    html! {
-        <div class="track" {onclick}>
-            { bands(timeline, row, width, clip) }
-            <i class="joint" ~style={style(joint)} />
-        </div>
-    }
-}
-
 fn bands(timeline: &TimelineView, row: &RowView, width: u64, clip: String) -> Html {
     html! {
         <div class="bands" ~style={style(clip)}>
@@ -270,7 +214,7 @@ fn draw_band(timeline: &TimelineView, band: &Band, row: &RowView, width: u64) ->
     let in_sight = band.until.unwrap_or(row.end).min(row.end);
     let pixels = (timeline.scale.percent(in_sight) - from) * width as f64 / 100.0;
     // Episodes lie on the bands of the current branch.
-    let is_bare = timeline.spans.is_empty() || row.branch != timeline.rows[0].branch;
+    let is_bare = timeline.spans.is_empty();
     let forms = [tr!("term {} · {} leads", band.term, band.leader), band.leader.to_string()];
     let words = forms.into_iter().find(|words| is_bare && band.count == 1 && spans::fits(words, pixels));
     html! { <b class={term_class(band.term)} ~style={spanning(from, until)}>{ words }</b> }

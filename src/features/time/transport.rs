@@ -1,37 +1,20 @@
-//! The controls of playback: time, steps and speed.
+//! The controls of playback: three buttons, and the time, whose menu has all others.
 
 use player::Speed;
 
 use super::State;
 use super::command::STEP_SIZES;
+use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{icon, menu};
+use crate::features::shared::draw;
 use crate::features::time;
-use crate::ui::Select;
+use crate::ui::{self, Select, drawn};
 
-/// What the controls depend on, except the time.
-pub(crate) fn state(cx: &FeatureContext<State>) -> impl PartialEq + use<> {
-    use time::Command::{Beginning, Redo, Undo};
-    let [back, forward] = step_commands(cx);
-    let refusals = [Beginning, back, Undo, Redo];
-    let refusals = refusals.map(|command| cx.view.checked(command).1);
-    (
-        cx.player.is_moving(),
-        cx.player.speed(),
-        forward,
-        cx.player.is_playing(),
-        cx.state.step_by,
-        cx.player.has_scenario(),
-        cx.screen.detail(cx.player),
-        refusals,
-    )
-}
-
-/// The step back and the step forward. Without the tools they go by decision, if the host page allows that.
+/// The step back and the step forward. They go by decision, unless the visitor or the host page has asked for other steps.
 fn step_commands(cx: &FeatureContext<State>) -> [time::Command; 2] {
-    let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
+    let has_size = cx.state.has_chosen_size || cx.screen.allowed.names(time::Command::NextEvent.control().id);
     let choose = |by_decision: time::Command, by_size| {
-        if has_tools || cx.view.availability(by_decision.clone()) == Availability::Hidden {
+        if has_size || cx.view.availability(by_decision.clone()) == Availability::Hidden {
             by_size
         } else {
             by_decision
@@ -43,33 +26,20 @@ fn step_commands(cx: &FeatureContext<State>) -> [time::Command; 2] {
     ]
 }
 
-/// The playback controls. Without the tools they only step and play.
-pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use time::Command::{Beginning, End, Pause, Play, Redo, Undo};
-    let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
+/// Back, play or pause, and forward.
+pub(crate) fn buttons(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let [back, forward] = step_commands(cx);
-    let class = classes!("transport", "playback", (!cx.player.is_playing()).then_some("stopped"));
-    html! {
-        <>
-            <div {class} role="group" aria-label={translated("Playback")}>
-                { cx.view.buttons(has_tools.then_some(Beginning).into_iter().chain([back]), on) }
-                { button(if cx.player.is_moving() { Pause } else { Play }, None, on) }
-                { step_forward(forward, on) }
-                { has_tools.then(|| button(End, None, on)) }
-            </div>
-            if has_tools {
-                { steps(cx, on) }
-                <div class="transport undo" role="group" aria-label={translated("Undo and redo")}>
-                    { cx.view.buttons([Undo, Redo], on) }
-                </div>
-            }
-            if has_tools && cx.screen.allowed.allows("speed") {
-                <div class="transport speed">
-                    { speeds(cx.player.speed(), has_tools, on) }
-                </div>
-            }
-        </>
-    }
+    let (back, refusal) = cx.view.checked(back);
+    let play = if cx.player.is_moving() { time::Command::Pause } else { time::Command::Play };
+    let is_playing = cx.player.is_playing();
+    let row = html! {
+        <div class={classes!("transport", "playback", (!is_playing).then_some("stopped"))} role="group" aria-label={translated("Playback")}>
+            { button(&back, refusal, on) }
+            { button(play.clone(), None, on) }
+            { step_forward(forward.clone(), on) }
+        </div>
+    };
+    drawn("transport", (back, refusal, play, forward, is_playing), row)
 }
 
 /// The style sheet shows the label of *Step* only while time stands still.
@@ -81,62 +51,89 @@ fn step_forward(command: time::Command, on: &Callback<Command>) -> Html {
     let name = translated(control.name);
     html! {
         <button type="button" data-control={control.id} title={name} aria-label={name} onclick={click(command, on)}>
-            { icon(control.icon) }<span>{ translated(control.label) }</span>
+            { draw::icon(control.icon) }<span>{ translated(control.label) }</span>
         </button>
     }
 }
 
-/// The current time, which changes with every frame.
-pub(crate) fn now(player: &Player) -> Html {
-    html! {
-        <output class="now" data-show="now" aria-label={translated("Virtual time")} aria-live="off">
-            <div>
-                <span><b>{ text::seconds(player.world().now()) }</b>{ " s" }</span>
-                <small>{ tr!("of {} s", text::seconds(player.run.end().at)) }</small>
-            </div>
-        </output>
-    }
-}
-
-/// The menu for the step size.
-fn steps(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let step_by = |size| Command::Time(time::Command::StepBy(size));
-    let mut sizes = STEP_SIZES.to_vec();
-    sizes.retain(|(size, _)| cx.view.availability(step_by(*size)) == Availability::Enabled);
-    if sizes.is_empty() {
-        return Html::default();
-    }
-    let items = sizes.iter().map(|(size, control)| (translated(control.label).to_owned(), step_by(*size)));
-    html! {
-        <div class="steps" role="group" aria-label={translated("Step size")}>
-            <span>{ translated("step by") }</span>
-            { menu("step-by", translatable("Step size"), items.collect(), step_by(cx.state.step_by), on) }
-        </div>
-    }
-}
-
-/// The speeds that have names.
-const NAMED_SPEEDS: [(Speed, &str); 3] = [
-    (Speed::SLOW, translatable("slow")),
-    (Speed::AUTO, translatable("auto")),
-    (Speed::REAL, translatable("real")),
-];
-
-/// The menu of all speeds, or else of the named ones and the chosen one.
-pub(crate) fn speeds(chosen: Speed, has_all: bool, on: &Callback<Command>) -> Html {
-    let name = |speed| {
-        NAMED_SPEEDS
-            .iter()
-            .find(|(named, _)| *named == speed && !has_all)
-            .map(|(_, name)| translated(name).to_owned())
+/// The current time, which changes with every frame, and its menu. What the host page has named stands beside it.
+pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let player = cx.player;
+    let now = html! {
+        <span class="now" data-show="now"><span><b>{ text::seconds(player.world().now()) }</b>{ " s" }</span></span>
     };
-    let all: Vec<Speed> =
-        Speed::choices().filter(|speed| has_all || *speed == chosen || name(*speed).is_some()).collect();
-    let names: Vec<String> = all.iter().map(|speed| name(*speed).unwrap_or_else(|| speed.label())).collect();
-    let index = all.iter().position(|speed| *speed == chosen);
-    let choose = on.reform(move |index: usize| {
-        time::Command::SetSpeed(all.get(index).copied().unwrap_or_default()).into()
-    });
+    let jump = |command: time::Command, label| {
+        Some((cx.view.keeps_button(command.control().id), cx.view.menu_item(command.into(), label, on)?))
+    };
+    let controls = [
+        speeds(cx, on),
+        step_sizes(cx, on),
+        jump(time::Command::Beginning, translatable("Go to the beginning")),
+        jump(time::Command::End, translatable("Go to the end")),
+    ];
+    let (mut named, mut listed) = (Vec::new(), Vec::new());
+    for (is_named, control) in controls.into_iter().flatten() {
+        if is_named { &mut named } else { &mut listed }.push(control);
+    }
+    let name = html! { <><span class="unseen">{ translated("Speed and steps. The time is ") }</span>{ now.clone() }{ draw::icon(icon::DOWN) }</> };
+    html! {
+        <>
+            if listed.is_empty() {
+                { now }
+            } else {
+                { ui::menu(classes!("of-items", "time-menu"), name, listed.into_iter().collect()) }
+            }
+            if !named.is_empty() {
+                <div class="named-playback">{ for named }</div>
+            }
+        </>
+    }
+}
+
+/// The choice of the step size, and whether the host page has named one.
+fn step_sizes(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
+    let sizes = STEP_SIZES.iter().map(|(size, _)| time::Command::StepBy(*size));
+    let mut sizes: Vec<Command> =
+        [time::Command::StepByDecision].into_iter().chain(sizes).map(Command::Time).collect();
+    sizes.retain(|size| cx.view.availability(size) == Availability::Enabled);
+    let chosen = match step_commands(cx) {
+        [_, time::Command::NextDecision] => time::Command::StepByDecision,
+        _ => time::Command::StepBy(cx.state.step_by),
+    };
+    // A lesson has buttons of its own for its steps, so that size alone is no choice.
+    (1 < sizes.len()).then(|| {
+        let is_named = sizes.iter().any(|size| cx.view.keeps_button(size.id()));
+        let choices = ui::memo(draw_step_sizes, (sizes, chosen, on.clone()));
+        (is_named, html! { <label><span>{ translated("Step by") }</span>{ choices }</label> })
+    })
+}
+
+fn draw_step_sizes((sizes, chosen, on): &(Vec<Command>, time::Command, Callback<Command>)) -> Html {
+    let items = sizes.iter().map(|size| (translated(size.control().label).to_owned(), size.clone()));
+    draw::menu("step-by", translatable("Step by"), items.collect(), chosen.clone(), on)
+}
+
+/// The choice of the speed, and whether the host page has named it.
+fn speeds(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
+    cx.screen.allowed.allows("speed").then(|| {
+        let choices = ui::memo(draw_speeds, (cx.player.speed(), on.clone()));
+        (
+            cx.view.keeps_button("speed"),
+            html! { <label><span>{ translated("Speed") }</span>{ choices }</label> },
+        )
+    })
+}
+
+fn draw_speeds((chosen, on): &(Speed, Callback<Command>)) -> Html {
+    let name = |speed: Speed| match speed {
+        Speed::SLOW => tr!("{} (slow)", speed.label()),
+        Speed::REAL => tr!("{} (real time)", speed.label()),
+        _ => speed.label(),
+    };
+    let names: Vec<String> = Speed::choices().map(name).collect();
+    let index = Speed::choices().position(|speed| speed == *chosen);
+    let choose =
+        on.reform(|index| time::Command::SetSpeed(Speed::choices().nth(index).unwrap_or_default()).into());
     html! {
         <Select id="speed" label={translatable("Speed")} help={translatable("Playback speed: virtual time relative to wall-clock time")} {names} chosen={index.unwrap_or(0)}
             on={choose} />

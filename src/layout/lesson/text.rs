@@ -4,12 +4,15 @@ use scenario::Text;
 use web_sys::Element;
 
 use crate::features::prelude::*;
+use crate::layout::bar;
 
 /// The area with its caption and the reader's turn.
-pub(super) fn area(cx: &ViewContext, caption: Html, turn: Html) -> Html {
+pub(super) fn area(cx: &ViewContext, caption: Html, turn: Html, on: &Callback<Command>) -> Html {
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
     let hint = player.hint().filter(|_| mode == Mode::Lesson(Phase::Task)).cloned();
-    html! { <TextArea step={(mode, player.sentence())} {hint}>{ caption }{ turn }</TextArea> }
+    let title =
+        bar::lacks_title(cx).then(|| html! { <div class="lesson-title">{ bar::title(cx, on) }</div> });
+    html! { <TextArea step={(mode, player.sentence())} {hint}>{ title.unwrap_or_default() }{ caption }{ turn }</TextArea> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -112,7 +112,7 @@ fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             if has_toolbar(cx) {
-                { stage::toolbar(&cx.for_feature(), false, on) }
+                { stage::toolbar(&cx.for_feature(), true, None, on) }
             }
             <div {class}>{ for server::offers::buttons(cx, None, on) }</div>
             { task::progress(cx.player) }

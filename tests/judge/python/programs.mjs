@@ -30,6 +30,7 @@ export const MISTAKES = [
   ],
   [
     [/In a new term, the server hasn't voted yet/, "term\n            self.voted_for = None\n", "term\n"],
+    [/forgets its vote/, '            self.voted_for = None\n            self.state = "follower"\n', '            self.state = "follower"\n        self.voted_for = None\n'],
     [/stays a candidate\nA server that sees a higher term/, 'None\n            self.state = "follower"\n', "None\n"],
     [/Adopt a term only if it is higher/, "if term > self.current_term", "if term != self.current_term"],
   ],

@@ -351,7 +351,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     const covered = Math.max(0, ...sight.coversOf(panel, seen).map(({ depth }) => depth));
     const needed = Math.min(MIN_PANEL, panel.scrollHeight);
     addBeyond(sight.SLACK, needed - (seen.bottom - seen.top - covered), "out of sight: the tab's content");
-    requireAll(sight.shown(".tab-list [aria-selected=true]").filter((tab) => !panel.contains(tab)));
+    requireAll(sight.shown(".tabs :is([aria-selected=true], summary)"));
   }
 
   /** The entries that the step names are marked in the logs. */

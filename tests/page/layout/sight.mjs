@@ -50,7 +50,7 @@ export function sightOf(root) {
     const box = grown(boxOf(element), parseFloat(style.overflowClipMargin) || 0);
     const [now, reach] = [{ ...clip.now }, { ...clip.reach }];
     for (const [overflow, from, to, scrolled] of [
-      [style.overflowX, "left", "right", element.scrollLeft],
+      [style.overflowX, "left", "right", element.scrollLeft + (style.direction === "rtl" ? element.scrollWidth - element.clientWidth : 0)],
       [
         style.overflowY,
         "top",

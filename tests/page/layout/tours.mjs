@@ -49,8 +49,9 @@ export function toursOf({ playground, one, pressable, mode, isOver, fitted, pres
     await press(".actions [data-control=time-out]");
     for (let number = 1; number <= 8; number += 1) {
       await key(".");
-      await waitFor(".deliberation");
-      yield look(`decision ${number}`, { subject: ".server.selected .body" });
+      // With Details, the headline tells the decision, and there is no card.
+      await waitFor(one(".drawer") ? ".with-decision" : ".deliberation");
+      yield look(`decision ${number}`, one(".drawer") ? {} : { subject: ".server.selected .body" });
     }
     await press("[data-control=play]");
     await wait(4_000);
@@ -120,17 +121,23 @@ export function toursOf({ playground, one, pressable, mode, isOver, fitted, pres
     }
   }
 
-  /** Each tab of Details. */
+  /** Each tool of Details. */
   async function* details(label) {
     await press(one("[data-control=all-tools]"));
-    const tabs = () => one(".drawer .tab-list")?.querySelectorAll("[role=tab]") ?? [];
-    if (!tabs().length) yield { label, faults: ["hidden: the tabs of Details"] };
+    // A menu has the tools that have no tab, and on a phone the logs, which are checked elsewhere.
+    const tools = () => one(".tabs")?.querySelectorAll("[data-opens]:not([data-opens=open-logs])") ?? [];
+    if (!tools().length) yield { label, faults: ["hidden: the tabs of Details"] };
     before = undefined;
-    for (let index = 0; index < tabs().length; index += 1) {
-      await press(tabs()[index]);
+    let wasFolded = false;
+    for (let index = 0; index < tools().length; index += 1) {
+      await press(one(".tabs summary"));
+      await press(tools()[index]);
       // A diagram learns its size from the browser, and is drawn in the frame after that.
       for (const _ of [1, 2]) await window.testClock.draw();
-      yield look(`${label} with the tab ${tabs()[index].textContent}`);
+      // The largest tools fold the logs.
+      if (one(".with-folded-logs") || wasFolded) before?.rows.clear();
+      wasFolded = Boolean(one(".with-folded-logs"));
+      yield look(`${label} with the tool ${tools()[index].dataset.opens}`);
     }
     await press(one("[data-control=all-tools]"));
   }

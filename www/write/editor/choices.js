@@ -34,8 +34,12 @@ export function choicesOf({ solution, start, mistakes }, text, set) {
   const put = (/** @type {string[]} */ lines) => set(lines.length ? indented(lines, Number(solution.startsWith(" "))) : start);
   return fill(
     make("div", { className: "choices", role: "group", "aria-label": tr("Lines to choose from") }),
-    make("p", {}, tr("Tap the lines you need, in order.")),
+    make(
+      "div",
+      {},
+      make("p", {}, tr("Tap the lines you need, in order.")),
+      button(tr("Remove the last line"), () => put(chosen().slice(0, -1)), { className: "undo" }),
+    ),
     all.map((line) => button(make("code", {}, line), () => put([...chosen(), line]))),
-    button(tr("Remove the last line"), () => put(chosen().slice(0, -1)), { className: "undo" }),
   );
 }

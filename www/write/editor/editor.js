@@ -73,6 +73,8 @@ export class Editor {
   /** @type {HTMLElement[]} */
   #below;
   #isSetting = false;
+  /** What appears below the editor makes it lower, and must not hide the editable piece. */
+  #sizeObserver = new ResizeObserver(() => this.showOpen());
 
   /** @param {Piece[]} file @param {EditorOptions} options */
   constructor(file, { label, root, onChange, onTooLong, run }) {
@@ -126,6 +128,7 @@ export class Editor {
       ],
     });
     this.#numberLines();
+    this.#sizeObserver.observe(scroller);
   }
 
   get isCompleting() {
@@ -166,13 +169,20 @@ export class Editor {
   /** Scrolls the editable piece into view. It only scrolls the file, and never the host page. */
   showOpen() {
     const [scroller, open] = [this.element.children[0], this.#view.dom];
-    const margin = Math.max(scroller.clientHeight * 0.25, (scroller.clientHeight - open.clientHeight) / 2);
+    const margin = Math.max(0, (scroller.clientHeight - open.clientHeight) / 2);
     const [editorBox, scrollerBox] = [open.getBoundingClientRect(), scroller.getBoundingClientRect()];
     if (this.#above.length && (editorBox.top < scrollerBox.top || scrollerBox.bottom < editorBox.bottom))
       scroller.scrollTop += editorBox.top - scrollerBox.top - margin;
   }
 
+  /** Scrolls the last editable line into view, in the same way. */
+  showEnd() {
+    const scroller = this.element.children[0];
+    scroller.scrollTop += Math.max(0, this.#view.dom.getBoundingClientRect().bottom - scroller.getBoundingClientRect().bottom);
+  }
+
   destroy() {
+    this.#sizeObserver.disconnect();
     this.#view.destroy();
   }
 

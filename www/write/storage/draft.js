@@ -1,5 +1,5 @@
-// The code of one task in this tab, and the buttons for its versions. It follows changes from other tabs, and keeps replaced text.
-import { button, copyButton, make } from "../view/dom.js";
+// The code of one task in this tab, and the menu items for its versions. It follows changes from other tabs, and keeps replaced text.
+import { button, copyButton } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
 import { MAX_CODE, linkTo } from "./link.js";
 import { isSameCode } from "../tasks/raft-file.js";
@@ -41,16 +41,9 @@ export class Draft {
       pageUrl &&
       copyButton(tr("Copy link"), () => linkTo(pageUrl, name, this.text), {
         title: tr("Copy a link to this code, to share or open elsewhere"),
+        className: "stays",
       });
-    this.element = make(
-      "span",
-      { className: "versions" },
-      this.#adoptButton,
-      link,
-      this.#restoreButton,
-      this.#useOurRaftButton,
-      this.#startAgainButton,
-    );
+    this.items = [this.#adoptButton, link, this.#startAgainButton, this.#restoreButton, this.#useOurRaftButton];
     this.#draw();
   }
 
@@ -100,8 +93,6 @@ export class Draft {
     Object.assign(this, { text, isLinked: false });
     this.#save();
     onReplace(text, true);
-    // The button that had the focus may be hidden now.
-    (this.#restoreButton.hidden ? this.#startAgainButton : this.#restoreButton).focus();
   }
 
   /** The current text goes to the end of the list, so that repeated clicks cycle through all versions. */

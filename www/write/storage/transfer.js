@@ -1,4 +1,4 @@
-// The buttons Save progress and Load progress. Rust writes and merges their file (player/src/progress/file.rs).
+// The menu items Save progress and Load progress. Rust writes and merges their file (player/src/progress/file.rs).
 import { save } from "../../element/screens.js";
 import { button, fill, make, paragraph } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
@@ -18,7 +18,7 @@ const MAX_BYTES = 4e6;
 export function transferButtons(store, transfer, notice, reopen) {
   const dismiss = () => {
     fill(notice);
-    load.focus();
+    load.closest("details")?.querySelector("summary")?.focus();
   };
   const showNotice = (/** @type {string} */ message) =>
     fill(notice, paragraph(message), button("✕", dismiss, { "aria-label": tr("Dismiss") }));

@@ -3,6 +3,7 @@ import { ALL_FAULTS } from "./exercises.js";
 import { quotation, tr } from "../../language/tr.js";
 import { chartOf } from "../view/client-chart.js";
 import { WITH_HINTS, WITH_PRE_VOTE, WITH_READS, WITH_STORE } from "./advanced-files.js";
+import { NAME } from "./needed-names.js";
 /** @import { Exercise, Mistake } from "../types.js" */
 
 const NETWORK = "partitions messages crashes";
@@ -23,8 +24,9 @@ export const EXERCISES = {
       "After each refusal, your leader goes back one entry. A follower that has missed a thousand entries costs a thousand round trips.",
     ),
     task: tr(
-      "Make `hint` report where this follower's log ends, or where its conflicting term begins. Make `goBack` jump there, and no further. A refusal can arrive late, so never go below `matchIndex[peer] + 1`.",
+      "Change `hint` and `goBack` so that the leader **jumps to where a follower's log ends, or its conflicting term begins**, and no further.",
     ),
+    needs: [NAME.nextIndex, ["matchIndex[peer] + 1", tr("Never go below this, because a refusal can arrive late")]],
     figure: quotation(
       "The follower can include the term of the conflicting entry and the first index it stores for that term. With this information, the leader can decrement nextIndex to bypass all of the conflicting entries in that term.",
     ),
@@ -90,8 +92,13 @@ function goBack(peer, args, reply) {
       "A log can't grow for ever. Once entries are applied, the state machine has their effect, so a copy of it can replace them. But then entry 7 is no longer `log[7]`.",
     ),
     task: tr(
-      "In `onLogFull`, put `saveState()` into `snapshot`, delete the applied entries, and set `lastIncludedIndex`. Then correct the four functions that all other code uses for the log.",
+      "Write `onLogFull` so that **a snapshot replaces the applied entries**. Then correct the four functions that all other code uses for the log.",
     ),
+    needs: [
+      ["saveState()", tr("Returns a copy of the state machine")],
+      ["snapshot", tr("Where to keep that copy")],
+      ["lastIncludedIndex", tr("The last entry that the snapshot replaces")],
+    ],
     figure: quotation(
       "The last included index is the index of the last entry in the log that the snapshot replaces (the last entry the state machine had applied), and the last included term is the term of this entry.",
     ),
@@ -164,8 +171,12 @@ function onLogFull() {
     topic: "send",
     why: tr("A follower that was down may need entries that the leader has deleted. The leader then sends its snapshot instead."),
     task: tr(
-      'In `replicate`, call `send(peer, "InstallSnapshot", { term, leaderId, lastIncludedIndex, lastIncludedTerm, data })` if the follower needs it. `data` is `snapshot`. Then write `onInstalled`, modeled on `onAppended`.',
+      "Change `replicate` so that the leader **sends its snapshot if a follower needs it**. Then write `onInstalled`, modeled on `onAppended`.",
     ),
+    needs: [
+      ['send(peer, "InstallSnapshot", args)', "{ term, leaderId, lastIncludedIndex, lastIncludedTerm, data }"],
+      ["snapshot", tr("What to send as the data")],
+    ],
     figure: quotation(
       "The leader must occasionally send snapshots to followers that lag behind. This happens when the leader has already discarded the next log entry that it needs to send to a follower.",
     ),
@@ -239,8 +250,13 @@ function onInstalled(peer, args, reply) {
       "A snapshot usually brings a follower up to date. But like any message, it can arrive late or twice, and then the follower may know more than the snapshot does.",
     ),
     task: tr(
-      "Write `install`. Use a snapshot only if it ends after the last entry that this server knows is committed. It then becomes this server's `snapshot`, and `loadState(data)` resets the state machine. Bring `log`, `lastIncludedIndex`, `commitIndex` and `lastApplied` in line with it.",
+      "Write `install` so that a follower **uses a snapshot only if it ends after its commitIndex**. The log must then fit that snapshot.",
     ),
+    needs: [
+      ["snapshot", tr("Where to keep the data")],
+      ["loadState(data)", tr("Resets the state machine")],
+      ["lastIncludedIndex, commitIndex, lastApplied", tr("They must fit the snapshot, too")],
+    ],
     figure: quotation(
       "6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it and reply. 7. Discard the entire log. 8. Reset state machine using snapshot contents.",
     ),
@@ -308,9 +324,11 @@ function onInstalled(peer, args, reply) {
     why: tr(
       "A client without an answer can't know whether its command was executed, so it asks again. Then the log has the command twice, and Raft commits both.",
     ),
-    task: tr(
-      "Make `execute` run each command only once, and return the same result for a repeat. Keep what you need in `sessions`, which starts as an empty object. Change `saveState` and `loadState` so that snapshots include it.",
-    ),
+    task: tr("Change `execute` so that it **runs each command only once**, and returns the same result for a repeat."),
+    needs: [
+      ["sessions", tr("An empty object for what you need to remember")],
+      ["saveState, loadState", tr("Change them so that snapshots include the sessions")],
+    ],
     figure: quotation(
       "The state machine tracks the latest serial number processed for each client, along with the associated response. If it receives a command whose serial number has already been executed, it responds immediately without re-executing the request.",
     ),
@@ -414,8 +432,12 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
       "The result exists only when the entry is applied, so the leader must remember who waits for it. In the meantime, it may be deposed.",
     ),
     task: tr(
-      "In `propose`, keep `answer` in the map `waiting`. In `onApplied`, call it with the result, if this is the entry that its client waits for. A client without an answer asks again by itself.",
+      "Change `propose` and `onApplied` so that **a client gets the result of its own entry**. A client without an answer asks again by itself.",
     ),
+    needs: [
+      ["waiting", tr("A map in which to keep the answer function")],
+      ["answer(result)", tr("Sends the result to the client")],
+    ],
     figure: quotation("If command received from client: append entry to local log, respond after entry applied to state machine."),
     source: tr("Figure 2, Leaders"),
     hint: tr(
@@ -487,8 +509,9 @@ function onApplied(index, entry, result) {
       "A read changes nothing, so it needs no entry. But without an entry, nothing proves that this server's state machine is up to date.",
     ),
     task: tr(
-      "In `onRead`, add `{ key, answer }` and fields of your own to `reads`. Make `isReady` decide when a read can be answered. The leader already adds an empty entry when its term begins.",
+      "Change `onRead` and `isReady` so that the leader **answers a read only when that is safe**. It already adds an empty entry when its term begins.",
     ),
+    needs: [["reads", tr("Add { key, answer } to this list, with fields of your own")], NAME.commitIndex, NAME.isMajority],
     figure: quotation(
       "First, a leader must have the latest information on which entries are committed. … Second, a leader must check whether it has been deposed before processing a read-only request.",
     ),
@@ -566,8 +589,13 @@ function isReady(read) {
     topic: "preVote",
     why: tr("A server that is cut off raises its term with each timeout. When it returns, that term deposes a healthy leader."),
     task: tr(
-      'After a timeout, first call `ask("PreVote", term)` with the next term. Count the replies in `votes`, and call `startElection()` once a majority agrees. In `PreVote`, use `isUpToDate` and `hearsLeader` to decide whether this server would vote.',
+      "Write the three functions so that a server **starts an election only once a majority agrees**. Right now, it starts one after each timeout.",
     ),
+    needs: [
+      ['ask("PreVote", term)', tr("Asks all others about the next term")],
+      ["votes, startElection()", tr("Count the replies, and then start the election")],
+      ["isUpToDate, hearsLeader", tr("They decide whether this server would vote")],
+    ],
     figure: quotation(
       "A candidate only increments its term if it first learns from a majority of the cluster that they would be willing to grant the candidate their votes (if the candidate's log is sufficiently up-to-date, and the voters have not received heartbeats from a valid leader for at least a baseline election timeout).",
     ),

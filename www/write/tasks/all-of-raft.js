@@ -137,8 +137,8 @@ export const mistakesWith = (localName) => [
 
 /** @type {Task} */
 export const ALL_OF_RAFT = {
-  task: tr(
-    "Implement Figure 2 and make it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next. With the empty file:",
+  why: tr(
+    "Figure 2 is one page, and every line of it matters. Your Raft must survive 1,000 runs with crashes, lost messages and an adversary.",
   ),
   start: EMPTY,
   fileName: "my_raft.js",

@@ -1,5 +1,6 @@
 // The exercises of Figure 2, in the order in which Raft can be built. raft-file.js has the given code, and tasks.js has the titles.
 import { quotation, tr } from "../../language/tr.js";
+import { NAME } from "./needed-names.js";
 import { comment } from "./raft-file.js";
 /** @import { Exercise } from "../types.js" */
 
@@ -14,8 +15,9 @@ export const EXERCISES = [
       "Time is divided into terms, and each begins with an election. A candidate needs three of the five votes, so a term can't have two leaders, as long as each server votes only once.",
     ),
     task: tr(
-      "Right now, the `vote` function says yes to every candidate in the current term. Change the function so that a server votes for only one candidate per term. `currentTerm` holds the server's term, and `votedFor` holds the candidate it voted for.",
+      "Change `vote` so that a server votes for **only one candidate per term**. Right now, it says yes to every candidate in the current term.",
     ),
+    needs: [NAME.currentTerm, NAME.votedFor],
     figure: quotation("Reply false if term < currentTerm. If votedFor is null or candidateId, … grant vote."),
     source: tr("Figure 2, RequestVote RPC"),
     hint: tr("`votedFor` is null until the server votes. Return false if the vote already belongs to another candidate."),
@@ -53,7 +55,8 @@ export const EXERCISES = [
     why: tr(
       "A server that was cut off may have missed several elections. Every message carries its sender's term, so the first one tells the server that it is out of date.",
     ),
-    task: tr("Write `seeTerm`. It may change `currentTerm`, `votedFor` and `state`."),
+    task: tr("Write `seeTerm` so that a server **catches up when it sees a higher term**. Right now, it ignores the terms of the others."),
+    needs: [NAME.currentTerm, NAME.votedFor, NAME.state],
     figure: quotation(
       "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower. votedFor: candidateId that received vote in current term (or null if none).",
     ),
@@ -76,6 +79,13 @@ export const EXERCISES = [
         reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
       },
       {
+        change: ['    votedFor = null;\n    state = "follower";\n  }', '    state = "follower";\n  }\n  votedFor = null;'],
+        kinds: ["ChangedVote", "GrantedVote"],
+        when: ({ before, after }) =>
+          before.currentTerm === after.currentTerm && before.votedFor !== null && before.votedFor !== after.votedFor,
+        reply: tr("The term hasn't changed, so its vote still counts. Clear `votedFor` only when the term rises."),
+      },
+      {
         change: ['    state = "follower";\n', ""],
         kinds: ["KeptRole", "LedWithoutMajority", "StayedCandidate", "ChangedVote", "GrantedVote", "KeptTerm"],
         when: ({ after }) => after.state !== "follower",
@@ -91,9 +101,8 @@ export const EXERCISES = [
   {
     lesson: "election-split-vote",
     why: tr("No server is in charge at first. Each waits for a random time, and the first one whose timer elapses becomes a candidate."),
-    task: tr(
-      'Write `onElectionTimeout`. Ask each of `peers` with `send(peer, "RequestVote", { term, candidateId, lastLogIndex, lastLogTerm })`. Replace `votes` with a new set that has only this server. The timer restarts by itself.',
-    ),
+    task: tr("Write `onElectionTimeout` so that a server **becomes a candidate and asks for votes**. The timer restarts by itself."),
+    needs: [NAME.peers, NAME.votes, ['send(peer, "RequestVote", args)', "{ term, candidateId, lastLogIndex, lastLogTerm }"], NAME.last],
     figure: quotation(
       "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers.",
     ),
@@ -141,9 +150,8 @@ export const EXERCISES = [
   {
     lesson: "election-two-of-four",
     why: tr("Replies can come late, twice, or not at all. A candidate must count only the servers that voted for it in this election."),
-    task: tr(
-      "Finish `onVote`. Collect the voters in the set `votes`, which already includes this server, and call `becomeLeader()` when `isMajority(votes.size)`.",
-    ),
+    task: tr("Finish `onVote` so that a candidate **leads once a majority has voted for it**. Right now, it counts no votes."),
+    needs: [NAME.votes, NAME.isMajority, ["becomeLeader()", tr("Makes this server the leader")]],
     figure: quotation("If votes received from majority of servers: become leader."),
     source: tr("Figure 2, Candidates"),
     hint: tr(
@@ -188,7 +196,8 @@ export const EXERCISES = [
     why: tr(
       "A leader sends a message to every server each 100 ms, even if it has nothing to say. As long as these heartbeats arrive, no election is needed.",
     ),
-    task: tr("Write `follow`. If the leader's term isn't over, this server is its follower, and calls `restartElectionTimer()`."),
+    task: tr("Change `follow` so that a server **follows only a leader whose term isn't over**, and then postpones its own election."),
+    needs: [NAME.currentTerm, NAME.state, ["restartElectionTimer()", tr("Postpones the next election")]],
     figure: quotation(
       "Reply false if term < currentTerm. If AppendEntries RPC received from new leader: convert to follower. If election timeout elapses without receiving AppendEntries RPC from current leader …: convert to candidate.",
     ),
@@ -230,8 +239,9 @@ export const EXERCISES = [
       "The leader adds each command to its log, and copies the log to the others. `nextIndex[peer]` is the first entry that it believes a follower lacks.",
     ),
     task: tr(
-      "Change `sendEntries`, which sends only heartbeats. Send all entries from `nextIndex[peer]` on, the index and term of the entry before them, and the leader's `commitIndex`. Without new entries, the same message is the heartbeat.",
+      "Change `sendEntries` so that it **sends the entries that a follower lacks**, and the leader's `commitIndex`. Right now, it sends only heartbeats.",
     ),
+    needs: [NAME.nextIndex, NAME.previous, ["entries", tr("All entries from there on. Without any, the message is a heartbeat")]],
     figure: quotation(
       "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex. prevLogIndex: index of log entry immediately preceding new ones.",
     ),
@@ -278,7 +288,10 @@ export const EXERCISES = [
     why: tr(
       "A follower may be missing entries, or have stale ones from an old leader. If it has the leader's entry just before the new ones, the two logs match up to that point.",
     ),
-    task: tr("Write `fits`. If it returns false, the leader tries again with earlier entries."),
+    task: tr(
+      "Change `fits` so that a follower **accepts entries only if it has the one before them**. If it refuses, the leader tries earlier entries.",
+    ),
+    needs: [NAME.previous, NAME.log],
     figure: quotation("Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm."),
     source: tr("Figure 2, AppendEntries RPC"),
     hint: tr("`log[prevLogIndex]` is undefined if the log is too short. Otherwise, compare its `term`."),
@@ -310,7 +323,10 @@ export const EXERCISES = [
     why: tr(
       "An old leader may have left entries that were never committed. The current leader's log is the one that counts, so a follower replaces them.",
     ),
-    task: tr("Change `store`, which never replaces an entry. `log.length = index` deletes the entry at `index` and all that follow."),
+    task: tr(
+      "Change `store` so that a follower **replaces the entries that conflict with the leader's**. Right now, it never replaces one.",
+    ),
+    needs: [NAME.log, ["log.length = i", tr("Deletes the entry at index i and all that follow")]],
     figure: quotation(
       "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that follow it. Append any new entries not already in the log.",
     ),
@@ -369,7 +385,8 @@ export const EXERCISES = [
     why: tr(
       "A new leader guesses that every follower has its whole log. The replies correct it: `matchIndex[peer]` is the last entry that a follower has confirmed, and `nextIndex[peer]` the next one to send.",
     ),
-    task: tr("Finish `onAppended`. `args` is the request that this reply answers. The leader may have sent others since."),
+    task: tr("Finish `onAppended` so that the leader **learns from each reply what a follower has**. Right now, it ignores the replies."),
+    needs: [NAME.nextIndex, NAME.matchIndex, ["args", tr("The request that this reply answers. Others may have been sent since")]],
     figure: quotation(
       "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.",
     ),
@@ -421,7 +438,8 @@ export const EXERCISES = [
   {
     lesson: "log-figure-8",
     why: tr("An entry is committed once every future leader is sure to have it. Only then is it applied and the client answered."),
-    task: tr("Write `commit`. It runs on the leader after each reply. `matchIndex[peer]` is the last entry that a follower has."),
+    task: tr("Write `commit` so that the leader **raises its commitIndex as far as it is safe**. It runs after each reply."),
+    needs: [NAME.commitIndex, NAME.matchIndex, NAME.isMajority],
     figure: quotation(
       "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
     ),
@@ -463,7 +481,8 @@ export const EXERCISES = [
     why: tr(
       "A leader never takes entries from others, so it must have every committed entry when it is elected. Each one is stored on a majority, so a voter can refuse a candidate that lacks it.",
     ),
-    task: tr("Write `isUpToDate`. `lastTerm()` and `lastIndex()` describe this server's own log."),
+    task: tr("Change `isUpToDate` so that a server **refuses a candidate whose log is behind its own**. Right now, it accepts any log."),
+    needs: [NAME.last, ["lastLogIndex, lastLogTerm", tr("The same for the candidate's last entry")]],
     figure: quotation(
       "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
     ),
@@ -501,9 +520,8 @@ export const EXERCISES = [
     why: tr(
       "After a crash, a server reruns this file and remembers only what is on its disk. But other servers still rely on what it told them.",
     ),
-    task: tr(
-      "List the names of the variables that must survive, each in quotes. They are saved before any message is sent. Three are enough.",
-    ),
+    task: tr("Fill `onDisk` with **the variables that must survive a crash**. Three are enough."),
+    needs: [["onDisk", tr("Names in quotes. These variables are saved before any message is sent")]],
     figure: quotation("Persistent state on all servers (updated on stable storage before responding to RPCs): …"),
     source: tr("Figure 2, State"),
     hint: tr(

@@ -1,15 +1,14 @@
-// The panel above the code of a whole-file task: its stages, the instruction of the open stage, and the list of all tests.
-import { button, fill, make, richText } from "./dom.js";
+// The stages of a whole-file task: the instruction of the open one, and the menu of all stages with their tests.
+import { button, fill, icon, make, richText } from "./dom.js";
+import { menuOf } from "./menu.js";
 import { tr } from "../../language/tr.js";
-import { NEW_SEEDS, RAFT_STAGES, RANDOM } from "../tasks/stages.js";
+import { NEW_SEEDS, RANDOM } from "../tasks/stages.js";
 import { Suite } from "../sandbox/suite.js";
 /** @import { Sandbox } from "../sandbox/sandbox.js" */
 /** @import { Stage, Test } from "../tasks/stages.js" */
 /** @import { TestStatus } from "../sandbox/suite.js" */
 /** @import { Check } from "../types.js" */
 
-/** Here, the tests would take a third of the code's lines. */
-const LOW_SCREEN = "(min-width: 56.3em) and (max-height: 47em)";
 const STATE_LABELS = { running: tr("running"), passed: tr("passed"), failed: tr("failed") };
 
 /** The style sheet draws the icon. @param {HTMLElement} element @param {string} label @param {TestStatus["state"]} state */
@@ -22,11 +21,10 @@ export class Checklist {
   #actions;
   #stageButtons;
   #groups;
-  #list;
   /** @type {Map<Test, HTMLButtonElement>} */
   #rows = new Map();
-  #instruction = make("p", { className: "instruction" });
-  #toggle = button(tr("Tests"), () => this.#unfold(Boolean(this.#list.hidden)), { className: "toggle" });
+  instruction = make("p", { className: "instruction" });
+  #menuName = make("span");
   #bar = make("progress", { "aria-hidden": "true" });
   #announcement = make("p", { className: "unseen", role: "status" });
   /** The stage that is shown, and the suite's current stage when this panel was last drawn. */
@@ -43,53 +41,24 @@ export class Checklist {
     this.suite = new Suite(stages, check, sandbox);
     this.suite.onChange = () => this.#draw();
     this.#actions = actions;
-    this.#stageButtons = stages.map(({ name }, index) => button(name, () => this.#choose(index)));
-    this.#groups = stages.map(({ name }, index) => make("ul", { "aria-label": name, "data-name": `${index + 1}. ${name}` }));
-    this.#list = make("div", { className: "tests" }, this.#groups);
-    this.element = make(
-      "section",
-      { className: "checklist", "aria-label": tr("Stages and tests") },
-      make("div", { className: "stages" }, this.#stageButtons, this.#toggle),
-      this.#instruction,
-      this.#list,
-      this.#announcement,
-    );
-    // The instructions of the store can't be guessed.
-    this.#unfold(stages !== RAFT_STAGES || !matchMedia(LOW_SCREEN).matches);
+    this.#stageButtons = stages.map(({ name }, index) => button(name, () => this.#show(index), { className: "to-stage stays" }));
+    this.#groups = stages.map(({ name }) => make("ul", { "aria-label": name }));
+    const groups = this.#groups.map((tests, index) => make("div", {}, this.#stageButtons[index], tests));
+    const menu = menuOf("", [this.#menuName, icon("down")], groups);
+    menu.ontoggle = () => menu.open && groups[this.#openStage].scrollIntoView({ block: "nearest" });
+    this.element = make("section", { className: "checklist", "aria-label": tr("Stages and tests") }, menu, this.#announcement);
     this.#show(0);
-  }
-
-  /** @param {boolean} isOpen */
-  #unfold(isOpen) {
-    this.#toggle.ariaExpanded = String(isOpen);
-    for (const part of [this.#instruction, this.#list]) part.hidden = !isOpen;
-    this.#scroll();
-  }
-
-  /** @param {number} stageIndex */
-  #choose(stageIndex) {
-    this.#unfold(true);
-    this.#show(stageIndex);
   }
 
   /** @param {number} stageIndex */
   #show(stageIndex) {
     const { name, instruction } = this.suite.stages[stageIndex];
     this.#openStage = stageIndex;
-    fill(this.#instruction, richText(instruction));
-    const stage = tr(`Stage ${stageIndex + 1} of ${this.#stageButtons.length}: ${name}.`);
-    if (this.#list.isConnected) fill(this.#announcement, stage, " ", this.#instruction.textContent);
+    fill(this.instruction, richText(instruction));
+    const stage = tr(`Stage ${stageIndex + 1} of ${this.#stageButtons.length}: ${name}`);
+    fill(this.#menuName, stage);
+    if (this.element.isConnected) fill(this.#announcement, stage, tr(". "), this.instruction.textContent);
     this.#draw();
-    const stageButton = this.#stageButtons[stageIndex];
-    stageButton.parentElement?.scrollTo(stageButton.offsetLeft - stageButton.offsetWidth, 0);
-    this.#scroll();
-  }
-
-  /** Scrolls the open stage to the bottom of the list, so that earlier tests stay visible. If it is too long, shows its start or end. */
-  #scroll(toEnd = false) {
-    const { offsetTop, offsetHeight } = this.#groups[this.#openStage];
-    const overflow = offsetHeight - this.#list.clientHeight;
-    this.#list.scrollTop = offsetTop + (toEnd ? overflow : Math.min(overflow, 0));
   }
 
   /** @returns {void} */
@@ -99,7 +68,6 @@ export class Checklist {
       this.#currentStage = currentStage;
       return this.#show(currentStage);
     }
-    const rows = this.#rows.size;
     for (const [index, { name, tests }] of stages.entries()) {
       const stateOf = (/** @type {Test} */ test) => statuses.get(test)?.state;
       const found = /** @type {const} */ (["failed", "running"]).find((state) => tests.some((test) => stateOf(test) === state));
@@ -107,7 +75,6 @@ export class Checklist {
       this.#stageButtons[index].setAttribute("aria-current", index === this.#openStage ? "step" : "false");
       for (const test of tests) this.#drawRow(test, index);
     }
-    if (rows !== this.#rows.size) this.#scroll(true);
   }
 
   /** @param {Test} test @param {number} stage */
@@ -121,7 +88,7 @@ export class Checklist {
     for (const [index, text] of [name, count].entries())
       if (row.children[index].textContent !== text) row.children[index].textContent = text;
     setStatus(row, `${name} ${count}`.trim(), state);
-    // Only the open stage is in the tab order. Otherwise, it would take thirty presses of Tab to reach the code.
+    // Only the open stage is in the tab order. Otherwise, it would take thirty presses of Tab to reach the last stage.
     row.tabIndex = stage === this.#openStage ? 0 : -1;
     if (test === RANDOM) Object.assign(this.#bar, { hidden: state !== "running", max: this.suite.check.runs, value: runs ?? 0 });
   }
@@ -132,7 +99,7 @@ export class Checklist {
     const row = button(
       [make("span"), make("small")],
       choose,
-      test === NEW_SEEDS ? { className: "more-seeds" } : { title: tr("Run and watch this test") },
+      test === NEW_SEEDS ? { className: "more-seeds stays" } : { title: tr("Run and watch this test") },
     );
     this.#groups[stage].append(make("li", {}, row, test === RANDOM && this.#bar));
     this.#rows.set(test, row);

@@ -65,6 +65,18 @@ export function richText(text, goTo) {
 /** A paragraph of `richText`, or nothing if the text is empty. @type {(text?: string, className?: string, goTo?: GoTo) => Child} */
 export const paragraph = (text, className = "", goTo = undefined) => text && make("p", { className }, richText(text, goTo));
 
+/** The paths of the icons, as in src/control.rs. */
+const ICONS = { down: "M4 6.2 8 10.2l4-4", dots: "M3 7.7v.6M8 7.7v.6M13 7.7v.6" };
+
+/** @param {keyof typeof ICONS} name */
+export function icon(name) {
+  const [svg, path] = ["svg", "path"].map((tag) => document.createElementNS("http://www.w3.org/2000/svg", tag));
+  for (const [attribute, value] of Object.entries({ class: "icon", viewBox: "0 0 16 16", "aria-hidden": "true" }))
+    svg.setAttribute(attribute, value);
+  path.setAttribute("d", ICONS[name]);
+  return fill(svg, path);
+}
+
 /** The headline of a result, after its icon. @type {(icon: string, text: string, className: string, goTo?: GoTo) => Child} */
 export const title = (icon, text, className, goTo) =>
   make("h3", { className }, make("span", { "aria-hidden": "true" }, `${icon} `), richText(text, goTo));

@@ -21,7 +21,6 @@ import { Outline } from "../editor/syntax.js";
  * @property {string} [callLabel] names the call that `facts` describes
  * @property {Fact[]} facts
  * @property {number[]} lines the lines that the editor highlights
- * @property {"call" | "all"} [collapsed] what is behind Details: the call, or in an unchanged exercise all but the headline
  */
 
 /** @type {FailureKind[]} The kinds of failure that are programming errors, and not wrong decisions about Raft. */
@@ -130,10 +129,14 @@ export function explain(failure, task, pieces) {
     const pitfall = file.outline.findPitfall(failure, variable, file.ownLines);
     const observed = sentences([pitfall?.text ?? "", swallowed, ...(failure.observations ?? []).slice(0, 3).map((one) => text(one))]);
     const section = text(failure.section);
-    const detail = sentences([explanation.detail, section && tr(`(${section})`), text(failure.description)]);
+    // Some decisions have a headline that says all, and a result needs a reason.
+    const detail = sentences([
+      explanation.detail || (ERROR_KINDS.includes(failure.kind) ? "" : task.why),
+      section && tr(`(${section})`),
+      text(failure.description),
+    ]);
     /** @type {Explanation} */
     const found = { ...explanation, detail, reply, pitfall: observed || undefined, pitfallLine: pitfall?.line };
-    if (!file.isWholeFile || isUnchanged) found.collapsed = isUnchanged && !file.isWholeFile ? "all" : "call";
     return failure.call
       ? withCallAndLines(found, failure, failure.call, file, isUnchanged ? undefined : variable)
       : { ...found, ...whereToBegin(failure, file), ...(!isUnchanged && leadIn(failure, file)) };
@@ -247,7 +250,7 @@ function labelOf(call, { localName, outline, ownLines }) {
  * @param {string} [variable]
  * @returns {Explanation}
  */
-function withCallAndLines(explanation, { lines: stack = [] }, call, file, variable) {
+function withCallAndLines(explanation, { kind, lines: stack = [] }, call, file, variable) {
   const { outline, editableLines, ownLines, isWholeFile } = file;
   const name = file.localName(text(call.name));
   const begins = outline.find(name)?.line ?? 0;
@@ -276,7 +279,8 @@ function withCallAndLines(explanation, { lines: stack = [] }, call, file, variab
   const assignments = isDeclared
     ? [declared?.line ?? 0]
     : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line) && !isGiven(line));
-  const lines = assignments.filter((line) => editableLines.includes(line));
+  // A repeated request is refused because of a condition, and not because of the vote that was recorded.
+  const lines = kind === "RefusedVoteAgain" ? [] : assignments.filter((line) => editableLines.includes(line));
   const where = lines.length ? tr(`You set \`${file.localName(String(variable))}\` in ${lineLinks(lines)}.`) : "";
   return { ...explanation, pitfall, where, callLabel, facts, lines: lines.length || !isWholeFile ? lines : [begins || []].flat() };
 }

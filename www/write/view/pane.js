@@ -1,34 +1,31 @@
-// The tabs beside the code: Result, Console and Variables.
+// Where a result appears: its headline and reason above the picture, and its details in tabs below the code, with Console and Variables.
 import { Debugger } from "./debugger.js";
-import { button, fill, make } from "./dom.js";
+import { button, fill, make, paragraph } from "./dom.js";
 import { tr } from "../../language/tr.js";
 /** @import { Content } from "./dom.js" */
 /** @import { Picture } from "./picture.js" */
+/** @import { Result } from "./results.js" */
 
-const [RESULT, CONSOLE, VARIABLES] = [0, 1, 2];
+const [DETAILS, CONSOLE, VARIABLES] = [0, 1, 2];
 
 export class Pane {
-  result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": tr("Result") });
-  /** A button that repeats the result's headline while that is out of sight, and scrolls to it. */
-  shortcut = button("", () => this.#goToResult(), { hidden: true });
-  #headlineObserver = new IntersectionObserver(
-    (entries) => this.#updateShortcut(entries.at(-1)?.isIntersecting ? undefined : entries[0].target),
-    { threshold: 0.9 },
-  );
+  result = make("div", { className: "result", tabIndex: -1, role: "group", "aria-label": tr("Result") });
+  #details = make("div", { className: "details", tabIndex: 0, role: "group", "aria-labelledby": `tab-${DETAILS}` });
+  #columns;
   #debugger;
-  #badges = [make("small"), make("small"), undefined];
-  #tabs = [tr("Result"), tr("Console"), tr("Variables")].map((name, index) =>
-    button([name, this.#badges[index]], () => this.#open(index), { role: "tab", id: `tab-${index}`, "aria-controls": `panel-${index}` }),
+  #detailsName = make("span");
+  #printedCount = make("small");
+  #tabs = [this.#detailsName, [tr("Console"), this.#printedCount], tr("Variables")].map((name, index) =>
+    button(name, () => this.#open(index), { role: "tab", id: `tab-${index}`, "aria-controls": `panel-${index}` }),
   );
   #panels;
-  #openTab = RESULT;
-  /** Whether the details of a result are expanded. This carries over to the next result. */
-  #areDetailsOpen = false;
+  #openTab = DETAILS;
 
-  /** @param {Picture} picture */
-  constructor(picture) {
+  /** @param {HTMLElement} columns gets the attribute `data-result` once there is one @param {Picture} picture */
+  constructor(columns, picture) {
+    this.#columns = columns;
     this.#debugger = new Debugger(picture);
-    this.#panels = [this.result, this.#debugger.console, this.#debugger.variables].map((content, index) =>
+    this.#panels = [this.#details, this.#debugger.console, this.#debugger.variables].map((content, index) =>
       make("div", { role: "tabpanel", id: `panel-${index}`, "aria-labelledby": `tab-${index}` }, content),
     );
     const onkeydown = (/** @type {KeyboardEvent} */ { key }) => {
@@ -43,11 +40,10 @@ export class Pane {
       make("div", { role: "tablist", "aria-label": tr("The latest run"), onkeydown }, this.#tabs),
       this.#panels,
     );
-    this.#open(RESULT);
     picture.onMove = () => this.#debugger.draw();
     picture.onOpen = (moments) => {
       const lines = this.#debugger.open(moments);
-      this.#setBadge(CONSOLE, lines ? lines.toLocaleString("en") : "");
+      this.#printedCount.textContent = lines ? ` ${lines.toLocaleString("en")}` : "";
     };
     picture.onServer = (server, isClicked) => {
       if (isClicked) this.#open(VARIABLES);
@@ -58,51 +54,26 @@ export class Pane {
   /**
    * Shows a result. If the tab Console is open, it stays open, because the learner is waiting for printed lines.
    *
-   * @param {string} icon
-   * @param {Content} content
+   * @param {Result} result
    * @param {number} [server] the server to select in the tab Variables
    */
-  show(icon, content, server) {
-    const details = () => /** @type {HTMLDetailsElement | null} */ (this.result.querySelector(".unfold"));
-    this.#areDetailsOpen = details()?.open ?? this.#areDetailsOpen;
-    fill(this.result, content).classList.remove("stale");
-    details()?.toggleAttribute("open", this.#areDetailsOpen);
-    this.result.scrollTop = 0;
-    this.#setBadge(RESULT, icon);
-    const headline = this.result.querySelector("h3");
-    this.#updateShortcut();
-    this.#headlineObserver.disconnect();
-    if (headline) this.#headlineObserver.observe(headline);
-    if (this.#openTab !== CONSOLE) this.#open(RESULT);
+  show({ kind, summary, detailsName, details }, server) {
+    this.#columns.dataset.result = kind;
+    fill(this.result, summary).classList.remove("stale");
+    this.#detailsName.textContent = detailsName ?? tr("Details");
+    const hasDetails = [details].flat().some(Boolean);
+    fill(this.#details, hasDetails ? details : paragraph(tr("This run has no further details."), "where"));
+    this.result.scrollTop = this.#details.scrollTop = 0;
+    if (this.#openTab !== CONSOLE) this.#open(DETAILS);
     if (server) this.#debugger.choose(server);
   }
 
-  /** Clears the pane for another task. `print` names the function that prints in its language. */
-  reset(print = "console.log") {
+  /** Shows an introduction until the first result of a task. @param {Content} introduction @param {string} print the function that prints */
+  reset(introduction, print = "console.log") {
+    delete this.#columns.dataset.result;
     this.#debugger.print = print;
-    this.#open(RESULT);
-    this.show("", []);
-    this.#areDetailsOpen = false;
-  }
-
-  /** @param {Element} [headline] the headline, if it is out of sight */
-  #updateShortcut(headline) {
-    Object.assign(this.shortcut, {
-      hidden: !headline,
-      className: `to-result ${headline?.className}`,
-      textContent: headline?.textContent ?? "",
-    });
-  }
-
-  #goToResult() {
-    this.#open(RESULT);
-    this.element.scrollIntoView({ block: "nearest" });
-    this.result.focus({ preventScroll: true });
-  }
-
-  /** @param {number} index @param {string} badge */
-  #setBadge(index, badge) {
-    Object.assign(this.#badges[index] ?? {}, { textContent: badge && ` ${badge}` });
+    this.#open(DETAILS);
+    fill(this.result, introduction).classList.remove("stale");
   }
 
   /** @param {number} selected */

@@ -1,12 +1,13 @@
 // The picture: an inner playground that shows a replay of the learner's servers. When the learner acts in it, the action is added to the
 // replay, and the sandbox simulates the whole run again. Runs are deterministic, so the picture continues from the same moment.
+import { withFailedCall } from "../judge/run-log.js";
 /** @import { RaftPlaygroundElement } from "../../element/raft-playground.js" */
 /** @import { Chart, Failure, Replay, JobUpdate } from "../types.js" */
 
 /** The controls that the picture offers: the actions that the sandbox can simulate, and those that only move through time. */
 const CONTROLS = `play pause next-event previous-event beginning end speed faster slower scrub choose-server enter-card open-logs
   crash restart pause-server resume-server request cut-off reconnect send choose part cut heal-all turn-forth turn-back`;
-const PANELS = "caption card logs transport tape";
+const PANELS = "caption card transport tape";
 const SECOND = 1_000_000;
 /** How far ahead a run is simulated, how near to its end the simulation is extended, and the longest run. */
 const [LOOKAHEAD_US, EXTEND_WITHIN_US, MAX_RUN_US] = [8 * SECOND, 2 * SECOND, 60 * SECOND];
@@ -53,6 +54,8 @@ export class Picture {
   /** @type {Replay | null} The demo, which is the run that plays during a check. It is null once `pauseDemo` has paused it. */
   #demo = null;
   #isExtending = false;
+  #hasLogs = false;
+  #hasFigure = false;
   #pollTimer = setInterval(() => this.#extendRun(), POLL_MS);
 
   /** @param {PictureOptions} options */
@@ -77,6 +80,14 @@ export class Picture {
       if (server) this.onServer(Number(server), event.type === "click");
     };
     for (const type of ["click", "keyup"]) this.element.addEventListener(type, selectServer, true);
+    // src/layout/more.rs draws these items of the menu More.
+    const chooseItem = (/** @type {Event} */ event) => {
+      const [target] = event.composedPath();
+      const item = target instanceof Element && target.getAttribute("data-for-picture");
+      if (item === "replay") this.#playFromStart();
+      if (item === "logs") this.showLogs(!this.#hasLogs);
+    };
+    this.element.addEventListener("click", chooseItem);
   }
 
   /** The current time in microseconds, or -1 without a run. */
@@ -94,7 +105,7 @@ export class Picture {
     return this.element.seek(`${at / 1_000}ms`).catch(() => {});
   }
 
-  async playFromStart() {
+  async #playFromStart() {
     await this.element.seek("start");
     await this.element.play();
   }
@@ -102,7 +113,7 @@ export class Picture {
   /**
    * @param {JobUpdate | null} update
    * @param {number} [at] the time to show. The default is the first wrong decision
-   * @param {Pick<Failure, "servers" | "entries">} [failure] the logs highlight its entries
+   * @param {Pick<Failure, "servers" | "entries" | "call">} [failure] the logs highlight its entries
    */
   async show(update, at, shouldPlay = false, failure = {}) {
     if (!isReplay(update?.replay) || typeof update?.log !== "string") return;
@@ -115,11 +126,12 @@ export class Picture {
       this.element.addEventListener("ready", () => shown === this.#replay && this.show(update, at, shouldPlay, failure), { once: true });
       return this.element.classList.add("loaded");
     }
+    const { log, at: shownAt } = withFailedCall(update.log, failure.call) ?? { log: update.log, at };
     const showing = playground.show_guests(
-      update.log,
+      log,
       integersIn(failure.servers),
       integersIn(failure.entries),
-      Number.isFinite(at) ? Math.max(Number(at), 0) : undefined,
+      Number.isFinite(shownAt) ? Math.max(Number(shownAt), 0) : undefined,
       shouldPlay,
       this.#addActions.bind(this),
     );
@@ -131,6 +143,11 @@ export class Picture {
     this.onOpen(update.moments);
     this.#chart?.open(update);
     this.#notifyMove();
+  }
+
+  /** Shows the moment before a failure, and marks nothing. @param {JobUpdate} update @param {Failure} failure */
+  showBefore(update, { at = 0 }) {
+    this.show(update, at - 1);
   }
 
   /** Plays a run without faults while the check continues. @param {JobUpdate} update */
@@ -148,7 +165,18 @@ export class Picture {
 
   /** Shows Figure 2 in place of the run, or the run again. @param {boolean} isShown */
   showFigure(isShown) {
-    const panels = isShown ? "figure-2" : PANELS;
+    this.#hasFigure = isShown;
+    this.#setPanels();
+  }
+
+  /** @param {boolean} areShown */
+  showLogs(areShown) {
+    this.#hasLogs = areShown;
+    this.#setPanels();
+  }
+
+  #setPanels() {
+    const panels = this.#hasFigure ? "figure-2" : PANELS + (this.#hasLogs ? " logs" : "");
     if (this.element.getAttribute("panels") !== panels) this.element.setAttribute("panels", panels);
   }
 

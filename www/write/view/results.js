@@ -1,4 +1,4 @@
-// The content of the tab Result after a failure, and after an exercise has passed.
+// The content of a result: one headline and one reason, and the details for the tab below the code.
 import { highlightLines } from "../editor/colors.js";
 import { factList, make, paragraph, title } from "./dom.js";
 import { tr } from "../../language/tr.js";
@@ -7,42 +7,48 @@ import { tr } from "../../language/tr.js";
 /** @import { Exercise } from "../types.js" */
 
 /**
- * The result for a wrong decision or an error.
+ * @typedef {object} Result
+ * @property {"failed" | "passed" | "other"} kind
+ * @property {Child[]} summary what stands above the picture
+ * @property {Child[]} [details]
+ * @property {string} [detailsName] the name of their tab
+ */
+
+/**
+ * The result for a wrong decision or an error. Its reason is the most specific sentence that the explanation has.
  *
  * @param {Explanation} explanation
- * @param {string} context the line above the headline, which says what was run
+ * @param {string} context says what was run
  * @param {GoTo} goTo
+ * @returns {Result}
  */
-export function failureResult({ headline, detail, reply, pitfall, lead, where, callLabel, facts, collapsed }, context, goTo) {
-  const cause = [
-    paragraph(reply, "reply"),
-    paragraph(pitfall, "remark", goTo),
-    paragraph(detail, "", goTo),
-    paragraph(lead, "", goTo),
-    paragraph(where, "where", goTo),
-  ];
-  const call = [0 < facts.length && make("div", { className: "call" }, paragraph(callLabel, "where", goTo), factList(facts))];
-  const [shown, hidden] = collapsed === "all" ? [[], [...cause, ...call]] : collapsed ? [cause, call] : [[...cause, ...call], []];
-  return [
-    paragraph(context, "before"),
-    // In an unchanged exercise, the learner has made no mistake yet, so the headline isn't red.
-    title("✕", headline, collapsed === "all" ? "opening" : "broken", goTo),
-    ...shown,
-    hidden.some(Boolean) && make("details", { className: "unfold" }, make("summary", {}, tr("Details")), hidden),
-  ];
+export function failureResult({ headline, detail, reply, pitfall, lead, where, callLabel, facts }, context, goTo) {
+  const [reason, ...others] = [reply, pitfall, detail, lead].filter(Boolean);
+  const hasCall = 0 < facts.length;
+  return {
+    kind: "failed",
+    summary: [title("✕", headline, "broken", goTo), paragraph(reason, "reason", goTo)],
+    detailsName: hasCall ? tr("The failed call") : undefined,
+    details: [
+      paragraph(context, "before"),
+      hasCall && make("div", { className: "call" }, paragraph(callLabel, "where", goTo), factList(facts)),
+      ...[where, ...others].map((sentence) => paragraph(sentence, "", goTo)),
+    ],
+  };
 }
 
-/** @param {Exercise} exercise @param {string} label */
-export const solutionOf = ({ solution }, label) =>
-  make("details", {}, make("summary", {}, label), make("div", { className: "solution" }, highlightLines(solution)));
+/** @param {Exercise} exercise */
+export const solutionOf = ({ solution }) => make("div", { className: "solution" }, highlightLines(solution));
 
 export const passedHeadline = (/** @type {number} */ runs) => tr(`Your servers followed Raft in all ${runs} runs`);
 
-/** @type {(exercise: Exercise, runs: number, remarks: string[], next: Child) => Child[]} */
-export const passedResult = (exercise, runs, remarks, next) => [
-  title("✓", passedHeadline(runs), "safe"),
-  ...remarks.map((remark) => paragraph(remark, "remark")),
-  paragraph(tr("The cluster is running your code. Click a server to see its variables or to crash it, or cut the network.")),
-  next,
-  solutionOf(exercise, tr("Compare with our solution")),
-];
+/** @type {(exercise: Exercise, runs: number, remarks: string[]) => Result} */
+export const passedResult = (exercise, runs, [remark, ...otherRemarks]) => ({
+  kind: "passed",
+  summary: [
+    title("✓", passedHeadline(runs), "safe"),
+    paragraph(remark ?? tr("The cluster is running your code now. Click a server to see its variables, or to crash it."), "reason"),
+  ],
+  detailsName: tr("Our solution"),
+  details: [...otherRemarks.map((other) => paragraph(other, "remark")), solutionOf(exercise)],
+});

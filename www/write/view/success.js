@@ -2,7 +2,7 @@
 import { button, copyButton, fill, make, paragraph, title } from "./dom.js";
 import { tr } from "../../language/tr.js";
 import { withoutCommentText } from "../tasks/raft-file.js";
-/** @import { Child } from "./dom.js" */
+/** @import { Result } from "./results.js" */
 /** @import { Counts, Dialect } from "../types.js" */
 
 const [WIDTH, HEIGHT] = [1_200, 630];
@@ -66,7 +66,6 @@ export function nextSteps(fileName) {
 /**
  * @param {object} result
  * @param {string} result.survived the headline
- * @param {Child} result.next the button for the next task
  * @param {string} result.fileName
  * @param {number} result.runs
  * @param {Counts | undefined} result.counts
@@ -74,8 +73,9 @@ export function nextSteps(fileName) {
  * @param {string} result.text
  * @param {Dialect} [result.dialect]
  * @param {false | ((student: string) => Promise<string | undefined>)} result.codeFor makes a completion code
+ * @returns {Result}
  */
-export function successResult({ survived, next, fileName, runs, counts, remarks, text, dialect, codeFor }) {
+export function successResult({ survived, fileName, runs, counts, remarks, text, dialect, codeFor }) {
   const lines = withoutCommentText(text).match(/^[ \t]*[^\s/].*/gm)?.length ?? 0;
   const picture = successPicture(survived, runs, counts, lines, dialect?.name ?? "JavaScript");
   const save = () => make("a", { href: picture.toDataURL(), download: "my-raft.png" }).click();
@@ -97,12 +97,15 @@ export function successResult({ survived, next, fileName, runs, counts, remarks,
     make("label", {}, tr("Your student number "), number),
     make("button", {}, tr("Make the code")),
   );
-  return [
-    title("★", survived, "safe"),
-    paragraph(tr(`${summary(counts)}, without one wrong decision.`)),
-    ...remarks.map((remark) => paragraph(remark, "remark")),
-    make("div", { className: "success" }, picture, button(tr("Save picture"), save, { className: next ? "" : "main" }), next),
-    make("details", { open: !next }, make("summary", {}, tr("Continue in a terminal or in Rust")), nextSteps(fileName)),
-    codeFor && make("details", {}, make("summary", {}, tr("Hand it in as homework")), form, code),
-  ];
+  return {
+    kind: "passed",
+    summary: [title("★", survived, "safe"), paragraph(tr(`${summary(counts)}, without one wrong decision.`), "reason")],
+    detailsName: tr("What next"),
+    details: [
+      ...remarks.map((remark) => paragraph(remark, "remark")),
+      make("div", { className: "success" }, picture, button(tr("Save picture"), save)),
+      codeFor && make("details", {}, make("summary", {}, tr("Hand it in as homework")), form, code),
+      make("details", {}, make("summary", {}, tr("Continue in a terminal or in Rust")), nextSteps(fileName)),
+    ],
+  };
 }

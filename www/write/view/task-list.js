@@ -1,42 +1,51 @@
-// The navigation of Write Raft: the groups of tasks with their progress, and the tasks of the open group.
-import { make } from "./dom.js";
+// The menu of all tasks: their chapters with the progress, and then what concerns all tasks.
+import { fill, icon, make } from "./dom.js";
+import { menuOf } from "./menu.js";
 import { tr } from "../../language/tr.js";
-import { GROUPS, titleOf } from "../tasks/tasks.js";
+import { GROUPS, NAMES, titleOf } from "../tasks/tasks.js";
 /** @import { Content } from "./dom.js" */
 
+const EXERCISE_COUNT = NAMES.filter(Number).length;
+
 /**
- * @param {string} openTask
  * @param {(name: string) => boolean} isSolved
  * @param {(name: string) => void} navigateTo
+ * @param {Content} lastItems
  */
-export function taskListOf(openTask, isSolved, navigateTo) {
-  /** @type {(name: string, properties: object, ...content: Content[]) => HTMLElement} */
-  const link = (name, properties, ...content) => {
+export function taskListOf(isSolved, navigateTo, lastItems) {
+  const label = make("span");
+  const chapters = make("div", { className: "chapters" });
+  const menu = menuOf("", [label, icon("down")], chapters, make("div", {}, lastItems));
+  const tick = () => make("span", { className: "safe", role: "img", "aria-label": tr("solved") }, "✓");
+
+  /** @param {string} name @param {boolean} isOpen */
+  function link(name, isOpen) {
     const onclick = (/** @type {MouseEvent} */ event) => {
       if (event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
       navigateTo(name);
     };
-    return make("a", { href: `?write=${name}`, onclick, ...properties }, ...content);
-  };
-  const task = (/** @type {string} */ name) => {
-    const title = `${Number(name) ? `${name}. ` : ""}${titleOf(name)}`;
-    const label = isSolved(name) ? tr(`${title}, solved`) : title;
-    const properties = { title: label, "aria-label": label, "aria-current": name === openTask ? "page" : undefined };
-    return link(
-      name,
-      { ...properties, className: `${isSolved(name) ? "solved" : ""} ${Number(name) ? "" : "whole-file"}` },
-      Number(name) ? name : `★ ${titleOf(name)}`,
+    const number = make("small", {}, Number(name) ? name : "★");
+    const properties = { href: `?write=${name}`, onclick, "aria-current": isOpen ? "page" : undefined };
+    return make("a", properties, number, " ", make("span", {}, titleOf(name)), isSolved(name) && tick());
+  }
+
+  /** @param {string} openTask */
+  function draw(openTask) {
+    const place = Number(openTask) ? tr(`Exercise ${openTask} of ${EXERCISE_COUNT}`) : tr("All tasks");
+    fill(label, isSolved(openTask) && [tick(), " "], place);
+    fill(
+      chapters,
+      GROUPS.map(({ group, titles }) => {
+        const names = Object.keys(titles);
+        // The chapters add up to the number in the menu's name, so the tasks with a star don't count.
+        const exercises = names.filter(Number);
+        const progress = make("small", {}, tr(`${exercises.filter(isSolved).length} of ${exercises.length}`));
+        const links = names.map((name) => link(name, name === openTask));
+        return make("details", { name: "chapter", open: openTask in titles }, make("summary", {}, group, " ", progress), links);
+      }),
     );
-  };
-  const groups = GROUPS.map(({ group, titles }) => {
-    const [names, isOpen] = [Object.keys(titles), openTask in titles];
-    const solved = names.filter(isSolved).length;
-    const first = isOpen ? openTask : (names.find((name) => !isSolved(name)) ?? names[0]);
-    const element = link(first, { "aria-current": isOpen || undefined }, group, " ", make("small", {}, tr(`${solved} of ${names.length}`)));
-    element.style.setProperty("--done", `${(100 * solved) / names.length}%`);
-    return element;
-  });
-  const open = GROUPS.flatMap(({ titles }) => (openTask in titles ? Object.keys(titles) : []));
-  return [make("div", { className: "groups" }, groups), make("div", { className: "tasks" }, open.map(task))];
+  }
+
+  return { element: make("nav", { "aria-label": tr("Exercises") }, menu), draw };
 }

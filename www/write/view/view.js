@@ -24,7 +24,6 @@ import { button, fill, make, paragraph } from "./dom.js";
 import { frame, style } from "../urls.js";
 import { tr } from "../../language/tr.js";
 import { codeIn, testIn } from "../storage/link.js";
-import { sidesOf } from "./sides.js";
 import { taskListOf } from "./task-list.js";
 import { Pane } from "./pane.js";
 import { Picture } from "./picture.js";
@@ -33,6 +32,7 @@ import { fetchAsset, Sandbox } from "../sandbox/sandbox.js";
 import { storeOf } from "../storage/saved-code.js";
 import { listedNameOf, loadTask, NAMES, PYTHON, titleOf } from "../tasks/tasks.js";
 import { transferButtons } from "../storage/transfer.js";
+import { Views } from "./arrangement.js";
 import { Workspace } from "./workspace.js";
 /** @import { PictureOptions } from "./picture.js" */
 /** @import { TaskContext } from "./workspace.js" */
@@ -81,45 +81,24 @@ export async function mount(
     play: async (replay) => (await workspace?.play(replay)) ?? null,
     onAction: (update) => workspace?.onAction(update),
   });
-  const pane = new Pane(picture);
+  const main = make("div", { className: "columns" });
+  const pane = new Pane(main, picture);
+  const views = new Views(main, picture, pane.result);
   const root = /** @type {Document | ShadowRoot} */ (container.getRootNode());
 
-  const nav = make("nav", { "aria-label": tr("Exercises") });
   const notice = make("div", { className: "notice", role: "alert" });
-  const ownRaftLink = make("a", { href: `${page}?at=test/`, className: "own-raft" }, tr("Test your own Raft"));
+  const ownRaftLink = make("a", { href: `${page}?at=test/` }, tr("Test your own Raft"));
   const fileButtons = window === parent && transferButtons(store, transfer, notice, () => openRequested(latestRequest));
-  const links = ownsAddress && make("div", { className: "links" }, fileButtons || [], ownRaftLink);
-  const parts = make("div", { className: "work" });
-  const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, tr("Write Raft")), nav), parts);
+  const taskList = taskListOf(isSolved, (name) => navigateTo(inLastUsedLanguage(name)), [...(fileButtons || []), ownRaftLink]);
+  const left = make("div", { className: "left" });
   const stage = make(
     "div",
     { className: "shown" },
     make("p", {}, tr("Your five servers appear here when your code runs.")),
     picture.element,
   );
-  const divider = dividerOf(tr("Height of the result"), "--pane", { isVertical: false, percent: 33 });
-  const right = make("div", { className: "right" }, links, pane.element, divider, picture.chartContainer, stage);
-  const sides = sidesOf(right, picture, pane.shortcut);
-  const main = make(
-    "div",
-    { className: "columns" },
-    left,
-    dividerOf(tr("Width of the code"), "--left", { isVertical: true, percent: 52 }),
-    right,
-  );
-
-  /** @param {string} openTask */
-  function drawTaskList(openTask) {
-    fill(
-      nav,
-      taskListOf(listedNameOf(openTask), isSolved, (name) => navigateTo(inLastUsedLanguage(name))),
-    );
-    // On a phone, the list scrolls.
-    const [tasks, current] = /** @type {HTMLElement[]} */ (
-      [".tasks", "[aria-current=page]"].map((selector) => nav.querySelector(selector))
-    );
-    tasks.scrollLeft = current.offsetLeft - tasks.offsetLeft - (tasks.clientWidth - current.offsetWidth) / 2;
-  }
+  const right = make("div", { className: "right" }, pane.result, picture.chartContainer, stage, views.toCall);
+  fill(main, left, dividerOf(tr("Width of the code"), "--left", { isVertical: true, percent: 52 }), right);
 
   /** @param {string} message */
   function showError(message) {
@@ -142,12 +121,12 @@ export async function mount(
     if (!isLoaded) onLoadError();
     if (!isLoaded || name !== latestRequest || signal.aborted) return;
     workspace?.destroy();
-    sides.reset();
+    views.reset();
     const following = NAMES[NAMES.indexOf(listedNameOf(name)) + 1];
     const next =
       ownsAddress &&
       following &&
-      button(tr(`Next: ${titleOf(following)}`), () => navigateTo(inLastUsedLanguage(following)), { className: "main" });
+      button(tr(`Next: ${titleOf(following)}`), () => navigateTo(inLastUsedLanguage(following)), { className: "next" });
     workspace = new Workspace(
       name,
       {
@@ -162,8 +141,9 @@ export async function mount(
         emit,
         codeFor,
         onResult,
-        toggles: sides.toggles,
-        onSolved: () => drawTaskList(name),
+        views,
+        taskList: ownsAddress && taskList.element,
+        onSolved: () => taskList.draw(listedNameOf(name)),
       },
       {
         linkedCode,
@@ -172,9 +152,9 @@ export async function mount(
         languages: listedNameOf(name) === "all" && languageSwitch(name),
       },
     );
-    drawTaskList(name);
+    taskList.draw(listedNameOf(name));
     if (ownsAddress) document.title = `${titleOf(name)} · ${tr("Write Raft")} · Raft Playground`;
-    fill(parts, workspace.parts);
+    fill(left, workspace.parts);
     workspace.start();
   }
 
@@ -182,7 +162,7 @@ export async function mount(
   function languageSwitch(openTask) {
     const choose = async (/** @type {string} */ name) => {
       if (name !== openTask) await navigateTo(name);
-      /** @type {HTMLElement | null} */ (parts.querySelector(".languages [aria-pressed=true]"))?.focus();
+      /** @type {HTMLElement | null} */ (left.querySelector(".languages [aria-pressed=true]"))?.focus();
     };
     const choices = Object.entries({ all: "JavaScript", [PYTHON]: "Python" }).map(([name, label]) =>
       button(label, () => choose(name), { "aria-pressed": name === openTask }),

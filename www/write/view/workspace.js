@@ -1,19 +1,23 @@
-// The workspace of one task: its instructions, its editor and its buttons. It runs the code, and shows the result.
+// The workspace of one task: its editor with the texts around it, and its buttons. It runs the code, and shows the result.
 import { save } from "../../element/screens.js";
 import { choicesOf } from "../editor/choices.js";
-import { button, fill, make, paragraph, plain, sentences, title, richText } from "./dom.js";
+import { dividerOf } from "./divider.js";
+import { button, fill, icon, make, paragraph, plain, sentences, title } from "./dom.js";
 import { Draft } from "../storage/draft.js";
 import { Editor } from "../editor/editor.js";
 import { ERROR_KINDS, explain, unsupportedIn } from "./explain.js";
+import { foreignCodeNote, hintOf, instructionOf, keysOf, needsOf, quotationOf, whyOf } from "./instructions.js";
+import { menuOf } from "./menu.js";
 import { passes } from "../sandbox/grading.js";
 import { tr } from "../../language/tr.js";
 import { isSameCode, joined } from "../tasks/raft-file.js";
-import { passedHeadline, passedResult, solutionOf, failureResult } from "./results.js";
+import { passedHeadline, passedResult, failureResult } from "./results.js";
 import { Outline } from "../editor/syntax.js";
 import { checkOf, exerciseOf, fileOf, listedNameOf, PYTHON, PYTHON_MARK, taskOf, titleOf } from "../tasks/tasks.js";
 /** @import { Child } from "./dom.js" */
 /** @import { Pane } from "./pane.js" */
 /** @import { Picture } from "./picture.js" */
+/** @import { Views } from "./arrangement.js" */
 /** @import { Sandbox } from "../sandbox/sandbox.js" */
 /** @import { Test } from "../tasks/stages.js" */
 /** @import { Store } from "../storage/saved-code.js" */
@@ -24,6 +28,9 @@ import { checkOf, exerciseOf, fileOf, listedNameOf, PYTHON, PYTHON_MARK, taskOf,
 const NO_RUN_KINDS = ["Syntax", "Unsupported", "Broken", "Endless", "Silent"];
 /** @type {FailureKind[]} The editor shows the headline of these failures at their line. */
 const KINDS_WITH_NOTE = ["Syntax", "Unsupported", "Thrown"];
+
+/** The exercises before this one are about elections, so their picture has no logs. */
+const FIRST_WITH_LOGS = 6;
 
 /** The code runs after this pause in typing. */
 const TYPING_PAUSE_MS = 900;
@@ -44,7 +51,8 @@ const TYPING_PAUSE_MS = 900;
  * @property {(name: string, student: string, text: string) => Promise<string | undefined>} codeFor makes a completion code
  * @property {() => void} onSolved
  * @property {() => void} onResult is called when a check has something to show, or when no code runs
- * @property {Child[]} toggles the buttons that choose what is beside the code
+ * @property {Views} views
+ * @property {Child} taskList the menu of all tasks, if the page has one
  */
 
 export class Workspace {
@@ -52,7 +60,6 @@ export class Workspace {
   /** @type {Task} */
   #task;
   #context;
-  #next;
   #draft;
   #editor;
   #checklist;
@@ -68,11 +75,13 @@ export class Workspace {
   #linkedTest;
   #isRunning = false;
   #typingTimer = 0;
-  #runButton = button(tr("Run"), () => (this.#isRunning ? this.#stop() : this.#run()), { className: "run" });
-  #replayButton = button(tr("Replay"), () => this.#context.picture.playFromStart(), {
-    hidden: true,
-    title: tr("Watch the run in the picture from its start"),
+  /** A failure is only shown once the learner has asked for a result, so that nothing is red before a first attempt. */
+  #showsFailures = false;
+  #runButton = button(tr("Run"), () => (this.#isRunning && this.#showsFailures ? this.#stop() : this.#runOnRequest()), {
+    className: "run",
+    "data-keys": "Ctrl+Enter",
   });
+  #note = make("div", { className: "foreign-code" });
   #progress = make("span", { className: "progress" });
   #warning = make("p", { className: "warning", role: "alert" });
   #announcement = make("p", { className: "unseen", role: "status" });
@@ -84,13 +93,12 @@ export class Workspace {
    *   `next` is the button for the next task, and `languages` switches the programming language
    */
   constructor(name, context, { linkedCode, linkedTest, next, languages }) {
-    const { store, student, page, language, root } = context;
+    const { store, student, page, root } = context;
     const [{ start, startWith }, exercise, raft] = [taskOf(name), exerciseOf(name), store.solved("all")];
     const ownStart = raft && startWith?.(raft, (word) => Boolean(new Outline(raft).find(word)));
     this.#task = { ...taskOf(name), start: ownStart || start };
     this.#name = name;
     this.#context = context;
-    this.#next = next;
     // The solutions are read once, so that the code that runs is the code that the editor shows.
     const solved = new Map(Array.from({ length: Number(name) }, (_, index) => [String(index), store.solved(String(index))]));
     this.#solvedTextOf = student || linkedCode !== undefined ? undefined : (/** @type {string} */ name) => solved.get(name);
@@ -112,46 +120,58 @@ export class Workspace {
       root,
       onChange: (text) => this.#onType(text),
       onTooLong: (length) => draft.warnTooLong(length),
-      run: () => void (this.#mayRun && this.#run()),
+      run: () => void (this.#mayRun && this.#runOnRequest()),
     });
-    const choose = (/** @type {string} */ text) => {
-      this.#editor.set(text);
-      this.#editor.showOpen();
-      this.#onType(text);
-    };
-    const inLanguage = language === "en" ? "" : `lang=${language}&`;
-    const heading = make("h2", {}, exercise && make("small", {}, `${name} `), titleOf(name));
-    this.heading = make(
-      "div",
-      { className: exercise ? "task" : "task whole", tabIndex: -1 },
-      heading,
-      exercise && instructionsOf(exercise, !student, page && `${page}?${inLanguage}scenario=${exercise.lesson}`),
-    );
+    this.heading = make("h2", { tabIndex: -1 }, titleOf(name));
     this.#checklist = this.#task.checklist?.(checkOf(name), context.sandbox, {
-      run: (test) => (this.#mayRun ? this.#run(test) : this.#runButton.focus()),
+      run: (test) => (this.#mayRun ? this.#runOnRequest(test) : this.#runButton.focus()),
       stop: () => this.#stop(),
     });
     if (linkedTest) this.#linkedTest = this.#checklist?.suite.find(linkedTest);
-    if (languages) this.#checklist?.element.prepend(languages);
-    const keys = make("small", { id: "keys" }, tr("Ctrl+Enter to run. Esc, then Tab to leave."));
-    const runner = make("div", { className: "runner" }, this.#runButton, keys, this.#progress, context.pane.shortcut);
     this.parts = [
-      this.heading,
-      this.#checklist?.element,
-      this.#editor.element,
-      exercise && choicesOf(exercise, () => draft.text, choose),
+      make("header", {}, this.heading, context.taskList),
+      exercise ? instructionOf(exercise) : this.#checklist?.instruction,
+      this.#note,
+      this.#card(languages),
       this.#warning,
-      make(
-        "div",
-        { className: "acts bar" },
-        runner,
-        this.#replayButton,
-        ...(exercise ? [] : context.toggles),
-        this.#saveButton(),
-        draft.element,
-      ),
+      this.#bar(next),
       this.#announcement,
     ];
+  }
+
+  /** The editor, with the rule or the stages above it, and the pane or an aid below it. @param {Child} languages */
+  #card(languages) {
+    const [exercise, { pane, student }] = [exerciseOf(this.#name), this.#context];
+    const choose = (/** @type {string} */ text) => {
+      this.#editor.set(text);
+      this.#editor.showOpen();
+      this.#editor.showEnd();
+      this.#onType(text);
+    };
+    const name = [icon("dots"), make("span", { className: "unseen" }, tr("More for your code"))];
+    const menu = menuOf("of-code", name, make("div", {}, this.#draft.items, this.#saveButton()), keysOf());
+    return make(
+      "div",
+      { className: "code-card" },
+      make("div", { className: "above-code" }, exercise ? quotationOf(exercise) : this.#checklist?.element, languages, menu),
+      this.#editor.element,
+      dividerOf(tr("Height of the code"), "--code", { isVertical: false, percent: 50 }),
+      pane.element,
+      exercise && [needsOf(exercise), hintOf(exercise, !student, this.#lessonLink()), choicesOf(exercise, () => this.#draft.text, choose)],
+    );
+  }
+
+  /** @param {Child} next */
+  #bar(next) {
+    const { aids, toFigure, toResult, toCode } = this.#context.views;
+    const helps = exerciseOf(this.#name) ? [aids.hint, aids.choices, this.#lessonLink()] : toFigure;
+    return make("div", { className: "bar" }, this.#runButton, helps, this.#progress, toResult, toCode, next);
+  }
+
+  #lessonLink() {
+    const { page, language } = this.#context;
+    const href = `${page}?${language === "en" ? "" : `lang=${language}&`}scenario=${exerciseOf(this.#name)?.lesson}`;
+    return page && make("a", { href, target: "_blank", className: "to-lesson" }, tr("See the lesson"));
   }
 
   #saveButton() {
@@ -159,7 +179,9 @@ export class Workspace {
     if (!fileName) return undefined;
     const saveFile = () => {
       save(fileName, this.#draft.text);
-      if (!this.#isRunning) this.#context.pane.show("", nextSteps?.(fileName));
+      if (this.#isRunning) return;
+      const summary = [make("h3", {}, tr(`Saved as ${fileName}`))];
+      this.#context.pane.show({ kind: "other", summary, detailsName: tr("What next"), details: [nextSteps?.(fileName)] });
     };
     return button(tr("Save file"), saveFile, { title: tr("Save this code as a file, for your own editor") });
   }
@@ -167,24 +189,15 @@ export class Workspace {
   /** Runs the code, or asks for permission first. Call it once the elements are in the document. */
   start() {
     const { pane, picture } = this.#context;
-    this.#editor.showOpen();
     picture.setChart(this.#task.chart?.((at) => picture.seek(at)));
-    pane.reset(this.#task.dialect?.print);
+    picture.showLogs(!exerciseOf(this.#name) || FIRST_WITH_LOGS <= Number(this.#name));
+    pane.reset(whyOf(this.#task), this.#task.dialect?.print);
     if (this.#mayRun) return void this.#run();
     this.#context.onResult();
     picture.clear();
     const { isLinked, text } = this.#draft;
     const isFromFile = !isLinked && this.#context.store.isFromFile([text, ...this.#inheritedTexts]);
-    pane.show("", [
-      make("h3", {}, isFromFile ? tr("Some of this code came from a file") : tr("This code came with a link")),
-      paragraph(
-        sentences([
-          tr("It runs only if you choose Run, in a sandbox without any access to this page or the network."),
-          isLinked ? tr("Your own code stays as it is.") : "",
-        ]),
-      ),
-      isLinked && make("a", { href: `?write=${this.#name}` }, tr("Go to your own code")),
-    ]);
+    fill(this.#note, foreignCodeNote(this.#name, { isLinked, isFromFile }));
   }
 
   /** Takes over changes from another tab. */
@@ -205,8 +218,9 @@ export class Workspace {
 
   /** Shows the failure, if any, that the learner's action in the picture has caused. @param {JobUpdate | null} update */
   onAction(update) {
-    if (update?.failure && !this.#isRunning)
-      this.#report("wrong", this.#showFailure(update.failure, tr("In the run with your clicks:")).headline);
+    if (!update?.failure || this.#isRunning) return;
+    this.#showsFailures = true;
+    this.#report("wrong", this.#showFailure(update.failure, tr("In the run with your clicks:")).headline);
   }
 
   destroy() {
@@ -237,8 +251,6 @@ export class Workspace {
   /** @param {string} text @param {boolean} isByLearner */
   #replace(text, isByLearner) {
     this.#editor.set(text);
-    // On a phone, the button that has replaced the text is far below the editor.
-    if (isByLearner) this.#editor.element.scrollIntoView({ block: "nearest" });
     fill(this.#warning);
     if (this.#context.store.isFromFile([text])) {
       this.#mayRun = false;
@@ -255,9 +267,11 @@ export class Workspace {
   #setRunning(isRunning, message) {
     this.#isRunning = isRunning;
     if (!isRunning) this.#context.onResult();
-    this.#runButton.textContent = isRunning ? tr("Stop") : tr("Run");
+    const isWatched = isRunning && this.#showsFailures;
+    this.#runButton.textContent = isWatched ? tr("Stop") : tr("Run");
+    this.#runButton.classList.toggle("stops", isWatched);
     this.#progress.textContent = message;
-    this.#context.pane.result.classList.toggle("stale", isRunning);
+    this.#context.pane.result.classList.toggle("stale", isWatched);
   }
 
   #stop() {
@@ -265,6 +279,13 @@ export class Workspace {
     this.#context.sandbox.stop();
     this.#setRunning(false, tr("Stopped."));
     this.#report("stopped", tr("Stopped"));
+  }
+
+  /** Runs the code because the learner has asked for that. @param {Test} [onlyTest] */
+  #runOnRequest(onlyTest) {
+    this.#showsFailures = true;
+    this.#run(onlyTest);
+    this.#context.views.showRun();
   }
 
   /** @param {Test} [onlyTest] a single test of a whole-file task */
@@ -279,24 +300,21 @@ export class Workspace {
     const hasSameAuthor = this.#mayRun;
     if (!this.#mayRun && !this.#draft.isLinked) store.allowToRun(this.#name, [run.text, ...this.#inheritedTexts]);
     this.#mayRun = true;
+    fill(this.#note);
     this.#setRunning(true, tr("Running …"));
     const onUpdate = (/** @type {JobUpdate} */ update) => {
       if (run !== this.#latestRun) return;
+      fill(this.#note);
       if (update.replay || update.failure) this.#context.onResult();
-      if (update.replay) {
-        picture.showDemo(update);
-        pane.show(
-          "",
-          paragraph(
-            tr(
-              `So far, so good: your servers elect a leader and commit entries. Now they get ${check.runs.toLocaleString("en")} runs with faults …`,
-            ),
-          ),
-        );
+      if (update.replay) picture.showDemo(update);
+      if (update.replay && this.#showsFailures) {
+        const runs = check.runs.toLocaleString("en");
+        const reason = tr(`Your servers elect a leader and commit entries. Now they get ${runs} runs with faults …`);
+        pane.show({ kind: "other", summary: [make("h3", {}, tr("So far, so good")), paragraph(reason, "reason")] });
       }
       if (update.runs) picture.pauseDemo();
       if (update.failure) this.#showFailure(update.failure);
-      if (update.failure || update.runs)
+      if (update.failure ? this.#showsFailures : update.runs)
         this.#progress.textContent = update.failure
           ? tr("Looking for a shorter run …")
           : tr(`${Number(update.runs)} of ${check.runs.toLocaleString("en")} runs`);
@@ -306,7 +324,7 @@ export class Workspace {
     const unsupported = unsupportedIn(run.file);
     const download = !unsupported && this.#task.dialect?.interpreter.progress();
     if (download) {
-      pane.show("", download.message);
+      fill(this.#note, download.message);
       fill(this.#progress, download.bar);
     }
     if (unsupported) sandbox.stop();
@@ -315,13 +333,14 @@ export class Workspace {
       ? { failure: unsupported }
       : await (suite?.run(onUpdate, onlyTest) ?? sandbox.runJob({ check }, onUpdate));
     if (run !== this.#latestRun || !lastUpdate) return;
-    if (lastUpdate.replay || !lastUpdate.failure) this.#replayButton.hidden = false;
+    fill(this.#note);
     if (!lastUpdate.failure) return onlyTest ? this.#passTest(onlyTest, lastUpdate) : this.#pass(run.text, lastUpdate);
     const { failure } = lastUpdate;
     const explanation = this.#showFailure(failure);
     // These have no replay, and the demo would be mistaken for one.
     if (["Storm", "Endless"].includes(failure.kind)) picture.clear();
-    picture.show(lastUpdate, failure.isInLog ? undefined : failure.at, false, failure);
+    if (this.#showsFailures) picture.show(lastUpdate, failure.isInLog ? undefined : failure.at, false, failure);
+    else picture.showBefore(lastUpdate, failure);
     const failsOnlyWithEarlierParts = await this.#passesAlone(failure, run);
     if (run !== this.#latestRun) return;
     if (failsOnlyWithEarlierParts)
@@ -358,16 +377,18 @@ export class Workspace {
     const [task, { store, pane }] = [this.#task, this.#context];
     const { text, file } = this.#latestRun ?? { text: this.#draft.text, file: this.#file() };
     const explanation = explain(failure, task, file);
+    // If the sandbox can't start, no attempt will help.
+    this.#showsFailures ||= Boolean(failure.isUnavailable);
+    if (!this.#showsFailures) return explanation;
     const isStart = isSameCode(text, task.start);
     const hasPassed = text === store.solved(this.#name) && !failure.isUnavailable && !this.#latestRun?.onlyTest;
-    const first = exerciseOf(this.#name) ? tr("Without your part:") : task.task;
     const testLabel = this.#checklist?.suite.failedTestLabel ?? "";
-    const intro = runLabel ?? (isStart ? first : hasPassed ? tr("This code has passed before, but today's check is stricter:") : testLabel);
-    pane.show(
-      "✕",
-      failureResult(explanation, intro, (line) => this.#editor.goTo(line)),
-      Number((failure.call ?? failure.lead?.call)?.server),
-    );
+    const context = runLabel ?? (hasPassed ? tr("This code has passed before, but today's check is stricter:") : testLabel);
+    const goTo = (/** @type {number} */ line) => {
+      this.#context.views.show("code");
+      this.#editor.goTo(line);
+    };
+    pane.show(failureResult(explanation, context, goTo), Number((failure.call ?? failure.lead?.call)?.server));
     const hasNote = KINDS_WITH_NOTE.includes(failure.kind);
     const note = hasNote ? plain(explanation.note ?? explanation.headline) : undefined;
     const pitfallLines = explanation.pitfallLine ? [explanation.pitfallLine] : [];
@@ -391,12 +412,10 @@ export class Workspace {
       store.save(name, { solved: text });
       onSolved();
     }
-    const next = isOwnCode && this.#next;
     const count = runs.toLocaleString("en");
     const survived = listedNameOf(name) === "all" ? tr(`My Raft survived ${count} runs`) : tr(`My store survived ${count} runs`);
     const success = {
       survived,
-      next,
       fileName,
       runs,
       counts,
@@ -405,7 +424,10 @@ export class Workspace {
       dialect,
       codeFor: isOwnCode && !student && codeFor,
     };
-    pane.show("✓", exercise ? passedResult(exercise, runs, remarks, next) : this.#task.successResult?.(success));
+    const result = exercise ? passedResult(exercise, runs, remarks) : this.#task.successResult?.(success);
+    // Code from a link solves nothing, so Next doesn't appear.
+    if (result) pane.show(isOwnCode ? result : { ...result, kind: "other" });
+    this.#showsFailures = true;
     this.#report("passed", exercise ? passedHeadline(runs) : survived, sentences(remarks));
     if (student) emit("complete", { code: await codeFor(student), right: 0, questions: 0, task: "solved" });
   }
@@ -416,7 +438,8 @@ export class Workspace {
     const headline = tr(`“${name}” passes`);
     this.#setRunning(false, "");
     this.#editor.mark([]);
-    pane.show("", [title("✓", headline, "safe"), paragraph(tr("The picture shows one of its runs. Choose Run to try all tests."))]);
+    const reason = tr("The picture shows one of its runs. Choose Run to try all tests.");
+    pane.show({ kind: "other", summary: [title("✓", headline, "safe"), paragraph(reason, "reason")] });
     picture.show(update, 0, true);
     fill(this.#announcement, make("span", {}, headline));
   }
@@ -424,31 +447,7 @@ export class Workspace {
   /** @param {string} result @param {string} message @param {string} [detail] */
   #report(result, message, detail) {
     // A screen reader announces a new element even if its text is the same as before.
-    fill(this.#announcement, make("span", {}, plain([message, detail].filter(Boolean).join(tr(". ")))));
+    if (this.#showsFailures) fill(this.#announcement, make("span", {}, plain([message, detail].filter(Boolean).join(tr(". ")))));
     this.#context.emit("result", { exercise: this.#name, result, message: plain(message), code: this.#latestRun?.text });
   }
 }
-
-/** @param {import("../types.js").Exercise} exercise */
-const quotationOf = ({ source, figure: { original, translation } }) =>
-  make("blockquote", {}, make("cite", {}, source), " ", translation ? [translation, make("small", { lang: "en" }, original)] : original);
-
-/** @param {import("../types.js").Exercise} exercise @param {boolean} hasSolution @param {string | null} lesson the URL of the lesson */
-const instructionsOf = (exercise, hasSolution, lesson) => [
-  make(
-    "p",
-    { className: "reason" },
-    richText(exercise.why),
-    " ",
-    lesson && make("a", { href: lesson, target: "_blank" }, tr("See the lesson")),
-  ),
-  paragraph(exercise.task),
-  quotationOf(exercise),
-  make(
-    "details",
-    {},
-    make("summary", {}, tr("Hint")),
-    paragraph(exercise.hint),
-    hasSolution && solutionOf(exercise, tr("Show our solution")),
-  ),
-];

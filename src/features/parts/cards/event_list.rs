@@ -165,9 +165,6 @@ fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     let lists_events = !has_episodes || cx.screen.filter.lists_events;
     html! {
         <div role="group" class="why" aria-label={translated("What happened, and why")}>
-            if has_episodes {
-                { choice_of_list(cx.screen.filter, on) }
-            }
             if lists_events {
                 { filters(&cx.view, on) }
             }
@@ -176,7 +173,14 @@ fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
                 <Sentences listed={view(cx, cx.view.extent)} {on} />
             } else {
                 { episodes::list(&cx.view, on) }
-                { back_to_present(&cx.view, why::Command::Return.into(), on) }
+            }
+            if has_episodes {
+                <div class="tool-foot">
+                    { choice_of_list(cx.screen.filter, on) }
+                    if !lists_events {
+                        { back_to_present(&cx.view, why::Command::Return.into(), on) }
+                    }
+                </div>
             }
         </div>
     }
@@ -184,12 +188,12 @@ fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
 
 /// The switch between the episodes and the events.
 fn choice_of_list(filter: Filter, on: &Callback<AnyCommand>) -> Html {
-    let onclick =
-        click(why::Command::Filter(Filter { lists_events: !filter.lists_events, span: None, ..filter }), on);
+    let other = Filter { lists_events: !filter.lists_events, span: None, ..filter };
     html! {
-        <button type="button" class="chip" data-control="list-events" aria-pressed={filter.lists_events.to_string()} {onclick}>
+        <label>
+            <input type="checkbox" data-control="list-events" checked={filter.lists_events} onchange={on.reform(move |_| why::Command::Filter(other).into())} />
             { translated("All events") }
-        </button>
+        </label>
     }
 }
 

@@ -26,10 +26,8 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         <div class="library catch">
             <p>
                 { translated("Each of these clusters has one bug. Write a test that passes on correct Raft and fails on the buggy cluster.") }
+                { language::gap() }<b role="status">{ tr!("{solved} of {} caught", Level::all().count()) }</b>
             </p>
-            { switch(CatchCommand::KeepSecret(!cx.state.is_secret), cx.state.is_secret, None,
-                translated("For experts: don’t tell me the bug").into(), on) }
-            <p role="status">{ tr!("{solved} of {} caught", Level::all().count()) }</p>
             <ol class="lessons">
                 for level in Level::all() {
                     <li key={level.flaw.name()}>
@@ -42,8 +40,11 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                     </li>
                 }
             </ol>
-            <p>{ translated("How many bugs can you catch with one test suite? You can also submit the suite as homework.") }</p>
-            { cx.view.button(CatchCommand::OpenAll, on) }
+            <div class="tool-foot">
+                { switch(CatchCommand::KeepSecret(!cx.state.is_secret), cx.state.is_secret, None,
+                    translated("For experts: don’t tell me the bug").into(), on) }
+                { cx.view.button(CatchCommand::OpenAll, on) }
+            </div>
         </div>
     }
 }

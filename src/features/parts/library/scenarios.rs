@@ -80,7 +80,7 @@ impl Feature for State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "scenario",
     shows: "scenario text, console, and Catch the bug",
-    control: crate::control::button("open-scenario", "Text and console", "Scenario text and console")
+    control: crate::control::button("open-scenario", "Scenario", "Scenario text and console")
         .help("Edit the text of the scenario, or type statements")
         .keys(&["O"]),
     pane: Pane::lazy(Follows::Actions, LazyFeature::Scenarios),

@@ -7,6 +7,7 @@ use experiment::{Comparison, Item, News};
 use player::BranchComparison;
 
 use crate::features::prelude::*;
+use crate::features::shared::context::Slot;
 
 pub use command::Command;
 
@@ -28,7 +29,7 @@ pub struct State;
 
 impl Feature for State {
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-        compared(cx, on)
+        html! { <div class="branches" tabindex="0" role="group" aria-label={translated("Branches")}>{ cx.slot(Slot::Branches, on) }{ compared(cx, on) }</div> }
     }
 }
 
@@ -75,7 +76,6 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
         return html! {
             <div class="uncompared">
                 <p>{ translated("If you go back in time and change something, the run splits into two branches. This panel shows where the branches differ.") }</p>
-                { cx.button(Command::CompareLast, on) }
             </div>
         };
     };
@@ -95,7 +95,7 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
                 <h2>{ tr!("Since the split at {} s", text::seconds(found.parted.at)) }</h2>
                 { button(Command::CompareNone, None, on) }
             </div>
-            <div class="compare-scroller" tabindex="0" role="group" aria-label={translated("Differences")}>
+            <div class="compare-scroller" role="group" aria-label={translated("Differences")}>
                 <p class="difference">{ difference(found, &names, [player.run.end().at, other.end().at]) }</p>
                 if !differ.is_empty() {
                     <table>

@@ -7,14 +7,15 @@ mod state;
 use player::decision::Decision;
 use raft::{Flaw, Rule};
 
+use crate::control::icon;
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::features::shared::context::Slot;
+use crate::features::shared::draw;
 use crate::features::shared::pane::answer_first;
 use crate::platform::scroll;
 use crate::ui::facts;
 
-use crate::features::shared::rules::{self, FigureBox, RuleLine, Visibility};
+use crate::features::shared::rules::{self, RuleLine, Visibility};
 pub use command::Command;
 
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
@@ -30,13 +31,39 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Events, LazyFeature::FigureTwo),
 };
 
-/// The Figure 2 panel. It has no state.
+/// What the visitor has chosen in the Figure 2 panel.
 #[derive(Default)]
-pub struct State;
+pub struct State {
+    /// The name of the section that stays open. Without one, the section whose rule has fired last is open.
+    section: Option<&'static str>,
+}
 
 impl Feature for State {
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-        figure_two(cx, on)
+        figure_two(cx, self.section, on)
+    }
+
+    fn begin_run(&mut self) {
+        self.section = None;
+    }
+}
+
+/// The rules under one heading of the figure.
+struct Section {
+    name: &'static str,
+    source: &'static str,
+    lines: Vec<LineView>,
+}
+
+impl Section {
+    /// When one of its lines has fired last.
+    fn fired(&self) -> Option<Fired> {
+        self.lines.iter().filter_map(|line| line.fired).max()
+    }
+
+    /// Whether it has the line that the visitor has gone back to.
+    fn has_chosen_line(&self) -> bool {
+        self.lines.iter().any(|line| line.is_chosen && line.fired.is_some_and(Fired::is_now))
     }
 }
 
@@ -51,18 +78,18 @@ struct LineView {
     numbers: Vec<String>,
     /// The flaws that break it.
     flaws: Vec<Flaw>,
-    /// Whether the Why panel lists only this line. Then a link leads there.
-    is_listed: bool,
+    /// Whether the visitor has chosen it. Then it has its quotation, and *What happened* lists only this rule.
+    is_chosen: bool,
 }
 
-/// When a line last fired.
-#[derive(Clone, Copy, PartialEq, Debug)]
+/// When a line last fired. Later ones are greater.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Fired {
+    Before(Time),
+    /// A moment ago, during playback.
+    Lately(Time),
     /// In the latest step, in this order.
     InStep(usize),
-    /// A moment ago, during playback.
-    Lately,
-    Before(Time),
 }
 
 impl Fired {
@@ -71,26 +98,37 @@ impl Fired {
     }
 }
 
-/// The Figure 2 panel. While paused, it scrolls to the lines that have just fired.
-fn figure_two(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+/// The Figure 2 panel: the sections, of which one is open, and the state of the server.
+fn figure_two(
+    cx: &ViewContext,
+    chosen: Option<&'static str>,
+    on: &Callback<crate::features::Command>,
+) -> Html {
     let figure = FigureView::new(cx);
-    let has_switches =
-        cx.availability(look::Command::Open(Tab::World)) == Availability::Enabled && !cx.player.has_guests();
     let step = (!cx.player.is_playing()).then(|| cx.player.world().events());
-    let parts =
-        |parts: &'static [FigureBox]| parts.iter().map(|part| figure.part(part, on)).collect::<Html>();
+    let sections = figure.sections();
+    let open = open_section(&sections, chosen);
     html! {
-        <Figure {step} server={figure.server} rule={cx.screen.filter.rule}>
-            if has_switches { <div class="variants">{ cx.slot(Slot::VariantsOfRaft, on) }</div> }
-            <div>{ figure.state(on) }{ parts(rules::LEFT) }</div>
-            <div>{ parts(rules::RIGHT) }</div>
-            <div>{ parts(rules::MORE) }</div>
-        </Figure>
+        <div role="group" class="figure-2" aria-label={translated("Figure 2")}>
+            <Rules {step} server={figure.server} rule={cx.screen.filter.rule}>
+                for section in &sections {
+                    { figure.section(section, section.name == open, on) }
+                }
+            </Rules>
+            { figure.state() }
+        </div>
     }
 }
 
+/// The name of the open section. Before any rule has fired, it is that of the followers, because every server starts as one.
+fn open_section(sections: &[Section], chosen: Option<&'static str>) -> &'static str {
+    let fired = sections.iter().filter(|section| section.fired().is_some());
+    let latest = || fired.max_by_key(|section| (section.has_chosen_line(), section.fired()));
+    chosen.or_else(|| Some(latest()?.name)).unwrap_or("Followers")
+}
+
 #[derive(PartialEq, Properties)]
-struct FigureProps {
+struct RulesProps {
     /// The latest step. None during playback, when lines must not move.
     step: Option<u64>,
     server: Option<ServerId>,
@@ -98,28 +136,27 @@ struct FigureProps {
     children: Html,
 }
 
+/// The list of sections. While paused, it scrolls to the lines that have just fired.
 #[component]
-fn Figure(FigureProps { step, server, rule, children }: &FigureProps) -> Html {
+fn Rules(RulesProps { step, server, rule, children }: &RulesProps) -> Html {
     let node = use_node_ref();
     use_effect_with((node.clone(), *step, *server, *rule), |(node, step, ..)| {
         if let (Some(panel), Some(_)) = (node.cast(), step) {
+            scroll::reveal(&panel, ".unfolded");
             scroll::reveal(&panel, ".lit");
             scroll::reveal(&panel, ".listed.lit");
         }
     });
-    html! {
-        <div ref={node} role="group" class={classes!("figure-2", step.map(|_| "still"))} aria-label={translated("Figure 2")} tabindex="0">
-            { children.clone() }
-        </div>
-    }
+    html! { <div ref={node} class="rule-sections">{ children.clone() }</div> }
 }
 
-/// The selected server, or the one of the chosen line, or the leader, or S1.
+/// The selected server, or the one of the chosen line, or the one that has just decided, or the leader, or S1.
 fn server(cx: &ViewContext) -> ServerId {
-    let world = cx.player.world();
+    let (player, world) = (cx.player, cx.player.world());
     let of_line = cx.screen.filter.server.filter(|_| cx.screen.filter.rule.is_some());
-    let chosen = cx.player.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
-    chosen.or(world.leader()).unwrap_or(ServerId::new(1))
+    let chosen = player.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
+    let decider = || Some(Decision::latest(&player.run).filter(|_| !player.is_playing())?.server);
+    chosen.or_else(decider).or(world.leader()).unwrap_or(ServerId::new(1))
 }
 
 /// The inputs for drawing the lines of the figure.
@@ -164,46 +201,66 @@ impl<'a> FigureView<'a> {
         })
     }
 
-    fn state(&self, on: &Callback<crate::features::Command>) -> Html {
+    fn state(&self) -> Html {
+        let host = self.server.and_then(|server| self.cx.player.world().host(server));
+        let changed = self.cx.player.changed();
         html! {
-            <section>
-                <h3>
-                    { translated("State") }
-                    if let Some(server) = self.server {
-                        <small>{ language::gap() }{ tr!("of {server}") }</small>
-                    }
-                </h3>
+            <section class="server-state" tabindex="0" aria-label={translated("State")}>
+                <h3>{ self.server.map_or_else(|| tr!("State"), |server| tr!("State of {server}")) }</h3>
                 if self.server.is_none() {
                     { answer_first() }
                 }
-                for (index, (name, values)) in self.values().iter().enumerate() {
+                for (name, values) in self.values() {
                     <h4>{ translated(name) }</h4>
-                    if index == 0 {
-                        <ol class="named">{ self.draw(&self.line(&rules::ON_DISK, String::new()), on) }</ol>
-                    }
-                    { facts(values) }
+                    { facts(&values) }
                 }
+                { host.and_then(|host| state::followers(host, changed.before(host.id()))) }
             </section>
         }
     }
 
-    /// A box, or nothing if none of its lines matters.
-    fn part(&self, part: &'static FigureBox, on: &Callback<crate::features::Command>) -> Html {
-        let groups = part.groups().map(|(heading, lines)| (heading, self.group(part.shown, lines)));
-        let groups: Vec<_> = groups.filter(|(_, lines)| !lines.is_empty()).collect();
-        if groups.is_empty() {
-            return Html::default();
+    /// The sections that have a line that matters in this run.
+    fn sections(&self) -> Vec<Section> {
+        let mut sections = Vec::new();
+        for part in [rules::LEFT, rules::RIGHT, rules::MORE].into_iter().flatten() {
+            for (heading, lines) in part.groups() {
+                let name = if heading.is_empty() { part.name } else { heading };
+                sections.push(Section { name, source: part.source, lines: self.group(part.shown, lines) });
+            }
         }
+        sections.push(Section {
+            name: translatable("On disk"),
+            source: "",
+            lines: vec![self.line(&rules::ON_DISK, String::new())],
+        });
+        sections.retain(|section| !section.lines.is_empty());
+        sections
+    }
+
+    fn section(&self, section: &Section, is_open: bool, on: &Callback<crate::features::Command>) -> Html {
+        let is_broken = section.lines.iter().any(|line| !line.flaws.is_empty());
+        let status = self.server.map(|server| match section.fired() {
+            None => tr!("not used yet"),
+            Some(Fired::Before(at)) => {
+                tr!("used {} ago", text::duration(self.cx.player.world().now().since(at)))
+            }
+            Some(Fired::Lately(_) | Fired::InStep(_)) => tr!("{server} uses it now"),
+        });
+        let has_names = section.lines.iter().any(|line| line.label.parse::<u8>().is_err());
         html! {
-            <section key={part.name}>
-                <h3>{ translated(part.name) }<small>{ " " }{ translated(part.when) }</small></h3>
-                for (heading, lines) in groups {
-                    if !heading.is_empty() {
-                        <h4>{ translated(heading) }</h4>
-                    }
-                    <ol class={(part.shown == Visibility::OneByOne).then_some("named")}>
-                        { for lines.iter().map(|line| self.draw(line, on)) }
-                    </ol>
+            <section key={section.name} class={is_open.then_some("unfolded")}>
+                <h3>
+                    <button type="button" aria-expanded={is_open.to_string()} onclick={click(Command::ChooseSection(section.name), on)}>
+                        <span>{ translated(section.name) }</span>{ " " }
+                        if is_broken { <b class="became">{ translated("has a bug") }</b>{ " " } }
+                        <small>{ status }</small>{ draw::icon(icon::FORWARD) }
+                    </button>
+                </h3>
+                if is_open && !section.source.is_empty() {
+                    <p class="note">{ translated(section.source) }</p>
+                }
+                if is_open {
+                    <ol class={has_names.then_some("named")}>{ for section.lines.iter().map(|line| self.draw(line, on)) }</ol>
                 }
             </section>
         }
@@ -241,13 +298,13 @@ impl<'a> FigureView<'a> {
             fired: index.map(|index| Fired::InStep(index + 1)).or_else(|| self.fired(rule?)),
             numbers: index.map_or_else(Vec::new, |index| self.now[index].1.clone()),
             flaws: self.flaws(rule).collect(),
-            is_listed: self.has_why && chosen.is_some() && chosen == self.server.zip(rule),
+            is_chosen: chosen.is_some() && chosen == self.server.zip(rule),
         }
     }
 
     fn fired(&self, rule: Rule) -> Option<Fired> {
         let at = self.cx.player.run.firings().last(self.server?, rule)?.moment.at;
-        Some(if self.since.is_some_and(|since| since <= at) { Fired::Lately } else { Fired::Before(at) })
+        Some(if self.since.is_some_and(|since| since <= at) { Fired::Lately(at) } else { Fired::Before(at) })
     }
 
     fn draw(&self, view: &LineView, on: &Callback<crate::features::Command>) -> Html {
@@ -255,7 +312,7 @@ impl<'a> FigureView<'a> {
         let class = classes!(
             is("lit", view.fired.is_some_and(Fired::is_now)),
             is("struck", !view.flaws.is_empty()),
-            is("listed", view.is_listed),
+            is("listed", view.is_chosen),
         );
         let words = if view.flaws.is_empty() {
             html! { translated(view.line.words) }
@@ -275,7 +332,7 @@ impl<'a> FigureView<'a> {
                     } else {
                         <span>{ words }</span>
                     }
-                    if language::tag() != "en" && !view.line.quotation.is_empty() {
+                    if (view.is_chosen || language::tag() != "en") && !view.line.quotation.is_empty() {
                         <p class="quotation" lang="en">{ view.line.quotation }</p>
                     }
                     for flaw in view.flaws.iter() {
@@ -288,14 +345,13 @@ impl<'a> FigureView<'a> {
                             }
                         </p>
                     }
-                    if view.is_listed {
+                    if view.is_chosen && self.has_why {
                         // The focus moves along, because this button goes away.
                         <button type="button" class="all" onclick={click(look::Command::OpenByKey(Tab::Why), on)}>
                             { translated("List every time") }
                         </button>
                     }
                 </div>
-                { view.fired.map(mark) }
             </li>
         }
     }
@@ -323,16 +379,8 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
 fn screen_reader_text(fired: Fired) -> String {
     match fired {
         Fired::InStep(number) => tr!("Number {number} in this step."),
-        Fired::Lately => tr!("Now."),
+        Fired::Lately(_) => tr!("Now."),
         Fired::Before(at) => tr!("Last fired at {} seconds.", text::seconds(at)),
-    }
-}
-
-fn mark(fired: Fired) -> Html {
-    match fired {
-        Fired::InStep(number) => html! { <i aria-hidden="true">{ number }</i> },
-        Fired::Lately => html! { <time aria-hidden="true">{ translated("now") }</time> },
-        Fired::Before(at) => html! { <time aria-hidden="true">{ text::seconds(at) }</time> },
     }
 }
 

@@ -1,5 +1,6 @@
 //! The space–time diagram: a lane for each server, with time from left to right.
 
+mod captions;
 mod command;
 mod diagram;
 mod drawing;

@@ -12,9 +12,12 @@ mod timing;
 
 use sim::SettingKind;
 
+use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::dial::{LinkSelection, WorldSetting};
+use crate::features::shared::draw;
 use crate::features::shared::typed::Typed;
+use crate::platform::scroll;
 
 pub use command::Command;
 
@@ -79,34 +82,32 @@ fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) ->
             ["load", translated("a request every"), translated("automatic requests")],
         ),
     ];
-    let sections = [
-        (translated("Timing"), axis::timing(cx, on)),
-        (translated("Single links"), network::network(cx, on)),
-        (translated("Disks, clocks and clients"), machines::machines(cx, on)),
-    ];
+    let setup = cx.player.world().setup();
+    let fine_tuning =
+        html! { <>{ axis::timing(cx, on) }{ network::network(cx, on) }{ machines::machines(cx, on) }</> };
     html! {
         <div role="group" class="world" aria-label={translated("World")} tabindex="0">
             { preset::presets(cx.player, on) }
             <section class="common">{ for common.map(|(setting, words)| slider::slider(cx, setting, words, on)) }</section>
-            for (title, section) in sections {
-                <details class="fold"><summary>{ title }</summary>{ section }</details>
-            }
+            <details class="fold">
+                { summary(translated("Raft's options"), Some(options::count(setup))) }
+                { options::options(&cx.view, on) }
+            </details>
             // The stamp of a modified Raft leads to its switch.
-            { variants_of_raft(&cx.view, cx.state.has_seen_flaws, on) }
+            <details class="fold" open={cx.state.has_seen_flaws}>
+                { summary(translated("Deliberate bugs"), cx.player.shows.flaws.then(|| setup.flaws().iter().count())) }
+                { flaws::flaws(&cx.view, on) }
+            </details>
+            <details class="fold">
+                { summary(translated("Timing, single links, disks, clocks and clients"), None) }
+                { fine_tuning }
+            </details>
         </div>
     }
 }
 
-/// Raft's options and its flaws, each in a fold.
-pub(crate) fn variants_of_raft(
-    cx: &ViewContext,
-    shows_flaws: bool,
-    on: &Callback<crate::features::Command>,
-) -> Html {
-    html! {
-        <>
-            <details class="fold"><summary>{ translated("Raft's options") }</summary>{ options::options(cx, on) }</details>
-            <details class="fold" open={shows_flaws}><summary>{ translated("Deliberate bugs") }</summary>{ flaws::flaws(cx, on) }</details>
-        </>
-    }
+/// The title of a section, with the number of its switches that are on.
+fn summary(title: &'static str, switched_on: Option<usize>) -> Html {
+    let status = switched_on.map(|count| if count == 0 { tr!("all off") } else { tr!("{count} on") });
+    html! { <summary onclick={|event| scroll::raise_unfolded(&event)}><span>{ title }</span>{ " " }<small>{ status }</small>{ draw::icon(icon::FORWARD) }</summary> }
 }

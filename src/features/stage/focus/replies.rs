@@ -63,12 +63,44 @@ pub(super) fn step_down(server: ServerId) -> Label {
     Label::at(server, Tone::Neutral, text::capitalize(&tr!("stepped down")))
 }
 
+/// What a learner's server has just done wrong. The picture stops before its reply has left, and labels nothing else.
+pub(super) fn mistake(inputs: StageInputs<'_>) -> Option<Vec<Label>> {
+    use sim::Mistake;
+    let (server, mistake) = inputs.player.mistaken_guest()?;
+    let said = |to, tone, words| Label::new(said_to(server, to, inputs.run.world()), tone, words);
+    let voted_for = |candidate: ServerId| Label::at(server, Tone::Neutral, tr!("Voted for {candidate}"));
+    Some(match mistake {
+        Mistake::GrantedVote {
+            candidate, because: Refusal::AlreadyVoted { candidate: first, .. }, ..
+        } => {
+            vec![said(candidate, Tone::Neutral, tr!("Yes")), voted_for(first)]
+        }
+        Mistake::GrantedVote { candidate, .. } => vec![said(candidate, Tone::Neutral, tr!("Yes"))],
+        Mistake::RefusedVote { candidate, .. } => vec![said(candidate, Tone::No, tr!("No"))],
+        Mistake::RefusedVoteAgain { candidate, .. } => {
+            vec![said(candidate, Tone::No, tr!("No")), voted_for(candidate)]
+        }
+        Mistake::KeptVote { candidate, .. } => vec![voted_for(candidate)],
+        Mistake::ChangedVote { old: candidate, .. } | Mistake::ForgotVote { candidate, .. } => {
+            vec![Label::at(server, Tone::No, tr!("Forgot its vote for {candidate}"))]
+        }
+        Mistake::RefusedEntries { leader, .. } => vec![said(leader, Tone::No, tr!("No"))],
+        Mistake::SkippedCheck { leader, .. } | Mistake::ObeyedStaleLeader { leader, .. } => {
+            vec![said(leader, Tone::Neutral, tr!("Yes"))]
+        }
+        Mistake::LedWithoutMajority { voters, needed, .. } => {
+            let others = voters.iter().filter(|voter| *voter != server);
+            let votes = others
+                .map(|voter| Label::new(said_to(voter, server, inputs.run.world()), Tone::Yes, tr!("Yes")));
+            let count = Label::at(server, Tone::No, tr!("{} of {needed} needed votes", voters.len()));
+            std::iter::once(count).chain(votes).collect()
+        }
+        _ => Vec::new(),
+    })
+}
+
 /// The message on which the server of a figure's step has decided.
 pub(super) fn deciding_message(inputs: StageInputs<'_>) -> Option<Label> {
-    // In Write Raft, the picture stops before the wrong vote has left.
-    if let Some((voter, sim::Mistake::GrantedVote { candidate, .. })) = inputs.player.mistaken_guest() {
-        return plain(voter, candidate, tr!("voted Yes"), inputs.run.world());
-    }
     let decider = inputs.decider()?;
     let (packet, message) = inputs.run.happened().iter().find_map(|event| match &event.kind {
         EventKind::Arrived { packet: packet @ Packet::Raft(message), .. } if message.to == decider => {

@@ -28,7 +28,10 @@ player::linked! {
 }
 
 pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
-    focus_on(inputs.player.named(), inputs)
+    match replies::mistake(inputs) {
+        Some(labels) => StageFocus { labels, ..StageFocus::default() },
+        None => focus_on(inputs.player.named(), inputs),
+    }
 }
 
 /// The focus of a step that names these things.

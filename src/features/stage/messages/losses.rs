@@ -36,6 +36,10 @@ struct Loss<'a> {
 }
 
 fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
+    // At a learner's mistake, red is for the mistake.
+    if inputs.player.mistaken_guest().is_some() {
+        return Vec::new();
+    }
     if inputs.traffic.is_some()
         || inputs.alone.is_some()
         || inputs.sight.is_some()

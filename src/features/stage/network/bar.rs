@@ -17,21 +17,33 @@ struct Bar {
     link: Option<[(ServerId, ServerId, bool); 2]>,
     /// The number of the visitor's requests that are queued.
     waiting: usize,
+    /// Other buttons for its row.
+    named: Option<Html>,
+    /// Whether it is only there while a tool or a link is chosen. Then it lies over other buttons, so that nothing moves.
+    is_passing: bool,
 }
 
-/// The toolbar. In a task it has only the tools that the task needs, and beside the buttons of free play those that they lack.
-pub(crate) fn toolbar(cx: &FeatureContext<State>, has_actions: bool, on: &Callback<Command>) -> Html {
+/// The toolbar. Unless it `offers_tools`, it has only the buttons of the tool in use, and the `named` ones. In a task it offers only
+/// the tools that the task needs.
+pub(crate) fn toolbar(
+    cx: &FeatureContext<State>,
+    offers_tools: bool,
+    named: Option<Html>,
+    on: &Callback<Command>,
+) -> Html {
     use stage::Command::{CancelTool, Choose, Cut, HealAll, Part, Send};
     let task = cx.view.controls_of_task();
-    let needs = |command: stage::Command| task.as_ref().is_none_or(|ids| ids.contains(&command.control().id));
+    let needs = |command: stage::Command| {
+        offers_tools && task.as_ref().is_none_or(|ids| ids.contains(&command.control().id))
+    };
     let (cuts, parts) = (needs(Cut), needs(Part));
     let tools = [
-        (Send, task.is_none() && !has_actions),
+        (Send, offers_tools && task.is_none()),
         (Cut, cuts),
         (Choose, parts),
         (Part, true),
         (CancelTool, true),
-        (HealAll, (cuts || parts || needs(HealAll)) && !has_actions),
+        (HealAll, cuts || parts || needs(HealAll)),
     ];
     let all = tools.into_iter().filter_map(|(command, is_wanted)| is_wanted.then_some(command));
     let world = cx.player.world();
@@ -44,8 +56,14 @@ pub(crate) fn toolbar(cx: &FeatureContext<State>, has_actions: bool, on: &Callba
         link: link.map(|(low, high)| {
             [(low, high), (high, low)].map(|(from, to)| (from, to, world.link(from, to).cut))
         }),
+        is_passing: !offers_tools && named.is_none(),
+        named,
     };
-    if bar.buttons.is_empty() { Html::default() } else { memo(draw, (bar, on.clone())) }
+    if bar.buttons.is_empty() && bar.link.is_none() && bar.named.is_none() {
+        Html::default()
+    } else {
+        memo(draw, (bar, on.clone()))
+    }
 }
 
 fn hint(tool: Tool) -> String {
@@ -61,9 +79,10 @@ fn hint(tool: Tool) -> String {
 
 fn draw((bar, on): &(Bar, Callback<Command>)) -> Html {
     html! {
-        <div class="tools">
+        <div class={classes!("tools", bar.is_passing.then_some("passing"))}>
             <div class="tool-row" role="group" aria-label={translated("Tools")}>
                 { for bar.buttons.iter().map(|(command, refusal)| button(command, *refusal, on)) }
+                { bar.named.clone() }
                 if bar.waiting != 0 {
                     <small title={translated("Each client sends one request at a time")}>{ tr!("{} queued", bar.waiting) }</small>
                 }

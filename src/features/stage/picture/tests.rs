@@ -214,7 +214,7 @@ fn queued_requests_are_counted_next_to_the_button() {
     for _ in 0..15 {
         update(&mut page, crate::features::clients::Command::Ask.into());
     }
-    let toolbar = stage::toolbar(&page.view_context().for_feature(), false, &Callback::noop());
+    let toolbar = stage::toolbar(&page.view_context().for_feature(), true, None, &Callback::noop());
     assert!(crate::features::tests::texts(toolbar).contains(&"14 queued".to_owned()));
 }
 

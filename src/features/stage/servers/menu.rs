@@ -21,6 +21,16 @@ pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Opt
     Some(format!("--x:{}px;--y:{}px", px(corner.x), px(corner.y)))
 }
 
+/// How far each server is from the left edge, in pixels, if the servers stand in a row.
+pub(crate) fn places_in_row(cx: &FeatureContext<State>) -> Option<Vec<(ServerId, i32)>> {
+    let (width, height) = cx.state.measured?;
+    let layout = Some(picture::layout(StageInputs::of(cx))).filter(|layout| layout.shape == Shape::Row)?;
+    let (view, width) = (layout.view, f64::from(width));
+    let scale = (width / view.size.x).min(f64::from(height) / view.size.y);
+    let left = |server| (layout.position(server).x - view.min().x - view.size.x / 2.0) * scale + width / 2.0;
+    Some(layout.servers.iter().map(|server| (server, left(server) as i32)).collect())
+}
+
 /// The first place outward that is within a picture of this size and covers no server, in pixels.
 fn place(mut layout: Layout, size: Vector, pixels: Vector, server: ServerId) -> Option<Rect> {
     // While the picture keeps the shape of the first one, the browser enlarges and centers it.

@@ -111,26 +111,34 @@ impl MarkCategory {
 }
 
 impl TimelineView {
-    /// The current timeline. Without the tools it has only this branch, and is short where nothing happens.
-    pub(crate) fn new(player: &Player, chances: &[Chance], has_tools: bool) -> TimelineView {
+    /// The timeline of the current branch. It is short where nothing happens.
+    pub(crate) fn new(player: &Player, chances: &[Chance]) -> TimelineView {
         let (run, from) = (&player.run, player.beginning().at);
-        let (shown, branches) = (run.branch().id(), run.history().branches());
-        let others = branches.iter().filter(|branch| has_tools && branch.id() != shown);
-        let order: Vec<&Branch> = std::iter::once(run.branch()).chain(others).collect();
-        let until = order.iter().map(|branch| branch.end().at).max().unwrap_or(from);
         let mut events: Vec<Time> = Vec::new();
-        if !has_tools {
-            for at in run.timeline().marks().map(|mark| mark.from.at).filter(|at| from <= *at) {
-                events.insert(events.partition_point(|other| *other <= at), at);
-            }
+        for at in run.timeline().marks().map(|mark| mark.from.at).filter(|at| from <= *at) {
+            events.insert(events.partition_point(|other| *other <= at), at);
         }
-        let scale = Scale::new(from, until, &events);
-        let rows: Vec<RowView> = (0..order.len()).map(|index| row(player, &order, index, scale)).collect();
-        let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
-        let named = rows[0].named();
         let spans =
             if player.hides_forecasts() || player.has_guests() { Vec::new() } else { spans::of(run, from) };
-        TimelineView { scale, chances, rows, spans, summary: summary(run.timeline()), named }
+        let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
+        TimelineView { spans, chances, ..TimelineView::of(player, &[run.branch()], &events) }
+    }
+
+    /// The timelines of all branches, on one even scale.
+    pub(crate) fn of_all_branches(player: &Player) -> TimelineView {
+        let shown = player.run.branch();
+        let others = player.run.history().branches().iter().filter(|branch| branch.id() != shown.id());
+        TimelineView::of(player, &std::iter::once(shown).chain(others).collect::<Vec<_>>(), &[])
+    }
+
+    /// The scale keeps its room around the `events`.
+    fn of(player: &Player, order: &[&Branch], events: &[Time]) -> TimelineView {
+        let from = player.beginning().at;
+        let until = order.iter().map(|branch| branch.end().at).max().unwrap_or(from);
+        let scale = Scale::new(from, until, events);
+        let rows: Vec<RowView> = (0..order.len()).map(|index| row(player, order, index, scale)).collect();
+        let (named, summary) = (rows[0].named(), summary(player.run.timeline()));
+        TimelineView { scale, chances: Vec::new(), rows, spans: Vec::new(), summary, named }
     }
 
     /// A description of a time on the current branch, including marks within this distance.

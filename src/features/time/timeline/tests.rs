@@ -44,7 +44,7 @@ fn at(ms: u64) -> Time {
 }
 
 fn timeline(page: &Page) -> TimelineView {
-    TimelineView::new(&page.player, &[], true)
+    TimelineView::of_all_branches(&page.player)
 }
 
 const QUERY: &str = "seed=7&speed=1&load=250";
@@ -184,7 +184,7 @@ fn each_election_is_a_span_that_is_named_if_there_is_room_and_stays_in_the_past(
     play(&mut page, 1_000);
     let new = page.player.world().leader().unwrap();
     page.player.go_to_moment(page.player.beginning());
-    let timeline = timeline(&page);
+    let timeline = TimelineView::new(&page.player, &[]);
     let arranged = |width| spans::arrange(&timeline.spans, timeline.scale, timeline.rows[0].end, width);
     let names = |width| {
         arranged(width)

@@ -19,7 +19,7 @@ commands! {
         /// Focus the input.
         GoTo = panel_button("console", ":", translatable("Focus the console")).keys(&[":"]);
         /// Run the line, or accept the suggestion that the visitor selected.
-        Enter = panel_button("carry-out", translatable("Run"), translatable("Run the statement"));
+        Enter = panel_button("carry-out", "", translatable("Run the statement")).icon(crate::control::icon::ENTER);
         /// Open the visitor's actions as a scenario text.
         WhatIDid = panel_button("what-i-did", translatable("My actions"), translatable("Show my actions"))
             .help("Turn your actions in this run into a scenario that replays them");
@@ -54,6 +54,7 @@ impl CommandHandler<State> for Command {
     fn run(self, State { line }: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::GoTo => {
+                screen.scenario_tab = ScenarioTab::Text;
                 screen.open_tab(Tab::Scenario);
                 line.put_line_caret(screen);
             }

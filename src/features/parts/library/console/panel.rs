@@ -29,15 +29,13 @@ pub(crate) fn console(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                     { field(line, on) }
                 </label>
                 { cx.view.button(console::Command::Enter, on) }
-                { button(console::Command::WhatIDid, None, on) }
-                { button(console::Command::SaveWhatIDid, None, on) }
             </form>
             <div class="offered">
                 <Words words={Rc::from(line.words())} chosen={line.chosen()} {on} />
                 <p class="hint" id={HINT}>{ hint(line) }</p>
             </div>
             <div class="answers" role="log" aria-label={translated("Results")} tabindex="0">
-                // The newest comes first, because it is right below the input.
+                // The newest comes first, and the style sheet puts it next to the input.
                 for answer in line.answers().rev() {
                     { draw_result(answer) }
                 }
@@ -57,7 +55,7 @@ fn field(line: &Prompt, on: &Callback<Command>) -> Html {
     let onblur = (!line.words().is_empty()).then(|| on.reform(|_| console::Command::CloseWords.into()));
     html! {
         <input data-field="statement" value={line.text().to_owned()} maxlength="2000" autocomplete="off"
-            autocapitalize="off" spellcheck="false" placeholder="crash leader" enterkeyhint="go"
+            autocapitalize="off" spellcheck="false" placeholder={translated("Type one statement, such as heal")} enterkeyhint="go"
             role="combobox" aria-autocomplete="list" aria-controls={WORDS}
             aria-expanded={(!line.words().is_empty()).to_string()}
             aria-activedescendant={line.chosen().map(word_id)} aria-describedby={HINT}

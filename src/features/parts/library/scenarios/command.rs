@@ -12,7 +12,7 @@ commands! {
         /// Open the panel with this tab.
         Show(ScenarioTab) => TABS;
         /// Run the text from the beginning.
-        Run = button("run-text", "Run", "Run the text").help("Run this text from the beginning");
+        Run = button("run-text", "Run from the top", "Run the text").help("Run this text from the beginning");
         /// Copy the text to the clipboard.
         Copy = button("copy-text", "Copy", "Copy the text");
         /// Undo all changes to the text.

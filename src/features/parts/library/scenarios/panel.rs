@@ -2,9 +2,10 @@
 
 use super::{State, text};
 use crate::features::prelude::*;
-use crate::features::scenarios;
 use crate::features::shared::context::Slot;
+use crate::features::shared::draw::overflow_menu;
 use crate::features::shared::pane::homework_first;
+use crate::features::{console, scenarios};
 
 /// The Scenario panel.
 pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -17,12 +18,35 @@ pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
                     { button(scenarios::Command::BringBack, None, on) }
                 </p>
             }
-            { match chosen {
-                ScenarioTab::Text if cx.player.has_open_homework() => homework_first(),
-                ScenarioTab::Text => html! { <div key="text">{ text::text(cx, on) }</div> },
-                ScenarioTab::Catch => html! { <div key="catch">{ cx.view.slot(Slot::Catch, on) }</div> },
-            } }
-            { cx.view.slot(Slot::Console, on) }
+            if chosen == ScenarioTab::Catch {
+                <div key="catch" class="scenario-page">{ cx.view.slot(Slot::Catch, on) }</div>
+            } else {
+                <div key="text" class="scenario-page">
+                    { if cx.player.has_open_homework() { homework_first() } else { text::text(cx, on) } }
+                </div>
+                { cx.view.slot(Slot::Console, on) }
+                { actions(cx, on) }
+            }
+        </div>
+    }
+}
+
+/// The buttons beside the console.
+fn actions(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let has_text = !cx.player.has_open_homework();
+    let item = |command: Command, label| cx.view.menu_item(command, label, on);
+    let items = [
+        item(console::Command::WhatIDid.into(), translatable("Turn my actions into text")),
+        item(console::Command::SaveWhatIDid.into(), translatable("Save my actions as a file")),
+        item(scenarios::Command::Copy.into(), translatable("Copy the text")).filter(|_| has_text),
+        item(scenarios::Command::Revert.into(), translatable("Revert the text")).filter(|_| has_text),
+    ];
+    html! {
+        <div class="scenario-acts" role="group" aria-label={translated("Text")}>
+            if has_text {
+                { cx.view.button(scenarios::Command::Run, on) }
+            }
+            { overflow_menu(items) }
         </div>
     }
 }

@@ -17,27 +17,25 @@ fn errors(cx: &FeatureContext<State>) -> Vec<TextError> {
 
 /// The editor.
 pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use scenarios::Command::{Copy, Revert, Run, ToError, ToLine};
+    use scenarios::Command::{ToError, ToLine};
     let (is_edited, mut errors) = (cx.state.edited.is_some(), errors(cx));
     let first_warning = errors.len();
     let under_way = cx.player.current_line_number().filter(|_| !is_edited);
-    let status = match under_way {
-        _ if is_edited && errors.is_empty() => translated("Changed. Run it to see the result"),
-        _ if is_edited => translated("Changed, with errors"),
-        Some(_) => translated("▸ current line"),
-        None => "",
-    };
+    let status = is_edited.then(|| {
+        translated(if errors.is_empty() {
+            "Changed. Run it to see the result"
+        } else {
+            "Changed, with errors"
+        })
+    });
     errors.extend(
         cx.state.warnings.iter().map(|warning| (warning.line, 0, tr!("warning: {}", warning.message))),
     );
     html! {
         <div class="text">
-            <div class="text-acts" role="group" aria-label={translated("Text")}>
-                { cx.view.buttons([Run, Copy, Revert], on) }
-                <span>{ status }</span>
-            </div>
             <Editor label={translated("Scenario text")} text={cx.state.text(cx.player)} {under_way} errors={errors.clone()}
                 on_input={on.reform(|text| super::Command::Type(text).into())} />
+            <p class="text-status">{ status }</p>
             // They are not updated with every key.
             <p class="unseen" role="status">{ &cx.state.announcement }</p>
             if !errors.is_empty() {

@@ -136,7 +136,7 @@ pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                     }
                     <li class="times" aria-hidden="true">
                         for (column, moment) in chart.moments.iter().enumerate().step_by(LABEL_SPACING) {
-                            <i ~style={style(format!("grid-column: {}", column + 2))}>{ text::seconds(moment.at) }</i>
+                            <i ~style={style(format!("grid-column: {}", column + 2))}>{ text::seconds(moment.at) }{ " s" }</i>
                         }
                         if cx.state.until.is_none() {
                             <b ~style={style(format!("grid-column: {}", columns + 2))}>{ translated("now") }</b>

@@ -15,8 +15,8 @@ use crate::features::{clients, cluster, server};
 pub(super) fn clients(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="clients" aria-label={translated("Clients")} tabindex="0">
-            { verdict::verdict(cx, on) }
             { ask(cx, on) }
+            { verdict::verdict(cx, on) }
             { table(cx.player.world().clients(), on) }
             if !cx.state.shown_operations(cx.player).is_empty() {
                 <div class="acts">

@@ -43,12 +43,7 @@ impl CommandHandler<State> for Command {
                     player.run.history().branches().iter().map(sim::Branch::id).rfind(|id| *id != shown);
                 last.into_iter().for_each(|other| screen.then(Command::Compare(other)));
             }
-            Command::CompareLast | Command::CompareNone => {
-                player.compare_with(None);
-                if screen.tab == Tab::Compare {
-                    screen.enter_tab(screen.panels.first_tab());
-                }
-            }
+            Command::CompareLast | Command::CompareNone => player.compare_with(None),
         }
     }
 }

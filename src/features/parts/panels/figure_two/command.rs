@@ -11,23 +11,31 @@ commands! {
     "look", "View" {
         /// Go to the moment when a server last followed a rule, and list only such events.
         ChooseRule(ServerId, Rule) = NAVIGATION;
+        /// Keep the section with this name open. If it already is, follow the rules that fire again.
+        ChooseSection(&'static str);
     }
 }
 
 impl CommandHandler<State> for Command {
-    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        let Command::ChooseRule(server, rule) = self;
-        if let Some(&Firing { moment, number, .. }) = player.run.firings().last(server, rule) {
-            screen.filter = Filter {
-                lists_events: true,
-                span: None,
-                server: Some(server),
-                rule: Some(rule),
-                topic: None,
-                ..screen.filter
-            };
-            player.explain(moment, Some(number));
-            player.go_to_event(moment);
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::ChooseRule(server, rule) => choose_rule(server, rule, player, screen),
+            Command::ChooseSection(name) => state.section = (state.section != Some(name)).then_some(name),
         }
+    }
+}
+
+fn choose_rule(server: ServerId, rule: Rule, player: &mut Player, screen: &mut Screen) {
+    if let Some(&Firing { moment, number, .. }) = player.run.firings().last(server, rule) {
+        screen.filter = Filter {
+            lists_events: true,
+            span: None,
+            server: Some(server),
+            rule: Some(rule),
+            topic: None,
+            ..screen.filter
+        };
+        player.explain(moment, Some(number));
+        player.go_to_event(moment);
     }
 }

@@ -1,68 +1,68 @@
 //! The *State* box of Figure 2, with the values of a server.
 
 use player::variables::{Change, Value, Variable};
-use raft::LogIndex;
 
 use crate::features::prelude::*;
 use crate::ui::CardFact;
 
 /// The parts of the state, with their names.
-pub(super) type Groups = [(&'static str, Vec<CardFact>); 3];
+pub(super) type Groups = [(&'static str, Vec<CardFact>); 2];
 
 /// The value of a variable that the server does not have now.
 const NONE: &str = "–";
 
 /// The state of a server. What the latest step has changed is shown as *3 → 4*.
 pub(super) fn groups(host: &Host, before: Option<&Host>) -> Groups {
-    let change = |variable| Change::of(variable, before?, host);
-    let single = |name, variable: Variable| match change(variable) {
-        Some(change) => CardFact { name, value: change.words(), changed: true },
-        None => CardFact::new(name, variable.of(host).map_or(NONE.to_owned(), Value::words)),
+    let fact = |name, variable| {
+        let (value, changed) = value(variable, host, before);
+        CardFact { name, value, changed }
     };
-    let for_followers = |name, variable: fn(ServerId) -> Variable| {
-        let members = host.membership().all();
-        let words = |server| Some(format!("{server}\u{a0}{}", variable(server).of(host)?.words()));
-        let each: Vec<String> = members.iter().filter_map(words).collect();
-        let value = if each.is_empty() { NONE.to_owned() } else { each.join("  ") };
-        CardFact { name, value, changed: members.iter().any(|server| change(variable(server)).is_some()) }
-    };
-    let log = CardFact { name: "log[ ]", value: log(host), changed: change(Variable::Log).is_some() };
     [
         (
             translatable("On disk"),
-            vec![single("currentTerm", Variable::CurrentTerm), single("votedFor", Variable::VotedFor), log],
+            vec![fact("currentTerm", Variable::CurrentTerm), fact("votedFor", Variable::VotedFor)],
         ),
         (
             translatable("In memory"),
-            vec![single("commitIndex", Variable::CommitIndex), single("lastApplied", Variable::LastApplied)],
-        ),
-        (
-            translatable("Leaders only"),
-            vec![
-                for_followers("nextIndex[ ]", Variable::NextIndex),
-                for_followers("matchIndex[ ]", Variable::MatchIndex),
-            ],
+            vec![fact("commitIndex", Variable::CommitIndex), fact("lastApplied", Variable::LastApplied)],
         ),
     ]
+}
+
+/// The value of a variable in words, and whether the latest step has changed it.
+fn value(variable: Variable, host: &Host, before: Option<&Host>) -> (String, bool) {
+    match before.and_then(|before| Change::of(variable, before, host)) {
+        Some(change) => (change.words(), true),
+        None => (variable.of(host).map_or(NONE.to_owned(), Value::words), false),
+    }
+}
+
+/// The table of what a leader knows about each follower.
+pub(super) fn followers(host: &Host, before: Option<&Host>) -> Option<Html> {
+    let cell = |variable| {
+        let (value, changed) = value(variable, host, before);
+        html! { <td class={changed.then_some("changed")}><span>{ value }</span></td> }
+    };
+    let is_follower = |server: &ServerId| Variable::NextIndex(*server).of(host).is_some();
+    let followers: Vec<ServerId> = host.membership().all().iter().filter(is_follower).collect();
+    (!followers.is_empty()).then(|| {
+        html! {
+            <table>
+                <thead>
+                    <tr><th scope="col"><span class="unseen">{ translated("Server") }</span></th><th scope="col">{ "nextIndex" }</th><th scope="col">{ "matchIndex" }</th></tr>
+                </thead>
+                <tbody>
+                    for server in followers {
+                        <tr><th scope="row">{ server.to_string() }</th>{ cell(Variable::NextIndex(server)) }{ cell(Variable::MatchIndex(server)) }</tr>
+                    }
+                </tbody>
+            </table>
+        }
+    })
 }
 
 /// The names of a server's variables, with empty values.
 pub(super) fn without_values(host: &Host) -> Groups {
     groups(host, None)
         .map(|(name, facts)| (name, facts.iter().map(|fact| CardFact::new(fact.name, "")).collect()))
-}
-
-/// The terms of the last entries: *1 1 2 3 3*. If there are more entries, also their number: *… 3 3 3 (24)*.
-fn log(host: &Host) -> String {
-    /// The maximum number of terms that fit.
-    const MAX_TERMS: usize = 6;
-    let log = host.log();
-    if log.last_index() == LogIndex::ZERO {
-        return tr!("empty");
-    }
-    let mut terms: Vec<String> =
-        log.iter().rev().take(MAX_TERMS).map(|entry| entry.term.to_string()).collect();
-    terms.reverse();
-    let (all, terms) = (log.last_index().0, terms.join(" "));
-    if all <= MAX_TERMS as u64 && !terms.is_empty() { terms } else { format!("… {terms} ({all})") }
 }

@@ -14,12 +14,11 @@ fn page() -> Page {
 }
 
 fn lines(page: &Page) -> Vec<LineView> {
-    let cx = page.view_context();
-    let figure = FigureView::new(&cx);
-    let parts = [rules::LEFT, rules::RIGHT, rules::MORE].into_iter().flatten();
-    let groups = parts.flat_map(|part| part.groups().map(|(_, lines)| (part.shown, lines)));
-    let lines = groups.flat_map(|(shown, lines)| figure.group(shown, lines));
-    [figure.line(&rules::ON_DISK, String::new())].into_iter().chain(lines).collect()
+    FigureView::new(&page.view_context()).sections().into_iter().flat_map(|section| section.lines).collect()
+}
+
+fn open(page: &Page) -> &'static str {
+    open_section(&FigureView::new(&page.view_context()).sections(), page.state::<State>().section)
 }
 
 fn line(page: &Page, rule: Rule) -> Option<LineView> {
@@ -53,7 +52,7 @@ fn highlight(page: &Page) -> Vec<(Rule, Fired)> {
     let mut highlight: Vec<_> = highlight.filter_map(|line| line.line.rule.zip(line.fired)).collect();
     highlight.sort_by_key(|(_, fired)| match fired {
         Fired::InStep(number) => *number,
-        Fired::Lately | Fired::Before(_) => 0,
+        Fired::Lately(_) | Fired::Before(_) => 0,
     });
     highlight
 }
@@ -85,6 +84,20 @@ fn lines_light_up_in_order_and_show_the_numbers_that_were_compared() {
 }
 
 #[test]
+fn the_section_of_the_latest_rule_is_open_until_the_visitor_chooses_another() {
+    let mut page = page();
+    assert_eq!(open(&page), "Followers");
+    update(&mut page, Command::Time(time::Command::NextEvent));
+    assert_eq!(open(&page), "Candidates", "the first event is a timeout, whichever server has it");
+    vote(&mut page);
+    assert_eq!(open(&page), "RequestVote");
+    update(&mut page, super::Command::ChooseSection("Leaders").into());
+    assert_eq!(open(&page), "Leaders");
+    update(&mut page, super::Command::ChooseSection("Leaders").into());
+    assert_eq!(open(&page), "RequestVote");
+}
+
+#[test]
 fn an_election_follows_two_rules() {
     let mut page = page();
     update(&mut page, Command::Time(time::Command::NextEvent));
@@ -109,7 +122,7 @@ fn a_line_goes_back_to_where_it_last_fired_and_filters_the_reasons() {
     update(&mut page, super::Command::ChooseRule(voter, Rule::RequestVote2).into());
     assert_eq!((page.player.run.moment(), fired(&page)), (then, Some(Fired::InStep(2))));
     assert_eq!(value(&page, "currentTerm"), ("0 → 1".to_owned(), true), "with what it changed");
-    assert!(line(&page, Rule::RequestVote2).unwrap().is_listed);
+    assert!(line(&page, Rule::RequestVote2).unwrap().is_chosen);
     let items = page
         .player
         .run
@@ -142,7 +155,7 @@ fn during_playback_lines_stay_lit_for_a_moment_and_nothing_moves() {
     while page.player.world().leader().is_none() {
         update(&mut page, Command::Time(time::Command::Pass(16_667)));
     }
-    assert!(highlight(&page).contains(&(Rule::Candidates2, Fired::Lately)));
+    assert!(matches!(line(&page, Rule::Candidates2).unwrap().fired, Some(Fired::Lately(_))));
     assert!(lines(&page).iter().all(|line| line.numbers.is_empty()));
 }
 

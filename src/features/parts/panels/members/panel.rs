@@ -17,11 +17,23 @@ pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     html! {
         <div role="group" class="cluster" aria-label={translated("Members and timers")} tabindex="0">
             <h2>{ tr!("Leader: {}. Members: {members}", translated(&leader)) }</h2>
-            <ul class="members">
-                for server in world.hosts().iter().map(Host::id).chain(newcomers(cx)) {
-                    { member(cx, server, on) }
-                }
-            </ul>
+            <table class="members">
+                <thead>
+                    <tr>
+                        <th scope="col">{ translated("Server") }</th>
+                        <th scope="col">{ translated("Role") }</th>
+                        <th scope="col">{ translated("Configuration") }</th>
+                        <th scope="col"><span class="unseen">{ translated("Change") }</span></th>
+                        <th scope="col">{ translated("New voter") }</th>
+                    </tr>
+                </thead>
+                <tbody>
+                    // Adding a server is the main thing to do here, so those rows come first.
+                    for server in newcomers(cx).chain(world.hosts().iter().map(Host::id)) {
+                        { member(cx, server, on) }
+                    }
+                </tbody>
+            </table>
             <div class="acts">
                 { cx.view.button(members::Command::ReplaceVoters, on) }
                 <span>{ tr!("with {chosen}, through a joint configuration") }</span>
@@ -82,14 +94,16 @@ fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) 
     let id = choose.control().id;
     let onchange = on.reform(move |_| choose.clone().into());
     html! {
-        <li data-member={server.number().to_string()} key={server.number()}>
-            <input type="checkbox" data-control={id} checked={cx.state.chosen_voters(cx.player).contains(server)}
-                aria-label={tr!("{server} is a new voter")} {onchange} />
-            <b>{ server.to_string() }</b>
-            <span>{ role }</span>
-            <span class="uses">{ host.map(uses) }</span>
-            <div class="acts">{ cx.view.buttons(controls, on) }</div>
-        </li>
+        <tr data-member={server.number().to_string()} key={server.number()}>
+            <th scope="row">{ server.to_string() }</th>
+            <td>{ role }</td>
+            <td class="uses">{ host.map(uses) }</td>
+            <td><div class="acts">{ cx.view.buttons(controls, on) }</div></td>
+            <td>
+                <label><input type="checkbox" data-control={id} checked={cx.state.chosen_voters(cx.player).contains(server)}
+                    aria-label={tr!("{server} is a new voter")} {onchange} /></label>
+            </td>
+        </tr>
     }
 }
 

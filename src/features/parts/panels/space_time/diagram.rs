@@ -137,7 +137,7 @@ pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
                     <g class="strip-cursor">
                         <line x1={px(x)} x2={px(x)} y1="14" y2={height} />
                         <rect x={px(label - 29.0)} y="0" width="58" height="16" rx="4" />
-                        <text x={px(label)} y="12">{ text::seconds(now) }</text>
+                        <text x={px(label)} y="12">{ text::seconds(now) }{ " s" }</text>
                     </g>
                 }
             </svg>

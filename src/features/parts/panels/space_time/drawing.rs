@@ -2,12 +2,14 @@
 //! many messages there are.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMarkKind, Stretch, What};
+use player::account::words::of_action;
 use raft::Term;
-use sim::Status;
+use sim::{Action, ClusterAction, Status};
 
 use super::State;
+use super::captions::{Caption, captions};
 use super::state::Layout;
-use super::words::{change, note};
+use super::words::{action_of, change, note};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::text::thousandths as px;
@@ -80,7 +82,7 @@ const HEAD: Option<(f64, f64)> = Some((7.0, 3.2));
 /// Symbols that are closer than this would overlap.
 const SYMBOL_WIDTH: f64 = 25.0;
 /// Labels of actions that are closer than this would overlap.
-const LABEL_WIDTH: f64 = 96.0;
+const LABEL_WIDTH: f64 = 160.0;
 
 /// The current drawing.
 pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
@@ -91,7 +93,9 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let grid: String = times.iter().map(|(x, _)| format!("M{} 22V{height}", px(*x))).collect();
     let arrows = arrows(cx, diagram);
     let bars = bars(layout, diagram, from, until);
-    let (lane_marks, symbols) = marks(layout, diagram, &bars, from, until);
+    let (lane_marks, symbols) = marks(layout, diagram, &cx.player.run, &bars, from, until);
+    let messages: Vec<&Passage> = cx.state.messages_between(from, until).collect();
+    let captions = captions(&messages, layout, diagram, from);
     // On the page, names and cursor are separate elements. A saved picture includes them here.
     let cursor = (!cx.player.is_playing()).then(|| px(layout.x(cx.player.world().now(), from)));
     let picture = html! {
@@ -119,6 +123,9 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
                 </g>
             }
             { for symbols.iter().map(|symbol| draw_symbol(layout, symbol)) }
+            for Caption { center, words, class, .. } in captions {
+                <text class={classes!("arrow-caption", class)} x={px(center.x)} y={px(center.y + 4.0)}>{ words }</text>
+            }
             { chain(cx.player, layout, diagram, from) }
             if let Some(x) = cursor {
                 <path class="cursor-line" d={format!("M{x} 16V{height}")} />
@@ -161,6 +168,7 @@ fn arrows(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Arrows {
 fn marks(
     layout: Layout,
     diagram: &SpaceTime,
+    run: &Experiment,
     bars: &[LaneBar],
     from: Time,
     until: Time,
@@ -176,8 +184,10 @@ fn marks(
             Election(server, term) => symbol(server, "election", term.to_string(), term),
             Leads(server, term) => symbol(server, "leads", format!("★{term}"), term),
             Commit(server, index) => symbol(server, "commit", format!("✓{index}"), &Term::ZERO),
-            Deed { words, by_scenario: true } => add_mark(&mut lane_marks, x, words, "line"),
-            Deed { words, by_scenario: false } => add_mark(&mut lane_marks, x, words, "deed"),
+            Deed { by_scenario, .. } => {
+                let words = action_of(mark, run).map(label_of).unwrap_or_default();
+                add_mark(&mut lane_marks, x, &words, if *by_scenario { "line" } else { "deed" });
+            }
             Violation(property) => add_mark(&mut lane_marks, x, translated(property.name()), "violation"),
         }
     }
@@ -185,9 +195,16 @@ fn marks(
     (lane_marks, without_overlaps(symbols))
 }
 
+fn label_of(action: &Action) -> String {
+    match action {
+        Action::Cluster(ClusterAction::Request { operation, .. }) => text::operation(*operation),
+        action => of_action(action, false),
+    }
+}
+
 /// Adds a line for an action. Its label is left out if it would overlap another one; the list has it.
 fn add_mark(lane_marks: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static str) {
-    const MAX_LABEL_CHARS: usize = 22;
+    const MAX_LABEL_CHARS: usize = 26;
     let last = lane_marks.iter().rfind(|lane_mark| !lane_mark.words.is_empty());
     let has_room = last.is_none_or(|last| LABEL_WIDTH <= x - last.x);
     let words = match language::width(words) {
@@ -317,14 +334,14 @@ fn draw_symbol(layout: Layout, Symbol { x, lane, class, words, term }: &Symbol) 
 
 /// Round times that are far enough apart for their labels.
 fn times(layout: Layout, from: Time, until: Time) -> Vec<(f64, String)> {
-    const MIN_SPACING: f64 = 62.0;
+    const MIN_SPACING: f64 = 70.0;
     let spacing_us = layout.time(Time::ZERO, MIN_SPACING).as_micros();
     let mut steps = (3..).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
     let step = steps.find(|step| spacing_us <= *step).unwrap_or(spacing_us);
     let first = from.as_micros().div_ceil(step);
     let last = until.as_micros() / step;
     let at = |number: u64| Time::from_micros(number * step);
-    (first..=last).map(|number| (layout.x(at(number), from), text::seconds(at(number)))).collect()
+    (first..=last).map(|number| (layout.x(at(number), from), text::seconds(at(number)) + " s")).collect()
 }
 
 /// The arrows of the causes and effects, with the numbers of the list below the diagram.
@@ -438,11 +455,10 @@ mod tests {
         let (layout, (from, until)) =
             (page.state::<State>().layout(page.player.world()), page.state::<State>().drawing());
         let bars = bars(layout, diagram, from, until);
-        let (lane_marks, symbols) = marks(layout, diagram, &bars, from, until);
+        let (lane_marks, symbols) = marks(layout, diagram, &page.player.run, &bars, from, until);
         assert!(
-            lane_marks
-                .iter()
-                .any(|lane_mark| lane_mark.words == format!("crash {other}") && lane_mark.class == "deed")
+            lane_marks.iter().any(|lane_mark| lane_mark.words.starts_with(&format!("{other} crashes"))
+                && lane_mark.class == "deed")
         );
         let lane = usize::from(other.number()) - 1;
         assert!(bars.iter().any(|bar| bar.lane == lane && bar.stretch.status == Status::Crashed));

@@ -6,6 +6,7 @@ use super::{State, words};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::context::Slot;
+use crate::features::shared::draw::overflow_menu;
 use crate::features::shared::pane::Backdrop;
 use crate::features::{look, space_time};
 use crate::ui::{Drawn, style};
@@ -13,7 +14,7 @@ use crate::ui::{Drawn, style};
 /// The panel, except what moves with the cursor.
 pub(crate) struct SpaceTimeView {
     drawing: Option<Rc<Plot>>,
-    heading: Drawn,
+    controls: Drawn,
     names: Drawn,
     beneath: Drawn,
 }
@@ -22,27 +23,33 @@ pub(crate) struct SpaceTimeView {
 pub(crate) fn view(cx: &FeatureContext<State>, on: &Callback<Command>) -> SpaceTimeView {
     SpaceTimeView {
         drawing: cx.state.diagram().map(|diagram| Rc::new(drawing(cx, diagram))),
-        heading: Drawn::new(heading(cx, on)),
+        controls: Drawn::new(controls(cx, on)),
         names: Drawn::new(names(cx, on)),
         beneath: Drawn::new(beneath(cx, on)),
     }
 }
 
-fn heading(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use space_time::Command::{Earlier, Heartbeats, Later, ToCursor, ZoomIn, ZoomOut};
+/// The row below the diagram.
+fn controls(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    use space_time::Command::{Earlier, Heartbeats, Later, Save, ToCursor, ZoomIn, ZoomOut};
     let description = Heartbeats.control();
     let onchange = on.reform(|_: Event| Heartbeats.into());
+    let item = |command: space_time::Command| {
+        let name = command.control().name;
+        cx.view.menu_item(command.into(), name, on)
+    };
     html! {
-        <div class="heading filters">
+        <div class="tool-foot">
             <label>
                 <input type="checkbox" data-control={description.id} title={translated(description.about())}
                     checked={!cx.state.hides_routine} {onchange} />
                 { translated(description.label) }
             </label>
             <div class="strip-acts">
-                { cx.view.visible_buttons([ToCursor, Earlier, Later, ZoomOut], on) }
+                { cx.view.visible_buttons([ZoomOut], on) }
                 <b>{ text::millis(cx.state.span()) }</b>
                 { cx.view.visible_buttons([ZoomIn], on) }
+                { overflow_menu([Earlier, Later, ToCursor, Save].map(item)) }
             </div>
         </div>
     }
@@ -105,18 +112,13 @@ impl Backdrop for SpaceTimeView {
         let note = self.drawing.as_ref().map_or("", |drawing| &drawing.note);
         html! {
             <div key="space-time" role="group" class="space-time" aria-label={translated("Space–time diagram")}>
-                { self.heading.show("heading") }
                 <div class="strip" ~style={style(format!("min-height:{}px", layout.min_height() as i64))}>
                     { self.names.show("names") }
                     <Diagram drawing={self.drawing.clone()} {from} {layout} words={&words} overlay={overlay(&cx)} {on} />
                 </div>
-                <div class="strip-foot">
-                    <p class="strip-words" aria-hidden="true">
-                        { if words.is_empty() { note } else { words.as_str() } }
-                    </p>
-                    { button(space_time::Command::Save, None, on) }
-                </div>
+                <p class="strip-words" aria-hidden="true">{ if words.is_empty() { note } else { words.as_str() } }</p>
                 { self.beneath.show("beneath") }
+                { self.controls.show("controls") }
             </div>
         }
     }

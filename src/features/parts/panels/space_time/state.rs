@@ -177,7 +177,7 @@ impl Layout {
     /// The height of the axis.
     pub(crate) const TOP: f64 = 34.0;
     const MIN_PITCH: f64 = 24.0;
-    const MAX_PITCH: f64 = 46.0;
+    const MAX_PITCH: f64 = 64.0;
 
     /// The number of lanes: one for each server, and one for the clients.
     pub(crate) fn lanes(self) -> usize {

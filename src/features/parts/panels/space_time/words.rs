@@ -2,8 +2,10 @@
 
 use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
 use language::translated_with;
+use player::account::words::of_action;
 use raft::Time;
-use sim::{LossCause, Status};
+use scenario::Instruction;
+use sim::{Action, Branch, LossCause, Status};
 
 use super::State;
 use super::state::Layout;
@@ -44,7 +46,7 @@ pub(super) fn list(cx: &FeatureContext<State>) -> Vec<String> {
     let is_in = |at: Time| from <= at && at <= until;
     let marks = diagram.marks().filter(|mark| is_in(mark.moment.at));
     let stops = stops(diagram).filter(|(at, _)| is_in(*at));
-    let lines = marks.map(|mark| (mark.moment.at, describe_mark(mark))).chain(stops);
+    let lines = marks.map(|mark| (mark.moment.at, describe_mark(mark, &cx.player.run))).chain(stops);
     let mut lines: Vec<(Time, String)> = lines.take(MAX_LINES).collect();
     let is_notable = |message: &&Passage| {
         is_in(message.sent) && !message.is_routine
@@ -94,13 +96,22 @@ pub(super) fn change(before: &Stretch, after: &Stretch) -> Option<(&'static str,
     }
 }
 
-fn describe_mark(mark: &SpaceTimeMark) -> String {
+/// The action of a mark, which only has its statement.
+pub(super) fn action_of<'a>(mark: &SpaceTimeMark, run: &'a Experiment) -> Option<&'a Action> {
+    let SpaceTimeMarkKind::Deed { words: statement, .. } = &mark.kind else { return None };
+    let actions = run.history().branches().iter().flat_map(Branch::actions);
+    let mut at_that_time =
+        actions.filter(|timed| timed.moment.at == mark.moment.at).map(|timed| &timed.action);
+    at_that_time.find(|action| Instruction::from(*action).to_string() == *statement)
+}
+
+fn describe_mark(mark: &SpaceTimeMark, run: &Experiment) -> String {
     match &mark.kind {
         SpaceTimeMarkKind::Election(server, term) => tr!("{server} starts an election in term {term}"),
         SpaceTimeMarkKind::Leads(server, term) => tr!("{server} becomes the leader in term {term}"),
         SpaceTimeMarkKind::Commit(server, index) => tr!("{server} commits entry {index}"),
-        SpaceTimeMarkKind::Deed { words, by_scenario: false } => tr!("you: {words}"),
-        SpaceTimeMarkKind::Deed { words, by_scenario: true } => tr!("the scenario: {words}"),
+        SpaceTimeMarkKind::Deed { by_scenario, .. } => action_of(mark, run)
+            .map_or_else(|| tr!("1 manual action"), |action| of_action(action, !by_scenario)),
         SpaceTimeMarkKind::Violation(property) => tr!("{} is broken", translated(property.name())),
     }
 }

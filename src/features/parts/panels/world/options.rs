@@ -27,6 +27,11 @@ const OPTIONS: [SettingKind; 16] = [
     Safeguards,
 ];
 
+/// How many options are on.
+pub(super) fn count(setup: &sim::Setup) -> usize {
+    OPTIONS.iter().filter(|option| setup.value(**option).is_some()).count()
+}
+
 /// The section with Raft's options.
 pub(super) fn options(cx: &ViewContext, on: &Callback<Command>) -> Html {
     // Either all of them are locked or none.
@@ -37,7 +42,6 @@ pub(super) fn options(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <section class="options">
             <div class="heading">
-                <h3>{ translated("Raft options") }</h3>
                 { cx.buttons([world::Command::Complete, world::Command::LikeEtcd, world::Command::LikeHashicorp], on) }
             </div>
             if !are_locked {

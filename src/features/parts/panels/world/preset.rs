@@ -5,6 +5,7 @@ use sim::{Action, ClockRate, LinkAction, Links, Permille, Refused, ServerAction,
 
 use crate::features::prelude::*;
 use crate::features::shared::dial::{WorldSetting, latency};
+use crate::features::shared::draw::choice;
 use crate::features::world;
 
 /// A preset for the faults of messages, disks and clocks.
@@ -75,23 +76,19 @@ fn changes_nothing(world: &World, action: &Action) -> bool {
     }
 }
 
-/// A button and a description for each preset.
+/// A button for each preset, and a description of the chosen one.
 pub(super) fn presets(player: &Player, on: &Callback<Command>) -> Html {
     let chosen = Preset::of(player.world());
-    let button = |preset: Preset| {
-        let control = Command::World(world::Command::Apply(preset));
-        let description = control.control();
-        html! {
-            <button type="button" data-control={description.id} aria-pressed={(chosen == Some(preset)).to_string()}
-                onclick={click(control, on)}>
-                <b>{ translated(description.label) }</b>
-                <span>{ translated(description.help) }</span>
-            </button>
-        }
-    };
+    let command = |preset| Command::World(world::Command::Apply(preset));
+    let description = chosen.map_or(translatable("You have changed the settings yourself"), |preset| {
+        command(preset).control().help
+    });
     html! {
         <section class="presets" role="group" aria-label={translated("Presets")}>
-            { for Preset::ALL.map(button) }
+            for preset in Preset::ALL {
+                { choice(command(preset), chosen == Some(preset), on) }
+            }
+            <p>{ translated(description) }</p>
         </section>
     }
 }

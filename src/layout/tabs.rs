@@ -1,0 +1,207 @@
+//! The way between the tools: four tabs, and a menu of the others. A narrow frame has only the menu, which then lists all of them.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+
+use crate::control::icon;
+use crate::features::prelude::*;
+use crate::features::shared::draw;
+use crate::features::{look, scenarios};
+use crate::ui::{memo, menu};
+
+/// The id of the element with the open tool.
+pub(super) const PANEL: &str = "panel";
+
+/// *Catch the bug* is a page of the scenario's panel.
+const CATCH: Command = Command::Scenarios(scenarios::Command::Show(ScenarioTab::Catch));
+
+const fn open(tab: Tab) -> Command {
+    Command::Look(look::Command::Open(tab))
+}
+
+/// Each tool: its panel, the command that opens it, and its purpose.
+const TOOLS: [(Tab, Command, &str); 12] = [
+    (Tab::Why, open(Tab::Why), translatable("Read the story of this run")),
+    (Tab::SpaceTime, open(Tab::SpaceTime), translatable("See who sent what, and when")),
+    (Tab::FigureTwo, open(Tab::FigureTwo), translatable("See which rule a server follows")),
+    (Tab::World, open(Tab::World), translatable("Change timing, options and bugs")),
+    (Tab::WhyNot, open(Tab::WhyNot), translatable("Ask why something hasn't happened")),
+    (Tab::Clients, open(Tab::Clients), translatable("Check requests and their answers")),
+    (Tab::Cluster, open(Tab::Cluster), translatable("Add and remove servers")),
+    (Tab::Roles, open(Tab::Roles), translatable("Watch servers change their roles")),
+    (Tab::Scenario, open(Tab::Scenario), translatable("Script a run, or type a statement")),
+    (Tab::Compare, open(Tab::Compare), translatable("Compare two versions of this run")),
+    (Tab::Experiments, open(Tab::Experiments), translatable("Measure thousands of runs")),
+    (Tab::Scenario, CATCH, translatable("Write a test that a broken Raft fails")),
+];
+
+/// So many of the first tools have a tab.
+const MAIN_TOOLS: usize = 4;
+
+/// A tool that the visitor may open.
+#[derive(PartialEq)]
+pub(super) struct Tool {
+    command: Command,
+    purpose: &'static str,
+    place: Place,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Place {
+    /// A tab, in a frame of any width.
+    Tab,
+    /// A tab, and in a narrow frame an item of the menu.
+    TabOrMenu,
+    Menu,
+}
+
+/// The tools of the drawer; none if that is closed. A few tools need no menu, and neither does one that the host page has named.
+pub(super) fn tools(cx: &ViewContext) -> Vec<Tool> {
+    let (visible, chosen) = (cx.screen.visible(cx.player), chosen(cx));
+    let mut tools = Vec::new();
+    for (index, (tab, command, purpose)) in TOOLS.into_iter().enumerate() {
+        // The open tool is there even if its tab is locked.
+        let is_allowed = || command == chosen || cx.availability(&command) != Availability::Hidden;
+        if visible.shows(Panel::Tab(tab)) && is_allowed() {
+            let place = match index {
+                _ if cx.screen.allowed.names(command.id()) => Place::Tab,
+                ..MAIN_TOOLS => Place::TabOrMenu,
+                _ => Place::Menu,
+            };
+            tools.push(Tool { command, purpose, place });
+        }
+    }
+    if tools.len() <= MAIN_TOOLS && !cx.screen.has_sheet(cx.player) {
+        tools.iter_mut().for_each(|tool| tool.place = Place::Tab);
+    }
+    tools
+}
+
+/// The command of the open tool.
+pub(super) fn chosen(cx: &ViewContext) -> Command {
+    match cx.screen.open_panel() {
+        Tab::Scenario if cx.screen.scenario_tab == ScenarioTab::Catch => CATCH,
+        tab => open(tab),
+    }
+}
+
+/// The row of tabs, unless there is only one tool.
+pub(super) fn tabs(cx: &ViewContext, tools: Vec<Tool>, on: &Callback<Command>) -> Html {
+    let has_logs = cx.screen.has_sheet(cx.player) && cx.screen.panels.shows(Panel::Tab(Tab::Logs));
+    let logs = (has_logs && !cx.is_locked(open(Tab::Logs))).then(|| cx.screen.has_logs_as_tool(cx.player));
+    let has_card = cx.player.selection().is_some() && !cx.is_locked(look::Command::Close);
+    html! {
+        if 1 < tools.len() {
+            { memo(draw_row, Row { tools, chosen: chosen(cx), logs, has_card, on: on.clone() }) }
+        }
+    }
+}
+
+#[derive(PartialEq)]
+struct Row {
+    tools: Vec<Tool>,
+    chosen: Command,
+    /// On a phone the logs are a tool, too. This says whether they are the open one.
+    logs: Option<bool>,
+    /// Whether the card of a selection takes room from the tool.
+    has_card: bool,
+    on: Callback<Command>,
+}
+
+impl Row {
+    /// Opens a tool. The card closes first, unless the tool tells more about what is selected.
+    fn choose(&self, command: &Command) -> Callback<MouseEvent> {
+        const ABOUT_SELECTION: [Tab; 5] = [Tab::Why, Tab::WhyNot, Tab::SpaceTime, Tab::FigureTwo, Tab::Logs];
+        let closes_card = self.has_card && !ABOUT_SELECTION.map(open).contains(command);
+        let (command, on) = (command.clone(), self.on.clone());
+        Callback::from(move |_| {
+            if closes_card {
+                on.emit(look::Command::Close.into());
+            }
+            on.emit(command.clone());
+        })
+    }
+}
+
+fn name(command: &Command) -> &'static str {
+    translated(command.control().label)
+}
+
+fn draw_row(row: &Row) -> Html {
+    let tabs: Vec<&Tool> = row.tools.iter().filter(|tool| tool.place != Place::Menu).collect();
+    let selected = tabs.iter().position(|tool| tool.command == row.chosen);
+    let tab = |(index, Tool { command, place, .. }): (usize, &&Tool)| {
+        let tabindex = if index == selected.unwrap_or(0) { "0" } else { "-1" };
+        html! {
+            <button type="button" role="tab" class={(*place == Place::TabOrMenu).then_some("if-wide")} data-control={command.id()} {tabindex}
+                aria-selected={(selected == Some(index)).to_string()} aria-controls={PANEL} onclick={row.choose(command)}>
+                { name(command) }
+            </button>
+        }
+    };
+    html! {
+        <div class="tabs">
+            if !tabs.is_empty() {
+                <div class="tab-list" role="tablist" aria-label={translated("Tools")} onkeydown={move_between_tabs}>
+                    { for tabs.iter().enumerate().map(tab) }
+                </div>
+            }
+            if row.tools.iter().any(|tool| tool.place != Place::Tab) {
+                { draw_menu(row, selected.is_none()) }
+            }
+        </div>
+    }
+}
+
+/// The menu. If it has the open tool, it has that tool's name, and so is the last tab.
+fn draw_menu(row: &Row, has_chosen: bool) -> Html {
+    let Row { tools, chosen, logs, .. } = row;
+    let count = tools.iter().filter(|tool| tool.place == Place::Menu).count();
+    let current = if *logs == Some(true) { &open(Tab::Logs) } else { chosen };
+    let item = |command: &Command, purpose: &'static str, is_narrow_only: bool| {
+        html! {
+            <button type="button" class={is_narrow_only.then_some("if-narrow")} data-opens={command.id()}
+                aria-current={(command == current).then_some("true")}
+                data-control={(!is_narrow_only).then(|| command.id())} onclick={row.choose(command)}>
+                <span>{ name(command) }</span>{ " " }<small>{ translated(purpose) }</small>
+            </button>
+        }
+    };
+    let summary = html! {
+        <>
+            <span class="if-wide">{ if has_chosen { name(chosen).to_owned() } else { tr!("{count} more") } }</span>
+            <span class="if-narrow">{ name(current) }</span>
+            { draw::icon(icon::DOWN) }
+        </>
+    };
+    let items = html! {
+        <>
+            if logs.is_some() {
+                { item(&open(Tab::Logs), translatable("See the entries of each server"), true) }
+            }
+            for tool in tools.iter().filter(|tool| tool.place != Place::Tab) {
+                { item(&tool.command, tool.purpose, tool.place == Place::TabOrMenu) }
+            }
+        </>
+    };
+    menu(
+        classes!("of-items", has_chosen.then_some("has-chosen"), (count == 0).then_some("if-narrow")),
+        summary,
+        items,
+    )
+}
+
+fn move_between_tabs(event: KeyboardEvent) {
+    let tab = event.target_dyn_into::<HtmlElement>();
+    let neighbor = tab.and_then(|tab| match &*event.key() {
+        "ArrowRight" => tab.next_element_sibling(),
+        "ArrowLeft" => tab.previous_element_sibling(),
+        _ => None,
+    });
+    if let Some(neighbor) = neighbor.and_then(|neighbor| neighbor.dyn_into::<HtmlElement>().ok()) {
+        event.prevent_default();
+        // This only fails for elements that cannot have the focus.
+        let _ = neighbor.focus();
+        neighbor.click();
+    }
+}

@@ -1,0 +1,19 @@
+// What the names in the given code mean. Each exercise lists those that it needs below the editor.
+import { tr } from "../../language/tr.js";
+/** @import { Fact } from "../types.js" */
+
+/** @satisfies {Record<string, Fact>} */
+export const NAME = {
+  currentTerm: ["currentTerm", tr("This server's term")],
+  votedFor: ["votedFor", tr("The candidate that it voted for in this term, or null")],
+  state: ["state", tr('"follower", "candidate" or "leader"')],
+  votes: ["votes", tr("The set of its voters in this election, including itself")],
+  peers: ["me, peers", tr("The number of this server, and those of the others")],
+  isMajority: ["isMajority(n)", tr("Whether so many servers are a majority")],
+  log: ["log[i]", tr("The entry at index i, with its term")],
+  last: ["lastIndex(), lastTerm()", tr("The index and the term of this server's last entry")],
+  previous: ["prevLogIndex, prevLogTerm", tr("The index and the term of the entry before the new ones")],
+  commitIndex: ["commitIndex", tr("The last entry that this server knows is committed")],
+  nextIndex: ["nextIndex[peer]", tr("The next entry to send to a follower")],
+  matchIndex: ["matchIndex[peer]", tr("The last entry that a follower has confirmed")],
+};
