@@ -179,7 +179,7 @@ test("the dialog works with the keyboard alone, and no key reaches the page behi
   await control(page, "copy-markdown").focus();
   await page.keyboard.press("Enter");
   await page.locator(".embed .told", { hasText: /clipboard/ }).waitFor();
-  const inner = page.locator('.preview [data-control="next-decision"]').first();
+  const inner = page.locator('.preview [data-control="previous-decision"]').first();
   await inner.focus();
   await page.keyboard.press("Enter");
   await preview(page, hasLeft, digest);

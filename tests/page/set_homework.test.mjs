@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { test } from "./test.mjs";
-import { axeFindings, chooseFile, control, holds, look, newPage, pass, saved, start, state, until } from "./visit.mjs";
+import { axeFindings, chooseFile, control, drawn, holds, look, newPage, pass, saved, shows, start, state, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -421,7 +421,7 @@ test("a remote gets through the plan for a lecture, and a reload comes back to t
   const lesson = (name) => holds(page, (state, name) => state.scenario?.name === name, name);
   const [first, second] = new URLSearchParams(plan.split("#")[1]).getAll("do");
   await lesson(first);
-  for (let press = 0; press < 40 && (await state(page)).scenario.name === first; press += 1) {
+  for (let press = 0; press < 40 && (await state(page))?.scenario?.name === first; press += 1) {
     await page.keyboard.press("PageDown");
     // During a task, the cluster doesn't stop.
     await pass(page, 300);
@@ -429,13 +429,17 @@ test("a remote gets through the plan for a lecture, and a reload comes back to t
   await lesson(second);
   // The playground fills the screen by now.
   await page.getByRole("button", { name: "does it fit?" }).dispatchEvent("click");
-  await lesson("log-you-append");
-  await page.locator(".desk").getByRole("rowheader", { name: "Your log" }).waitFor({ state: "attached" });
   // A reload ends the full screen, and the order of the labels in the picture depends on its size.
-  const told = () => look(page, (root) => root.querySelector(".app").innerText.split("\n").sort());
-  const before = await told();
+  const text = (root) => root.querySelector(".app").innerText.split("\n").sort().join("\n");
+  const whenDrawn = async () => {
+    await lesson("log-you-append");
+    await page.locator(".desk").getByRole("rowheader", { name: "Your log" }).waitFor({ state: "attached" });
+    await shows(page, () => true);
+    await drawn(page);
+    return look(page, text);
+  };
+  const before = await whenDrawn();
   await page.reload();
-  await lesson("log-you-append");
-  assert.deepEqual(await told(), before);
+  assert.equal(await whenDrawn(), before);
   assert.deepEqual(errors, []);
 });

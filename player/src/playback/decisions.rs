@@ -7,6 +7,10 @@ use sim::Moment;
 use super::motion::{Jump, Motion};
 use crate::Player;
 
+/// A search that finds no decision runs far ahead and returns through a keyframe, and neither must be seen. So it may use the event
+/// budget of this many frames at once, which is enough for a minute of heartbeats between nine servers.
+const MAX_SEARCH_FRAMES: usize = 8;
+
 impl Player {
     /// Goes to the next decision and opens it, or says that none comes.
     pub fn go_to_next_decision(&mut self) {
@@ -17,9 +21,11 @@ impl Player {
         self.run.set_out_to_next_decision();
         let not_found = Some(tr!("No decisions are pending. Send a request or change something"));
         self.continue_jump(Jump { not_found, opens_decision: true, ..Jump::default() });
-        // A search in vain returns through a keyframe, which must not be seen.
-        if let Motion::Jumping(jump) = std::mem::take(&mut self.playback.motion) {
-            self.continue_jump(*jump);
+        for _ in 0..MAX_SEARCH_FRAMES {
+            match std::mem::take(&mut self.playback.motion) {
+                Motion::Jumping(jump) => self.continue_jump(*jump),
+                motion => return self.playback.motion = motion,
+            }
         }
     }
 

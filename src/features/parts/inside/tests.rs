@@ -147,6 +147,20 @@ fn step_says_so_if_no_decision_comes_and_stays_where_it_is() {
 }
 
 #[test]
+fn a_step_that_finds_no_decision_in_a_scenario_never_shows_another_moment() {
+    for servers in [3, 5, 9] {
+        let mut page = free_play("seed=7");
+        let text = format!("servers {servers}\nelect S1\nwait 100s\ncrash S1");
+        update(&mut page, crate::features::lesson::Command::OpenText(text));
+        for _ in 0..40 {
+            update(&mut page, NextDecision);
+            assert!(!page.player.is_under_way(), "{servers} servers");
+        }
+        assert!(page.player.notices.list().iter().any(|notice| notice.text.starts_with("No decisions")));
+    }
+}
+
+#[test]
 fn the_arrows_go_by_decision_only_with_a_card_and_within_the_released_locks() {
     for (query, with_card) in [
         ("seed=7", Some(NextDecision)),
