@@ -118,6 +118,7 @@ pub use origin::Origin;
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{ANSWER_FIRST, Prompt, QUESTIONS_FIRST, Quiz, QuizStage, Reading, TaskLine, TaskState};
+pub use receipts::is_visitors;
 pub use refusal::{LOCKED, Unavailable};
 pub use replay::TurningPoint;
 pub use request::NextRequest;

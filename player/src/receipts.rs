@@ -7,7 +7,7 @@ use sim::{Client, World};
 use crate::{Player, Scene};
 
 /// Whether a client is one of those that send the visitor's taps.
-pub(crate) fn is_visitors(client: ClientId) -> bool {
+pub fn is_visitors(client: ClientId) -> bool {
     Client::is_one_shot(client) && client != World::START_PAGE
 }
 

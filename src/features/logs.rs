@@ -66,7 +66,8 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
 
 /// Whether the logs above the tools show only one row, in a frame that has them there. Until the visitor chooses, they give way to the tools that need the most room.
 pub(crate) fn is_folded(cx: &ViewContext) -> bool {
-    let (player, screen) = (cx.player, cx.screen);
+    let player = cx.player;
+    let screen = cx.screen;
     let gives_way = screen.has_sheet(player) && matches!(screen.tab, Tab::Scenario | Tab::Experiments);
     screen.has_drawer(player)
         && !screen.has_logs_as_tool(player)

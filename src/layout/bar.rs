@@ -10,7 +10,8 @@ use crate::features::{figure, help, look, share};
 /// The bar. Above the drawer, it shares the row of the tabs, and *More* has its title. On the site, the header has *Share* and *Help*.
 fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
-    let (has_drawer, has_more) = (cx.screen.has_drawer(player), cx.screen.has_more(player));
+    let has_drawer = cx.screen.has_drawer(player);
+    let has_more = cx.screen.has_more(player);
     let by_hand = screens::of_playing().filter(|_| cx.screen.plays_by_hand(player));
     let is_figure =
         player.lacks_description() && player.practice().is_none() && !cx.player.origin.is_drawn_logs();

@@ -16,7 +16,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
     let details = screens::of_details(cx);
     // The drawer has its place before its views arrive, so that nothing moves then.
-    let (has_drawer, drawer) = (details.is_some() && cx.screen.has_drawer(player), screens::of_drawer(cx));
+    let has_drawer = details.is_some() && cx.screen.has_drawer(player);
+    let drawer = screens::of_drawer(cx);
     // It is beside the stage, or in the panel on narrow screens. The style sheet decides.
     let compares = cx.screen.tab == Tab::Compare || requests::shows_both_runs(cx);
     let beside = if compares && player.comparison().is_some() {

@@ -12,7 +12,8 @@ const ENTRIES: usize = 3;
 
 /// One button with all of them, which opens the logs.
 fn last_entries(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
-    let (player, open) = (cx.player, look::Command::Open(Tab::Logs));
+    let player = cx.player;
+    let open = look::Command::Open(Tab::Logs);
     let may_see_logs = cx.screen.panels.shows(Panel::Tab(Tab::Logs)) && deciding(player).is_none();
     let places =
         stage::places_in_row(&cx.for_feature()).filter(|_| may_see_logs && !cx.is_locked(open.clone()))?;

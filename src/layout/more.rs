@@ -15,7 +15,8 @@ type Item = (&'static str, Html);
 
 /// The controls that this visitor may use, in groups.
 fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
-    let (player, panels) = (cx.player, cx.screen.panels);
+    let player = cx.player;
+    let panels = cx.screen.panels;
     let item = |is_offered: bool, command: Command, label: &'static str| {
         let id = command.id();
         let item = (is_offered && !player.is_presenting).then(|| cx.menu_item(command, label, on));
@@ -45,8 +46,12 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
         ],
         vec![
             item(lacks_actions, stage::Command::Send.into(), translatable("Send a request")),
-            item(has_network, stage::Command::Cut.into(), translatable("Draw a cut across links")),
-            item(has_network, stage::Command::Choose.into(), translatable("Choose the sides of a split")),
+            item(has_network, stage::Command::Cut.into(), translatable("Draw a line to cut links")),
+            item(
+                has_network,
+                stage::Command::Choose.into(),
+                translatable("Choose the sides of a network partition"),
+            ),
             item(lacks_actions, stage::Command::HealAll.into(), translatable("Heal all")),
         ],
         vec![

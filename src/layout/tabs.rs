@@ -55,9 +55,10 @@ enum Place {
     Menu,
 }
 
-/// The tools of the drawer; none if that is closed. A few tools need no menu, and neither does one that the host page has named.
+/// The tools of the drawer. A few tools need no menu, and neither does one that the host page has named.
 pub(super) fn tools(cx: &ViewContext) -> Vec<Tool> {
-    let (visible, chosen) = (cx.screen.visible(cx.player), chosen(cx));
+    let visible = cx.screen.visible(cx.player);
+    let chosen = chosen(cx);
     let mut tools = Vec::new();
     for (index, (tab, command, purpose)) in TOOLS.into_iter().enumerate() {
         // The open tool is there even if its tab is locked.
@@ -113,7 +114,8 @@ impl Row {
     fn choose(&self, command: &Command) -> Callback<MouseEvent> {
         const ABOUT_SELECTION: [Tab; 5] = [Tab::Why, Tab::WhyNot, Tab::SpaceTime, Tab::FigureTwo, Tab::Logs];
         let closes_card = self.has_card && !ABOUT_SELECTION.map(open).contains(command);
-        let (command, on) = (command.clone(), self.on.clone());
+        let command = command.clone();
+        let on = self.on.clone();
         Callback::from(move |_| {
             if closes_card {
                 on.emit(look::Command::Close.into());
@@ -177,7 +179,7 @@ fn draw_menu(row: &Row, has_chosen: bool) -> Html {
     let items = html! {
         <>
             if logs.is_some() {
-                { item(&open(Tab::Logs), translatable("See the entries of each server"), true) }
+                { item(&open(Tab::Logs), translatable("See each server's log"), true) }
             }
             for tool in tools.iter().filter(|tool| tool.place != Place::Tab) {
                 { item(&tool.command, tool.purpose, tool.place == Place::TabOrMenu) }

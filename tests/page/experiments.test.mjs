@@ -138,7 +138,7 @@ test("a search finds two leaders, and shows how they were elected", async () => 
   await control(page, "search").click();
   await control(page, "watch-found").waitFor();
   assert.match(
-    await page.locator("section:nth-last-child(2) .acts ~ p").last().innerText(),
+    await page.locator("section:nth-last-child(2) p:last-of-type").last().innerText(),
     /^Election Safety is broken: .* Found after \d+ runs/,
   );
   await control(page, "watch-found").press("Enter");
@@ -152,7 +152,7 @@ test("without a flaw the search goes on, and ends when the playground is removed
   const { page, errors } = await asking(0);
   await control(page, "search").click();
   await shows(page, (root) =>
-    /\d runs with [\d,]+ events, and no violation\./.test(root.querySelector("section:nth-last-child(2) .acts ~ p").textContent),
+    /\d runs with [\d,]+ events, and no violation\./.test(root.querySelector("section:nth-last-child(2) p:last-of-type").textContent),
   );
   await page.evaluate(() => document.querySelector("raft-playground").remove());
   await alone(page);

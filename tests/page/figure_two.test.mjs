@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, appears, pass, saved, start, state, until } from "./visit.mjs";
+import { aLeader, appears, item, pass, saved, start, state, until } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -58,7 +58,7 @@ for (const reducedMotion of ["no-preference", "reduce"]) {
     await pass(page, 900);
     assert.ok(await isSeated());
     assert.match(await page.locator(".roles").getAttribute("aria-label"), /S2: candidate, term 1\..*From leader to follower/);
-    const { name, bytes } = await saved(page, () => page.getByRole("button", { name: "Save SVG" }).click());
+    const { name, bytes } = await saved(page, () => item(page, "Save SVG").click());
     assert.match(String(bytes), />Candidate<.*>S2 timed out</s);
     assert.deepEqual([name, errors], ["raft-roles.svg", []]);
   });

@@ -94,7 +94,7 @@ test("an election has lanes, arrows and its term, and a dropped message and a cr
   await page.keyboard.press(String(other));
   await page.keyboard.press("c");
   await page.locator(".drawing .life.crashed").waitFor({ state: "attached" });
-  await isListed(page, `You crashed S${other}`);
+  await isListed(page, `You crashed S${other}[^]*S${other} crashes`);
   assert.equal(await page.locator(".chosen-lane").count(), 1);
   assert.deepEqual(errors, []);
 });
@@ -182,6 +182,35 @@ test("an arrow is explained after a click or a key, and a click on a lane goes t
   await page.locator(".lane-names button", { hasText: "S2" }).click();
   await page.locator(".card", { hasText: "S2" }).waitFor();
   assert.deepEqual(errors, []);
+});
+
+test("the fields of a message that has arrived are one click from its causes", async () => {
+  const { page, errors } = await visit("?seed=7&speed=1&load=250");
+  await page.keyboard.press("Space");
+  await holds(page, (state) => state.servers.some((server) => 2 < server.commit_index));
+  await page.keyboard.press("Space");
+  await page.mouse.click(...(await atRest(page, () => page.evaluate(arrowInSight))));
+  await control(page, "strip-fields").click();
+  assert.match(await page.locator(".drawer .card").innerText(), /S\d → S\d[^]*term[^]*arrives in/);
+  assert.deepEqual(errors, []);
+});
+
+test("no label of a paused diagram is cut by its edges or by the cursor's time", async () => {
+  const { page } = await visit("?seed=7&speed=1&load=250", { viewport: { width: 390, height: 664 } });
+  const cutLabels = (root) => {
+    const box = (selector) => root.querySelector(selector).getBoundingClientRect();
+    const [diagram, cursor] = [box("[data-strip]"), box(".strip-cursor rect")];
+    const isCut = (label) => {
+      const { left, right, top } = label.getBoundingClientRect();
+      const edges = [diagram.left, diagram.right, ...(top < cursor.bottom - 2 ? [cursor.left, cursor.right] : [])];
+      return edges.some((edge) => left + 1 < edge && edge < right - 1);
+    };
+    return [...root.querySelectorAll(".drawing :is(.time, .arrow-caption)")].filter(isCut).map((label) => label.textContent);
+  };
+  for (let ms = 300; ms < 600; ms += 23) {
+    await page.evaluate((ms) => document.querySelector("raft-playground").seek(`${ms}ms`), ms);
+    assert.deepEqual(await atRest(page, () => look(page, cutLabels)), [], `at ${ms} ms`);
+  }
 });
 
 test("the saved picture needs no other file", async () => {

@@ -84,12 +84,12 @@ test("the speed menu shows the current speed, even after a choice", async () => 
 test("an action in the past creates a branch that can be opened, compared, renamed and deleted", async () => {
   const { page, errors } = await ran(4_000_000);
   const { leader, now_us } = await state(page);
-  const past = await drag(page, 0.6, 0.3);
+  const past = await drag(page, 0.6, 0.4);
   await page.keyboard.press(String(leader));
   await page.keyboard.press("c");
   let now = await state(page);
   assert.deepEqual(
-    now.branches.map((branch) => branch.name.replace(" synced", "")),
+    now.branches.map((branch) => branch.name),
     ["the first run", `crash S${leader} instead`],
   );
   assert.equal(now.branches[1].fork_us, past.now_us);

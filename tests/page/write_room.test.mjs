@@ -97,10 +97,19 @@ for (const task of sampleOf(NAMES.filter(Number), 4)) {
     for (const { change } of mistakes) {
       const { output } = await write(page, solution.replace(...change));
       const call = (await page.locator(".call").allInnerTexts()).join("");
-      const [server, term] = [/^On S(\d)/, /currentTerm\s+(?:\d+ → )?(\d+)/].map((pattern) => Number(call.match(pattern)?.[1]));
-      // An exception ends the call before its server has a new state. If the result is about a later harm, the picture has that.
-      if (!server || !term || /Line \d+:| ms after |your lines that ran/.test(output)) continue;
-      await holds(page, ({ servers, playing }, [server, term]) => !playing && servers[server - 1].term === term, [server, term]);
+      const server = Number(call.match(/^On S(\d)/)?.[1]);
+      // If the result is about a later harm, the picture has that moment instead.
+      if (!server || / ms after |your lines that ran/.test(output)) continue;
+      // An exception ends the call before its server has a new state.
+      const hasThrown = /Line \d+:/.test(output);
+      const value = (name) => {
+        const [, before, after] = call.match(new RegExp(`\\b${name}\\s+(?:(\\S+) → )?(\\S+)`)) ?? [];
+        return (hasThrown ? (before ?? after) : after)?.replaceAll('"', "");
+      };
+      const expected = Object.entries({ term: value("currentTerm"), role: value("state"), commit_index: value("commitIndex") });
+      const isShown = ({ servers, playing }, [server, expected]) =>
+        !playing && expected.every(([name, value]) => !value || String(servers[server - 1][name]) === value);
+      await holds(page, isShown, [server, expected]);
     }
   });
 }

@@ -81,6 +81,8 @@ test("on a laptop, the store's result shows its sentences without scrolling, and
   await run(page);
   await page.locator(".operations mark").waitFor();
   assert.ok(await page.locator(".result").evaluate(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight));
+  const [pane, call] = await Promise.all([".pane", ".pane .call"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(call.y + 20 < pane.y + pane.height, JSON.stringify([pane, call]));
   const heights = await page.locator(".rows > span").evaluateAll((labels) => labels.map(({ offsetHeight }) => offsetHeight));
   assert.ok(Math.max(...heights) < 20, String(heights));
 });

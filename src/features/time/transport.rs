@@ -71,11 +71,12 @@ pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
         jump(time::Command::Beginning, translatable("Go to the beginning")),
         jump(time::Command::End, translatable("Go to the end")),
     ];
-    let (mut named, mut listed) = (Vec::new(), Vec::new());
+    let mut named = Vec::new();
+    let mut listed = Vec::new();
     for (is_named, control) in controls.into_iter().flatten() {
         if is_named { &mut named } else { &mut listed }.push(control);
     }
-    let name = html! { <><span class="unseen">{ translated("Speed and steps. The time is ") }</span>{ now.clone() }{ draw::icon(icon::DOWN) }</> };
+    let name = html! { <><span class="unseen">{ translated("Playback speed and steps. Time: ") }</span>{ now.clone() }{ draw::icon(icon::DOWN) }</> };
     html! {
         <>
             if listed.is_empty() {

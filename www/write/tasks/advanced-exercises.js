@@ -24,9 +24,9 @@ export const EXERCISES = {
       "After each refusal, your leader goes back one entry. A follower that has missed a thousand entries costs a thousand round trips.",
     ),
     task: tr(
-      "Change `hint` and `goBack` so that the leader **jumps to where a follower's log ends, or its conflicting term begins**, and no further.",
+      "Change `hint` and `goBack` so that the leader **jumps back to where a follower's log ends, or to where its conflicting term begins**, but not before that.",
     ),
-    needs: [NAME.nextIndex, ["matchIndex[peer] + 1", tr("Never go below this, because a refusal can arrive late")]],
+    needs: [NAME.nextIndex, ["matchIndex[peer] + 1", tr("Never set nextIndex below this, because a refusal can arrive late")]],
     figure: quotation(
       "The follower can include the term of the conflicting entry and the first index it stores for that term. With this information, the leader can decrement nextIndex to bypass all of the conflicting entries in that term.",
     ),
@@ -91,9 +91,7 @@ function goBack(peer, args, reply) {
     why: tr(
       "A log can't grow for ever. Once entries are applied, the state machine has their effect, so a copy of it can replace them. But then entry 7 is no longer `log[7]`.",
     ),
-    task: tr(
-      "Write `onLogFull` so that **a snapshot replaces the applied entries**. Then correct the four functions that all other code uses for the log.",
-    ),
+    task: tr("Write `onLogFull` so that **a snapshot replaces the applied entries**. Then fix the four functions that access the log."),
     needs: [
       ["saveState()", tr("Returns a copy of the state machine")],
       ["snapshot", tr("Where to keep that copy")],
@@ -250,12 +248,12 @@ function onInstalled(peer, args, reply) {
       "A snapshot usually brings a follower up to date. But like any message, it can arrive late or twice, and then the follower may know more than the snapshot does.",
     ),
     task: tr(
-      "Write `install` so that a follower **uses a snapshot only if it ends after its commitIndex**. The log must then fit that snapshot.",
+      "Write `install` so that a follower **installs only snapshots that go past its commitIndex**. Then update the log to match the snapshot.",
     ),
     needs: [
       ["snapshot", tr("Where to keep the data")],
       ["loadState(data)", tr("Resets the state machine")],
-      ["lastIncludedIndex, commitIndex, lastApplied", tr("They must fit the snapshot, too")],
+      ["lastIncludedIndex, commitIndex, lastApplied", tr("These must match the snapshot, too")],
     ],
     figure: quotation(
       "6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it and reply. 7. Discard the entire log. 8. Reset state machine using snapshot contents.",
@@ -432,10 +430,10 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
       "The result exists only when the entry is applied, so the leader must remember who waits for it. In the meantime, it may be deposed.",
     ),
     task: tr(
-      "Change `propose` and `onApplied` so that **a client gets the result of its own entry**. A client without an answer asks again by itself.",
+      "Change `propose` and `onApplied` so that **each client gets the result of its own command**. Clients retry if they get no answer.",
     ),
     needs: [
-      ["waiting", tr("A map in which to keep the answer function")],
+      ["waiting", tr("A map that stores each request's answer function")],
       ["answer(result)", tr("Sends the result to the client")],
     ],
     figure: quotation("If command received from client: append entry to local log, respond after entry applied to state machine."),
@@ -589,10 +587,10 @@ function isReady(read) {
     topic: "preVote",
     why: tr("A server that is cut off raises its term with each timeout. When it returns, that term deposes a healthy leader."),
     task: tr(
-      "Write the three functions so that a server **starts an election only once a majority agrees**. Right now, it starts one after each timeout.",
+      "Write the three functions so that a server **starts an election only if a majority would vote for it**. Right now, every timeout starts an election.",
     ),
     needs: [
-      ['ask("PreVote", term)', tr("Asks all others about the next term")],
+      ['ask("PreVote", term)', tr("Asks the other servers if they would vote for it in the next term")],
       ["votes, startElection()", tr("Count the replies, and then start the election")],
       ["isUpToDate, hearsLeader", tr("They decide whether this server would vote")],
     ],

@@ -55,7 +55,7 @@ export const EXERCISES = [
     why: tr(
       "A server that was cut off may have missed several elections. Every message carries its sender's term, so the first one tells the server that it is out of date.",
     ),
-    task: tr("Write `seeTerm` so that a server **catches up when it sees a higher term**. Right now, it ignores the terms of the others."),
+    task: tr("Write `seeTerm` so that a server **catches up when it sees a higher term**. Right now, it ignores other servers' terms."),
     needs: [NAME.currentTerm, NAME.votedFor, NAME.state],
     figure: quotation(
       "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower. votedFor: candidateId that received vote in current term (or null if none).",
@@ -83,7 +83,7 @@ export const EXERCISES = [
         kinds: ["ChangedVote", "GrantedVote"],
         when: ({ before, after }) =>
           before.currentTerm === after.currentTerm && before.votedFor !== null && before.votedFor !== after.votedFor,
-        reply: tr("The term hasn't changed, so its vote still counts. Clear `votedFor` only when the term rises."),
+        reply: tr("The term hasn't changed, so the server's vote still counts. Clear `votedFor` only when the term increases."),
       },
       {
         change: ['    state = "follower";\n', ""],
@@ -196,7 +196,9 @@ export const EXERCISES = [
     why: tr(
       "A leader sends a message to every server each 100 ms, even if it has nothing to say. As long as these heartbeats arrive, no election is needed.",
     ),
-    task: tr("Change `follow` so that a server **follows only a leader whose term isn't over**, and then postpones its own election."),
+    task: tr(
+      "Change `follow` so that a server **follows a leader only if the leader's term is at least its own**, and then resets its election timer.",
+    ),
     needs: [NAME.currentTerm, NAME.state, ["restartElectionTimer()", tr("Postpones the next election")]],
     figure: quotation(
       "Reply false if term < currentTerm. If AppendEntries RPC received from new leader: convert to follower. If election timeout elapses without receiving AppendEntries RPC from current leader …: convert to candidate.",
@@ -241,7 +243,11 @@ export const EXERCISES = [
     task: tr(
       "Change `sendEntries` so that it **sends the entries that a follower lacks**, and the leader's `commitIndex`. Right now, it sends only heartbeats.",
     ),
-    needs: [NAME.nextIndex, NAME.previous, ["entries", tr("All entries from there on. Without any, the message is a heartbeat")]],
+    needs: [
+      NAME.nextIndex,
+      NAME.previous,
+      ["entries", tr("All entries from that index on. If there are none, the message is a heartbeat")],
+    ],
     figure: quotation(
       "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex. prevLogIndex: index of log entry immediately preceding new ones.",
     ),
@@ -386,7 +392,11 @@ export const EXERCISES = [
       "A new leader guesses that every follower has its whole log. The replies correct it: `matchIndex[peer]` is the last entry that a follower has confirmed, and `nextIndex[peer]` the next one to send.",
     ),
     task: tr("Finish `onAppended` so that the leader **learns from each reply what a follower has**. Right now, it ignores the replies."),
-    needs: [NAME.nextIndex, NAME.matchIndex, ["args", tr("The request that this reply answers. Others may have been sent since")]],
+    needs: [
+      NAME.nextIndex,
+      NAME.matchIndex,
+      ["args", tr("The request that this reply answers. The leader may have sent newer ones since")],
+    ],
     figure: quotation(
       "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.",
     ),
@@ -438,7 +448,7 @@ export const EXERCISES = [
   {
     lesson: "log-figure-8",
     why: tr("An entry is committed once every future leader is sure to have it. Only then is it applied and the client answered."),
-    task: tr("Write `commit` so that the leader **raises its commitIndex as far as it is safe**. It runs after each reply."),
+    task: tr("Write `commit` so that the leader **advances its commitIndex as far as it safely can**. The function runs after each reply."),
     needs: [NAME.commitIndex, NAME.matchIndex, NAME.isMajority],
     figure: quotation(
       "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
@@ -482,7 +492,7 @@ export const EXERCISES = [
       "A leader never takes entries from others, so it must have every committed entry when it is elected. Each one is stored on a majority, so a voter can refuse a candidate that lacks it.",
     ),
     task: tr("Change `isUpToDate` so that a server **refuses a candidate whose log is behind its own**. Right now, it accepts any log."),
-    needs: [NAME.last, ["lastLogIndex, lastLogTerm", tr("The same for the candidate's last entry")]],
+    needs: [NAME.last, ["lastLogIndex, lastLogTerm", tr("The index and term of the candidate's last entry")]],
     figure: quotation(
       "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
     ),

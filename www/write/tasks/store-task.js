@@ -163,7 +163,7 @@ const MISTAKES = [
 
 /** @type {Task} */
 export const STORE = {
-  why: tr("Raft agrees on a log, but clients want answers. Turn it into a key–value store, one stage at a time."),
+  why: tr("Raft replicates a log, but clients want answers. Build a key–value store on top of the log, one stage at a time."),
   start: startWith(OUR_RAFT, () => false),
   startWith,
   fileName: "my_store.js",

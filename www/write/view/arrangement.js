@@ -7,7 +7,7 @@ import { tr } from "../../language/tr.js";
 /** @typedef {"code" | "result" | "call" | "figure"} View Figure 2 takes the place of the picture. So does the call, in a narrow frame. */
 /** @typedef {"hint" | "choices" | ""} Aid What takes the place of the pane below the code. */
 
-export class Views {
+export class Arrangement {
   #columns;
   #picture;
   #result;
@@ -31,13 +31,13 @@ export class Views {
   /** Shows the code of a task that has just been opened. */
   reset() {
     this.show("code");
-    this.showAid("");
+    this.#showAid("");
   }
 
   /** Shows the result of a run that the learner has asked for. Figure 2 stays, if it is beside the code. */
   showRun() {
     if (this.#columns.dataset.view !== "figure") this.show("result");
-    if (this.#columns.dataset.aid === "hint") this.showAid("");
+    if (this.#columns.dataset.aid === "hint") this.#showAid("");
   }
 
   /** @param {View} view */
@@ -56,7 +56,7 @@ export class Views {
   }
 
   /** @param {Aid} aid */
-  showAid(aid) {
+  #showAid(aid) {
     this.#columns.dataset.aid = aid;
     for (const [name, toggle] of Object.entries(this.aids)) toggle.ariaExpanded = String(name === aid);
   }
@@ -70,7 +70,7 @@ export class Views {
   #toggleAid(aid) {
     const isOpen = this.#columns.dataset.aid === aid && this.#columns.dataset.view === "code";
     this.show("code");
-    this.showAid(isOpen ? "" : aid);
+    this.#showAid(isOpen ? "" : aid);
     this.#columns.querySelector(`.${aid}`)?.scrollIntoView({ block: "nearest" });
   }
 }

@@ -32,7 +32,7 @@ import { fetchAsset, Sandbox } from "../sandbox/sandbox.js";
 import { storeOf } from "../storage/saved-code.js";
 import { listedNameOf, loadTask, NAMES, PYTHON, titleOf } from "../tasks/tasks.js";
 import { transferButtons } from "../storage/transfer.js";
-import { Views } from "./arrangement.js";
+import { Arrangement } from "./arrangement.js";
 import { Workspace } from "./workspace.js";
 /** @import { PictureOptions } from "./picture.js" */
 /** @import { TaskContext } from "./workspace.js" */
@@ -83,7 +83,7 @@ export async function mount(
   });
   const main = make("div", { className: "columns" });
   const pane = new Pane(main, picture);
-  const views = new Views(main, picture, pane.result);
+  const arrangement = new Arrangement(main, picture, pane.result);
   const root = /** @type {Document | ShadowRoot} */ (container.getRootNode());
 
   const notice = make("div", { className: "notice", role: "alert" });
@@ -97,7 +97,7 @@ export async function mount(
     make("p", {}, tr("Your five servers appear here when your code runs.")),
     picture.element,
   );
-  const right = make("div", { className: "right" }, pane.result, picture.chartContainer, stage, views.toCall);
+  const right = make("div", { className: "right" }, pane.result, picture.chartContainer, stage, arrangement.toCall);
   fill(main, left, dividerOf(tr("Width of the code"), "--left", { isVertical: true, percent: 52 }), right);
 
   /** @param {string} message */
@@ -121,7 +121,7 @@ export async function mount(
     if (!isLoaded) onLoadError();
     if (!isLoaded || name !== latestRequest || signal.aborted) return;
     workspace?.destroy();
-    views.reset();
+    arrangement.reset();
     const following = NAMES[NAMES.indexOf(listedNameOf(name)) + 1];
     const next =
       ownsAddress &&
@@ -141,7 +141,7 @@ export async function mount(
         emit,
         codeFor,
         onResult,
-        views,
+        arrangement,
         taskList: ownsAddress && taskList.element,
         onSolved: () => taskList.draw(listedNameOf(name)),
       },

@@ -17,7 +17,7 @@ import { checkOf, exerciseOf, fileOf, listedNameOf, PYTHON, PYTHON_MARK, taskOf,
 /** @import { Child } from "./dom.js" */
 /** @import { Pane } from "./pane.js" */
 /** @import { Picture } from "./picture.js" */
-/** @import { Views } from "./arrangement.js" */
+/** @import { Arrangement } from "./arrangement.js" */
 /** @import { Sandbox } from "../sandbox/sandbox.js" */
 /** @import { Test } from "../tasks/stages.js" */
 /** @import { Store } from "../storage/saved-code.js" */
@@ -51,7 +51,7 @@ const TYPING_PAUSE_MS = 900;
  * @property {(name: string, student: string, text: string) => Promise<string | undefined>} codeFor makes a completion code
  * @property {() => void} onSolved
  * @property {() => void} onResult is called when a check has something to show, or when no code runs
- * @property {Views} views
+ * @property {Arrangement} arrangement
  * @property {Child} taskList the menu of all tasks, if the page has one
  */
 
@@ -141,7 +141,8 @@ export class Workspace {
 
   /** The editor, with the rule or the stages above it, and the pane or an aid below it. @param {Child} languages */
   #card(languages) {
-    const [exercise, { pane, student }] = [exerciseOf(this.#name), this.#context];
+    const exercise = exerciseOf(this.#name);
+    const { pane, student } = this.#context;
     const choose = (/** @type {string} */ text) => {
       this.#editor.set(text);
       this.#editor.showOpen();
@@ -163,7 +164,7 @@ export class Workspace {
 
   /** @param {Child} next */
   #bar(next) {
-    const { aids, toFigure, toResult, toCode } = this.#context.views;
+    const { aids, toFigure, toResult, toCode } = this.#context.arrangement;
     const helps = exerciseOf(this.#name) ? [aids.hint, aids.choices, this.#lessonLink()] : toFigure;
     return make("div", { className: "bar" }, this.#runButton, helps, this.#progress, toResult, toCode, next);
   }
@@ -285,7 +286,7 @@ export class Workspace {
   #runOnRequest(onlyTest) {
     this.#showsFailures = true;
     this.#run(onlyTest);
-    this.#context.views.showRun();
+    this.#context.arrangement.showRun();
   }
 
   /** @param {Test} [onlyTest] a single test of a whole-file task */
@@ -309,7 +310,7 @@ export class Workspace {
       if (update.replay) picture.showDemo(update);
       if (update.replay && this.#showsFailures) {
         const runs = check.runs.toLocaleString("en");
-        const reason = tr(`Your servers elect a leader and commit entries. Now they get ${runs} runs with faults …`);
+        const reason = tr(`Your servers elect a leader and commit entries. Now testing them in ${runs} runs with faults …`);
         pane.show({ kind: "other", summary: [make("h3", {}, tr("So far, so good")), paragraph(reason, "reason")] });
       }
       if (update.runs) picture.pauseDemo();
@@ -385,7 +386,7 @@ export class Workspace {
     const testLabel = this.#checklist?.suite.failedTestLabel ?? "";
     const context = runLabel ?? (hasPassed ? tr("This code has passed before, but today's check is stricter:") : testLabel);
     const goTo = (/** @type {number} */ line) => {
-      this.#context.views.show("code");
+      this.#context.arrangement.show("code");
       this.#editor.goTo(line);
     };
     pane.show(failureResult(explanation, context, goTo), Number((failure.call ?? failure.lead?.call)?.server));

@@ -26,18 +26,19 @@ pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) ->
     html! {
         <div role="group" class="experiments" aria-label={translated("Experiments")} tabindex="0">
             <div class="unseen" role="status">{ aloud(words, due) }</div>
-            { menu("question", translatable("Question"), questions.into(), ChooseQuestion(state.question), on) }
-            <p>{ state.question.method() }</p>
-            if let Some(survey) = survey {
-                <Curves diagram={Rc::new(Diagram::new(survey))} {on} />
-            }
             <div class="acts">
-                { cx.view.visible_buttons([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
+                { menu("question", translatable("Question"), questions.into(), ChooseQuestion(state.question), on) }
+                { cx.view.visible_buttons([Measure, StopMeasuring], on) }
                 if let Some(survey) = state.survey.as_ref().filter(|_| state.task == Some(Job::Measure)) {
                     <progress value={survey.done().to_string()} max={survey.count().to_string()} aria-label={translated("Runs")} />
                     <span>{ progress(state) }</span>
                 }
             </div>
+            <p>{ state.question.method() }</p>
+            if let Some(survey) = survey {
+                <Curves diagram={Rc::new(Diagram::new(survey))} {on} />
+                <div class="acts">{ cx.view.visible_buttons([SaveCurves, SaveValues], on) }</div>
+            }
             { table(&survey.map_or(Vec::new(), Survey::table)) }
             { trace_back(cx, on) }
             { search(cx, on) }
@@ -210,11 +211,11 @@ fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <section>
             <h2>{ translated("When was the outcome decided?") }</h2>
-            <p>{ translated("Choose an outcome, and the playground finds the event that decided it. The run is replayed two hundred times from each of several earlier moments, with new random timeouts and delays.") }</p>
             <div class="acts">
                 { menu("outcome", translatable("Outcome"), outcomes, chosen, on) }
                 { cx.view.visible_buttons([Decide, StopDeciding, ToDecision], on) }
             </div>
+            <p>{ translated("Choose an outcome, and the playground finds the event that decided it. The run is replayed two hundred times from each of several earlier moments, with new random timeouts and delays.") }</p>
             if let Some(decision) = cx.state.decision_here(cx.player) {
                 <Curves diagram={Rc::new(Diagram::of_chances(decision))} {on} />
             }
@@ -237,11 +238,11 @@ fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <section>
             <h2>{ translated("What can happen from here?") }</h2>
-            <p>{ translated("Try every possible order of events from this moment, including lost, delayed and duplicated messages. The search takes much longer if you add servers or raise the limits below.") }</p>
             <div class="acts">
                 { for LIMITS.into_iter().enumerate().map(limit) }
                 { cx.view.visible_buttons([Explore, StopExploring], on) }
             </div>
+            <p>{ translated("Try every possible order of events from this moment, including lost, delayed and duplicated messages. The search takes much longer if you add servers or raise the limits.") }</p>
             <p>{ exploration_summary(cx) }</p>
             if let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) = cx.state.explored(cx.player) {
                 <ol>for line in story { <li>{ line }</li> }</ol>
@@ -257,13 +258,13 @@ fn search(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let flaws = flaws.map(|flaw| (name(flaw), ChooseFlaw(flaw).into()));
     html! {
         <section>
-            <h2>{ translated("Break it") }</h2>
-            <p>{ translated("Run new clusters with random faults until a guarantee breaks. Choose a flaw to add a deliberate bug. Without a flaw, nothing should ever break.") }</p>
+            <h2>{ translated("Can random faults break it?") }</h2>
             <div class="acts">
                 <span>{ translated("Flaw") }</span>
                 { menu("suspect", translatable("Flaw"), flaws.collect(), ChooseFlaw(cx.state.flaw), on) }
                 { cx.view.visible_buttons([Search, StopSearch, WatchFound, StartFaults, StopFaults], on) }
             </div>
+            <p>{ translated("Run new clusters with random faults until a guarantee breaks. Choose a flaw to add a deliberate bug. Without a flaw, nothing should ever break.") }</p>
             if let Some(flaw) = cx.state.flaw {
                 <p>{ tr!("{}.", text::capitalize(translated(flaw_does(flaw)))) }</p>
             }

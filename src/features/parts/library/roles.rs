@@ -11,7 +11,7 @@ mod tracker;
 
 use crate::effect::PictureFormat;
 use crate::features::prelude::*;
-use crate::features::shared::draw::labeled_button;
+use crate::features::shared::draw::{labeled_button, overflow_menu};
 use crate::features::shared::pane::{Backdrop, Drawing};
 use picture::{Fitted, Picture};
 use sample::Sample;
@@ -117,7 +117,10 @@ impl Backdrop for RolesPanel {
         html! {
             <div key="roles" class="roles-panel" role="group" aria-label={translated("Roles")} tabindex="0">
                 <Fitted {picture} on={on.clone()} />
-                <p class="roles-buttons">{ for allowed.map(|(format, label)| labeled_button(Command::Save(format), label, on)) }</p>
+                <div class="tool-foot">
+                    <span>{ translated("Figure 4 of the paper, with each server in its current role") }</span>
+                    { overflow_menu(allowed.map(|(format, label)| Some(labeled_button(Command::Save(format), label, on)))) }
+                </div>
             </div>
         }
     }

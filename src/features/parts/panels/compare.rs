@@ -75,7 +75,12 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let Some((compare, names)) = comparison(player) else {
         return html! {
             <div class="uncompared">
-                <p>{ translated("If you go back in time and change something, the run splits into two branches. This panel shows where the branches differ.") }</p>
+                <h2>{ translated("What if something else had happened?") }</h2>
+                <ol>
+                    <li>{ translated("Drag the timeline back to an earlier moment.") }</li>
+                    <li>{ translated("Change something, for example crash a server. The run splits into two branches.") }</li>
+                    <li>{ translated("Compare the two branches here.") }</li>
+                </ol>
             </div>
         };
     };

@@ -152,7 +152,8 @@ fn Rules(RulesProps { step, server, rule, children }: &RulesProps) -> Html {
 
 /// The selected server, or the one of the chosen line, or the one that has just decided, or the leader, or S1.
 fn server(cx: &ViewContext) -> ServerId {
-    let (player, world) = (cx.player, cx.player.world());
+    let player = cx.player;
+    let world = cx.player.world();
     let of_line = cx.screen.filter.server.filter(|_| cx.screen.filter.rule.is_some());
     let chosen = player.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
     let decider = || Some(Decision::latest(&player.run).filter(|_| !player.is_playing())?.server);

@@ -95,11 +95,11 @@ fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) ->
             </details>
             // The stamp of a modified Raft leads to its switch.
             <details class="fold" open={cx.state.has_seen_flaws}>
-                { summary(translated("Deliberate bugs"), cx.player.shows.flaws.then(|| setup.flaws().iter().count())) }
+                { summary(translated("Flaws (deliberate bugs)"), cx.player.shows.flaws.then(|| setup.flaws().iter().count())) }
                 { flaws::flaws(&cx.view, on) }
             </details>
             <details class="fold">
-                { summary(translated("Timing, single links, disks, clocks and clients"), None) }
+                { summary(translated("Timing, individual links, disks, clocks and clients"), None) }
                 { fine_tuning }
             </details>
         </div>

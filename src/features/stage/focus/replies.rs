@@ -92,7 +92,7 @@ pub(super) fn mistake(inputs: StageInputs<'_>) -> Option<Vec<Label>> {
             let others = voters.iter().filter(|voter| *voter != server);
             let votes = others
                 .map(|voter| Label::new(said_to(voter, server, inputs.run.world()), Tone::Yes, tr!("Yes")));
-            let count = Label::at(server, Tone::No, tr!("{} of {needed} needed votes", voters.len()));
+            let count = Label::at(server, Tone::No, tr!("{} of the {needed} votes it needs", voters.len()));
             std::iter::once(count).chain(votes).collect()
         }
         _ => Vec::new(),

@@ -25,7 +25,8 @@ pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Opt
 pub(crate) fn places_in_row(cx: &FeatureContext<State>) -> Option<Vec<(ServerId, i32)>> {
     let (width, height) = cx.state.measured?;
     let layout = Some(picture::layout(StageInputs::of(cx))).filter(|layout| layout.shape == Shape::Row)?;
-    let (view, width) = (layout.view, f64::from(width));
+    let view = layout.view;
+    let width = f64::from(width);
     let scale = (width / view.size.x).min(f64::from(height) / view.size.y);
     let left = |server| (layout.position(server).x - view.min().x - view.size.x / 2.0) * scale + width / 2.0;
     Some(layout.servers.iter().map(|server| (server, left(server) as i32)).collect())

@@ -53,7 +53,8 @@ fn Branches(BranchesProps { timeline, on }: &BranchesProps) -> Html {
 
 /// A thin timeline, connected to the branch that it splits off from.
 fn lane(timeline: &TimelineView, row: &RowView, width: u64, on: &Callback<Command>) -> Html {
-    let (scale, branch) = (timeline.scale, row.branch);
+    let scale = timeline.scale;
+    let branch = row.branch;
     let (from, end) = (scale.percent(row.from), scale.percent(row.end));
     let clip = format!("clip-path: inset(0 {}% 0 {}%)", thousandths(100.0 - end), thousandths(from));
     let joint = format!("left: {}%; height: calc({} * var(--lane) - 5px)", thousandths(from), row.rise);

@@ -137,7 +137,8 @@ impl TimelineView {
         let until = order.iter().map(|branch| branch.end().at).max().unwrap_or(from);
         let scale = Scale::new(from, until, events);
         let rows: Vec<RowView> = (0..order.len()).map(|index| row(player, order, index, scale)).collect();
-        let (named, summary) = (rows[0].named(), summary(player.run.timeline()));
+        let named = rows[0].named();
+        let summary = summary(player.run.timeline());
         TimelineView { scale, chances: Vec::new(), rows, spans: Vec::new(), summary, named }
     }
 

@@ -67,7 +67,7 @@ impl State {
         } else if played.is_some() && played != Some(before.unwrap_or(INITIAL_TEXT)) && self.keep() {
             self.errors.clear();
             player.inform(translated(
-                "Your text was saved. To get it back, choose Restore in the tool Scenario",
+                "Your text was saved. To get it back, choose Restore in the Scenario tool",
             ));
         }
     }

@@ -52,14 +52,14 @@ fn ask(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     };
     let verbs = ["set", "add", "cas", "get"].map(|verb| (verb.to_owned(), with(verb).into()));
     let verb = with(words.first().unwrap_or(&""));
-    // The spaces tell the words between the menus from the same words elsewhere, which have other translations.
+    let labeled = |id, label, items, chosen: Command| {
+        html! { <label><span>{ translated(label) }</span>{ menu(id, label, items, chosen, on) }</label> }
+    };
     html! {
         <div class="acts ask">
-            { menu("client", translatable("Client"), clients.collect(), As(*client), on) }
-            <span>{ translated(" asks ") }</span>
-            { menu("via", translatable("Send to"), receivers.collect(), Via(*via), on) }
-            <span>{ translated(" to ") }</span>
-            { menu("verb", translatable("Operation"), verbs.into(), verb, on) }
+            { labeled("client", translatable("Client"), clients.collect(), As(*client).into()) }
+            { labeled("via", translatable("Send to"), receivers.collect(), Via(*via).into()) }
+            { labeled("verb", translatable("Operation"), verbs.into(), verb.into()) }
             { request::form(&cx.view, Ask, on.reform(|text| server::Command::TypeRequest(text).into()), on) }
         </div>
     }
@@ -73,11 +73,11 @@ fn table(all: &[Client], on: &Callback<Command>) -> Html {
         <table>
             <thead>
                 <tr>
-                    <th scope="col"><span class="unseen">{ translated("Client") }</span></th>
-                    <th scope="col">{ translated("waiting for") }</th>
-                    <th scope="col" title={translated("The server the client is asking, and the number of attempts")}>{ translated("asks") }</th>
-                    <th scope="col" title={translated("The session that the client uses (thesis 6.3)")}>{ translated("session") }</th>
-                    <th scope="col" title={translated("The number of queued operations")}>{ translated("queued") }</th>
+                    <th scope="col">{ translated("Client") }</th>
+                    <th scope="col">{ translated("Waiting for") }</th>
+                    <th scope="col" title={translated("The server the client is asking, and the number of attempts")}>{ translated("Sends to") }</th>
+                    <th scope="col" title={translated("The session that the client uses (thesis 6.3)")}>{ translated("Session") }</th>
+                    <th scope="col" title={translated("The number of queued operations")}>{ translated("Queued") }</th>
                     <th scope="col"><span class="unseen">{ translated("Give up") }</span></th>
                 </tr>
             </thead>
@@ -95,9 +95,10 @@ fn row(client: &Client, on: &Callback<Command>) -> Html {
         Some(times) => tr!("{server}, {} times", text::thousands(times.into())),
     };
     let id = language::in_english(|| short_name(client.id()));
+    let is_visitors = player::is_visitors(client.id());
     html! {
         <tr key={client.id().0} data-client={id}>
-            <th scope="row">{ short_name(client.id()) }</th>
+            <th scope="row">{ if is_visitors { tr!("{} (you)", short_name(client.id())) } else { short_name(client.id()) } }</th>
             <td>{ call.map_or("—".to_owned(), |call| text::operation(call.operation)) }</td>
             <td>{ asks }</td>
             <td>{ client.session().map_or(tr!("none"), |session| tr!("entry {}", session.0)) }</td>

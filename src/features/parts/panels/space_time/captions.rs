@@ -10,7 +10,7 @@ use crate::ui::point::{Vector, vector};
 /// With more arrows than this, no caption could be told from its neighbors' arrows.
 const MAX_ARROWS: usize = 240;
 /// The width of a letter, the height of a line, and the distance from an arrow or a lane, in pixels.
-const LETTER: f64 = 6.8;
+pub(super) const LETTER: f64 = 6.8;
 const LINE: f64 = 14.0;
 const MARGIN: f64 = 6.0;
 /// Messages belong to one fan if each is sent this soon after the one before. That is less than the usual time between heartbeats.
@@ -143,18 +143,20 @@ fn places_of_marks(layout: Layout, diagram: &SpaceTime, from: Time) -> impl Iter
             SpaceTimeMarkKind::Commit(server, _) => (server, tr!("Committed"), "agrees"),
             SpaceTimeMarkKind::Deed { .. } | SpaceTimeMarkKind::Violation(_) => return None,
         };
-        let (x, y) = (layout.x(mark.moment.at, from), layout.y(layout.lane(Endpoint::Server(server))));
+        let x = layout.x(mark.moment.at, from);
+        let y = layout.y(layout.lane(Endpoint::Server(server)));
         let distance = layout.pitch().min(2.0 * (LINE + MARGIN)) / 2.0;
         Some([y + distance, y - distance].map(|y| caption(&words, class, |_| vector(x, y))).into())
     })
 }
 
-/// The captions of a drawing that begins at `from`. Heartbeats get the room that is left.
+/// The captions of a drawing that begins at `from`. None crosses one of the `edges`. Heartbeats get the room that is left.
 pub(super) fn captions(
     messages: &[&Passage],
     layout: Layout,
     diagram: &SpaceTime,
     from: Time,
+    edges: &[f64],
 ) -> Vec<Caption> {
     if MAX_ARROWS < messages.len() {
         return Vec::new();
@@ -170,7 +172,8 @@ pub(super) fn captions(
     let mut captions: Vec<Caption> = Vec::new();
     for places in of_fans(false).chain(places_of_marks(layout, diagram, from)).chain(of_fans(true)) {
         let is_free = |place: &Caption| {
-            place.half_width <= place.center.x && !captions.iter().any(|other| other.overlaps(place))
+            let is_cut = edges.iter().any(|edge| (place.center.x - edge).abs() < place.half_width + MARGIN);
+            !is_cut && !captions.iter().any(|other| other.overlaps(place))
         };
         let best = places.into_iter().filter(is_free).min_by_key(crossings);
         captions.extend(best);
@@ -195,7 +198,13 @@ mod tests {
         let state = page.state::<space_time::State>();
         let (from, until) = state.drawing();
         let messages: Vec<&Passage> = state.messages_between(from, until).collect();
-        captions(&messages, state.layout(page.player.world()), state.diagram().expect("it is open"), from)
+        captions(
+            &messages,
+            state.layout(page.player.world()),
+            state.diagram().expect("it is open"),
+            from,
+            &[0.0],
+        )
     }
 
     #[test]
@@ -219,7 +228,8 @@ mod tests {
             assert!(!captions.is_empty());
             for (index, one) in captions.iter().enumerate() {
                 for other in &captions[..index] {
-                    let (apart, beside) = (one.center - other.center, one.half_width + other.half_width);
+                    let apart = one.center - other.center;
+                    let beside = one.half_width + other.half_width;
                     assert!(beside <= apart.x.abs() || LINE <= apart.y.abs(), "{one:?} and {other:?}");
                 }
             }

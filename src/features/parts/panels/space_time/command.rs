@@ -24,6 +24,8 @@ commands! {
             .help("Show heartbeats and their replies");
         /// Save the diagram as a picture.
         Save = button("strip-save", "Save SVG", "Save SVG").help("Save the diagram as SVG");
+        /// Open the card of the message whose arrival is being explained.
+        ShowFields = button("strip-fields", "Fields", "Show the fields of this message");
         /// The diagram has this size now.
         Measure(u32, u32) = IDLE;
         /// Scroll to this time, while the visitor drags.
@@ -54,6 +56,7 @@ impl CommandHandler<State> for Command {
                 Availability::disabled_if(!more, translatable("The diagram shows 30 s at most"))
             }
             Command::ToCursor => Availability::visible_if(cx.state.is_pinned),
+            Command::ShowFields => Availability::visible_if(cx.state.explained(cx.player).is_some()),
             _ => Availability::Enabled,
         }
     }
@@ -61,7 +64,7 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let (from, quarter) = (state.from, state.span_fraction(4));
         screen.redraw = match self {
-            Command::Press(_) | Command::Explain => Redraw::All,
+            Command::Press(_) | Command::Explain | Command::ShowFields => Redraw::All,
             // Until the visitor stops, only the drawing follows.
             Command::BeginAt(_) | Command::Hover(_) => Redraw::Played(0),
             _ => Redraw::Panel,
@@ -84,6 +87,7 @@ impl CommandHandler<State> for Command {
             Command::Press(pixel) => state.press(pixel, player, screen),
             Command::SelectNext(forward) => state.point_at(state.next_sent(forward).cloned(), player),
             Command::SelectInNextLane(down) => state.point_at(state.next_lane(down, player).cloned(), player),
+            Command::ShowFields => state.show_fields(player, screen),
             Command::Explain => state.explain(state.pointed, player, screen),
         }
     }

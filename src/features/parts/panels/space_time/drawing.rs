@@ -7,7 +7,7 @@ use raft::Term;
 use sim::{Action, ClusterAction, Status};
 
 use super::State;
-use super::captions::{Caption, captions};
+use super::captions::{Caption, LETTER, captions};
 use super::state::Layout;
 use super::words::{action_of, change, note};
 use crate::features::prelude::*;
@@ -83,21 +83,34 @@ const HEAD: Option<(f64, f64)> = Some((7.0, 3.2));
 const SYMBOL_WIDTH: f64 = 25.0;
 /// Labels of actions that are closer than this would overlap.
 const LABEL_WIDTH: f64 = 160.0;
+/// The width of a time on the axis.
+const TIME_WIDTH: f64 = 56.0;
 
 /// The current drawing.
 pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let (from, until) = cx.state.drawing();
     let layout = cx.state.layout(cx.player.world());
     let (width, height) = (px(layout.x(until, from)), px(layout.height()));
-    let times = times(layout, from, until);
+    let cursor = (!cx.player.is_playing()).then(|| layout.x(cx.player.world().now(), from));
+    // While the drawing stands still, its labels avoid the edges of the visible part, and the cursor's label.
+    let mut edges = vec![0.0];
+    if cursor.is_some() {
+        edges.extend([cx.state.from, cx.state.until()].map(|at| layout.x(at, from)));
+    }
+    let mut times = times(layout, from, until);
     let grid: String = times.iter().map(|(x, _)| format!("M{} 22V{height}", px(*x))).collect();
+    times.retain(|(x, _)| {
+        let is_cut = edges.iter().any(|edge| (x - edge).abs() < TIME_WIDTH / 2.0);
+        !is_cut && cursor.is_none_or(|cursor| TIME_WIDTH < (x - cursor).abs())
+    });
     let arrows = arrows(cx, diagram);
     let bars = bars(layout, diagram, from, until);
     let (lane_marks, symbols) = marks(layout, diagram, &cx.player.run, &bars, from, until);
     let messages: Vec<&Passage> = cx.state.messages_between(from, until).collect();
-    let captions = captions(&messages, layout, diagram, from);
+    // The numbered arrows of a chain of causes have their words in a list.
+    let has_chain = cx.player.spotlight.story().is_some();
+    let captions = if has_chain { Vec::new() } else { captions(&messages, layout, diagram, from, &edges) };
     // On the page, names and cursor are separate elements. A saved picture includes them here.
-    let cursor = (!cx.player.is_playing()).then(|| px(layout.x(cx.player.world().now(), from)));
     let picture = html! {
         <svg class="drawing" aria-hidden="true" aria-label={translated("Space–time diagram")} width={width.clone()} height={height.clone()}>
             <defs>
@@ -118,7 +131,7 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
                 <g {class}>
                     <path d={format!("M{} 20V{height}", px(x))} />
                     if !words.is_empty() {
-                        <text x={px(x + 3.0)} y="28">{ words }</text>
+                        { action_label(x, words, &edges) }
                     }
                 </g>
             }
@@ -128,7 +141,7 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
             }
             { chain(cx.player, layout, diagram, from) }
             if let Some(x) = cursor {
-                <path class="cursor-line" d={format!("M{x} 16V{height}")} />
+                <path class="cursor-line" d={format!("M{} 16V{height}", px(x))} />
             }
             for lane in 0..layout.lanes() {
                 <text class="lane-name" x="3" y={px(layout.y(lane) - 8.0)}>
@@ -193,6 +206,14 @@ fn marks(
     }
     symbols.extend(bars.windows(2).filter_map(status));
     (lane_marks, without_overlaps(symbols))
+}
+
+/// The label stands to the right of its line, unless an edge would cut it there.
+fn action_label(x: f64, words: String, edges: &[f64]) -> Html {
+    let width = LETTER * language::width(&words) as f64;
+    let is_cut = edges.iter().any(|edge| x < *edge && *edge < x + width);
+    let (x, anchor) = if is_cut { (x - 3.0, "end") } else { (x + 3.0, "start") };
+    html! { <text x={px(x)} y="28" text-anchor={anchor}>{ words }</text> }
 }
 
 fn label_of(action: &Action) -> String {

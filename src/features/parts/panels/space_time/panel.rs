@@ -31,7 +31,7 @@ pub(crate) fn view(cx: &FeatureContext<State>, on: &Callback<Command>) -> SpaceT
 
 /// The row below the diagram.
 fn controls(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use space_time::Command::{Earlier, Heartbeats, Later, Save, ToCursor, ZoomIn, ZoomOut};
+    use space_time::Command::{Earlier, Heartbeats, Later, Save, ShowFields, ToCursor, ZoomIn, ZoomOut};
     let description = Heartbeats.control();
     let onchange = on.reform(|_: Event| Heartbeats.into());
     let item = |command: space_time::Command| {
@@ -45,6 +45,7 @@ fn controls(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                     checked={!cx.state.hides_routine} {onchange} />
                 { translated(description.label) }
             </label>
+            { cx.view.visible_buttons([ShowFields], on) }
             <div class="strip-acts">
                 { cx.view.visible_buttons([ZoomOut], on) }
                 <b>{ text::millis(cx.state.span()) }</b>
@@ -111,7 +112,7 @@ impl Backdrop for SpaceTimeView {
         let words = AttrValue::from(words::pointed(&cx));
         let note = self.drawing.as_ref().map_or("", |drawing| &drawing.note);
         html! {
-            <div key="space-time" role="group" class="space-time" aria-label={translated("Space–time diagram")}>
+            <div key="space-time" role="group" class={classes!("space-time", cx.player.is_playing().then_some("scrolls"))} aria-label={translated("Space–time diagram")}>
                 <div class="strip" ~style={style(format!("min-height:{}px", layout.min_height() as i64))}>
                     { self.names.show("names") }
                     <Diagram drawing={self.drawing.clone()} {from} {layout} words={&words} overlay={overlay(&cx)} {on} />

@@ -3,10 +3,10 @@
 use experiment::{Passage, SpaceTime};
 use sim::{Endpoint, MessageId};
 
-use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::frame_request::FrameRequest;
 use crate::features::shared::pane::Drawing;
+use crate::features::{look, why};
 use crate::ui::point::Vector;
 
 /// The state of the space–time diagram.
@@ -316,6 +316,24 @@ impl State {
             Some(Passage { end: Some(end), .. }) => player.go_and_explain(end.moment, None),
             Some(message) => player.drag_to(message.sent),
             None => {}
+        }
+    }
+
+    /// The message whose arrival or loss is being explained, if the cursor is at that moment.
+    pub(super) fn explained(&self, player: &Player) -> Option<MessageId> {
+        let moment =
+            player.spotlight.story().map(|story| story.moment).filter(|at| *at == player.run.moment())?;
+        self.messages()
+            .find(|message| message.end.is_some_and(|end| end.moment == moment))
+            .map(|message| message.id)
+    }
+
+    /// Only a message in flight has a card, so this goes back by one event.
+    pub(super) fn show_fields(&self, player: &mut Player, screen: &mut Screen) {
+        if let Some(id) = self.explained(player) {
+            player.previous_event();
+            screen.then(why::Command::CloseCauses);
+            screen.then(look::Command::SelectMessage(id));
         }
     }
 

@@ -57,7 +57,7 @@ const PRESETS: &[(Preset, Control)] = &[
     (
         Preset::Calm,
         button("calm", "calm", "Calm network")
-            .help("No message is lost by chance, and all clocks run at normal speed"),
+            .help("No messages are dropped at random, and all clocks run at normal speed"),
     ),
     (
         Preset::Jittery,
