@@ -1,4 +1,5 @@
 // The kit: what an author copies to their own site, as a zip archive. It is the program without the site's pages and Write Raft.
+import { deflateAsync } from "@gfx/zopfli";
 import { zip } from "./scorm.mjs";
 import { scripts } from "./scripts/bundles.mjs";
 import { read, rootOf } from "./site/html.mjs";
@@ -11,6 +12,9 @@ export const KIT = "raft-playground-kit.zip";
 
 /** The parts of the program that only Write Raft and the homework pages load. */
 const UNUSED_PARTS = /sandbox|homework/;
+
+/** Zopfli makes a file 5 % smaller than zlib does, but takes two seconds for each megabyte. So only the largest files get it. */
+const MIN_ZOPFLI_BYTES = 500_000;
 
 /** The pages of the site that the program links to. */
 const MISSING = [...Object.keys(FOR_TEACHERS), "manual/translating/index.html"];
@@ -35,5 +39,8 @@ export async function kit(siteVersion, program) {
     "LICENSE.txt": ["LICENSE-MIT", "LICENSE-APACHE"].map(read).join("\n"),
     "version.txt": `${version}\n`,
   };
-  return zip(Object.fromEntries(Object.entries(files).map(([path, content]) => [`raft-playground/${path}`, Buffer.from(content)])));
+  const contents = Object.fromEntries(Object.entries(files).map(([path, content]) => [`raft-playground/${path}`, Buffer.from(content)]));
+  const largest = Object.entries(contents).filter(([, content]) => MIN_ZOPFLI_BYTES <= content.length);
+  const deflated = await Promise.all(largest.map(async ([path, content]) => [path, await deflateAsync(content, { numiterations: 1 })]));
+  return zip(contents, Object.fromEntries(deflated));
 }

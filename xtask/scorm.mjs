@@ -15,12 +15,15 @@ import { escaped } from "./site/html.mjs";
 class DeflatedFile extends ZipPassThrough {
   compression = 8;
   mtime = new Date(1980, 0, 1, 12);
+  /** @type {Uint8Array | undefined} The content, if it was compressed in advance. */
+  deflated;
 
   /**
    * @override
    * @param {Uint8Array} content
    */
   process(content) {
+    if (this.deflated) return this.ondata(null, new Uint8Array(this.deflated), true);
     // The memory level sets the size of a block, and which size is best depends on the file.
     const [smallest] = [6, 7, 8].map((memLevel) => deflateRawSync(content, { level: 9, memLevel })).sort((a, b) => a.length - b.length);
     this.ondata(null, new Uint8Array(smallest), true);
@@ -92,8 +95,9 @@ ${items.join("\n")}
  * A zip archive. All entries have the same date, so that the same files always give the same archive.
  *
  * @param {Record<string, Uint8Array>} files
+ * @param {Record<string, Uint8Array>} [deflated] some of those files, compressed in advance
  */
-export function zip(files) {
+export function zip(files, deflated = {}) {
   /** @type {Uint8Array[]} */
   const pieces = [];
   const archive = new Zip((error, piece) => {
@@ -102,6 +106,7 @@ export function zip(files) {
   });
   for (const [path, content] of Object.entries(files)) {
     const file = new DeflatedFile(path);
+    file.deflated = deflated[path];
     archive.add(file);
     file.push(content, true);
   }
