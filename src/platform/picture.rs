@@ -105,18 +105,19 @@ fn save(root: &HtmlElement, picture: &Element, name: &str, form: PictureFormat) 
 
 fn save_pdf(name: &str, bitmaps: &JsValue) -> Result<(), JsValue> {
     let field = |object: &JsValue, key: &str| Reflect::get(object, &key.into());
-    let text = |key: &str| field(bitmaps, key).map(|value| value.as_string().unwrap_or_default());
+    let title = field(bitmaps, "title")?.as_string().unwrap_or_default();
     let page = |page: JsValue| {
         let number = |key: &str| field(&page, key).map(|value| value.as_f64().unwrap_or_default());
         Ok(pdf::Page {
             size: [number("width")? as f32, number("height")? as f32],
             resolution: [number("columns")? as i32, number("rows")? as i32],
             pixels: Uint8Array::from(field(&page, "pixels")?).to_vec(),
+            description: field(&page, "description")?.as_string().unwrap_or_default(),
         })
     };
     let pages =
         Array::from(&field(bitmaps, "pages")?).iter().map(page).collect::<Result<Vec<_>, JsValue>>()?;
-    let bytes = Uint8Array::from(&pdf::write(&text("title")?, &text("description")?, &pages)[..]);
+    let bytes = Uint8Array::from(&pdf::write(&title, &pages)[..]);
     let options = BlobPropertyBag::new();
     options.set_type("application/pdf");
     let file = Blob::new_with_u8_array_sequence_and_options(&Array::of1(&bytes), &options)?;

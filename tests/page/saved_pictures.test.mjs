@@ -158,6 +158,9 @@ test("slides have one step each, as numbered files or in one PDF", async () => {
   assert.deepEqual([pictures[3].bytes.readUInt32BE(16), pictures[3].bytes.readUInt32BE(20)], [3840, 2160]);
   const [pdf] = await savedAs(page, [], "pdf");
   assert.deepEqual(pdf.bytes.toString("latin1").match(/MediaBox \[.*?\]/g), Array(4).fill("MediaBox [0 0 960 540]"));
+  // It has a language, and each page is a figure with a text alternative.
+  assert.match(pdf.bytes.toString("latin1"), /\/Lang \(en\)[^]*\/StructTreeRoot[^]*\/Marked true/);
+  assert.equal(pdf.bytes.toString("latin1").match(/\/S \/Figure[^>]*\/Alt [(<].{40}/g).length, 4);
   assert.deepEqual(errors, []);
 });
 

@@ -44,8 +44,7 @@ function textChunk(keyword, text) {
  *
  * @typedef {object} Bitmaps
  * @property {string} title
- * @property {string} description
- * @property {{ width: number, height: number, columns: number, rows: number, pixels: Uint8Array }[]} pages
+ * @property {{ width: number, height: number, columns: number, rows: number, pixels: Uint8Array, description: string }[]} pages
  */
 
 /** @type {(drawings: Drawing[]) => Promise<Bitmaps>} */
@@ -60,7 +59,8 @@ export async function bitmaps(drawings) {
     const opaque = new Uint8Array(3 * columns * rows);
     for (let from = 0, to = 0; from < data.length; from += 1) if (from % 4 < 3) opaque[to++] = data[from];
     const packed = await new Response(new Blob([opaque]).stream().pipeThrough(new CompressionStream("deflate"))).arrayBuffer();
-    pages.push({ width: drawing.width, height: drawing.height, columns, rows, pixels: new Uint8Array(packed) });
+    const { width, height, description } = drawing;
+    pages.push({ width, height, columns, rows, pixels: new Uint8Array(packed), description: description || drawing.title });
   }
-  return { title: drawings[0].title, description: drawings.map(({ description }) => description).join("\n"), pages };
+  return { title: drawings[0].title, pages };
 }
