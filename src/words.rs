@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::platform::is_in;
 use crate::platform::listener::Listener;
-use crate::ui::use_stored;
+use crate::ui::{use_stored, with_spoken_forms};
 pub(crate) use crate::words::glossary::{GlossaryWord, WORDS};
 pub(crate) use servers::{Looks, term_class};
 
@@ -44,7 +44,7 @@ fn typeset(sentence: &str, is_wanted: &dyn Fn(&GlossaryWord) -> bool) -> Html {
             Some(GlossaryWord { name, meaning, .. }) => html! {
                 <span class="word" role="button" tabindex="0" data-word={*name} aria-description={translated(meaning)}>{ text }</span>
             },
-            None => text.into(),
+            None => with_spoken_forms(text),
         }
     };
     let part = |(text, is_phrase)| {
@@ -136,7 +136,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
         <div {onmouseover} {onmouseout} {onfocusin} {onfocusout} {onclick} {onkeydown}>
             { kept.get() }
             if let Some(OpenWord { word, .. }) = &*open {
-                <div class="explanation" popover="manual" role="tooltip" aria-live="off" ref={card}
+                <div class="explanation" popover="manual" role="tooltip" ref={card}
                     onclick={|event: MouseEvent| event.stop_propagation()}>
                     { explanation(word) }
                 </div>

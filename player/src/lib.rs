@@ -100,7 +100,9 @@ pub use commits::Commits;
 pub use coursework::link_homework;
 pub use event::{Dropped, PlayerEvent, SessionSource, StatementResult};
 pub use explain::caption::{Caption, Verbosity};
-pub use explain::situation::{Remark, Situation, roles};
+pub use explain::situation::{
+    Remark, Situation, candidates_in_words, cuts_in_words, leaders_in_words, roles, roles_and_links,
+};
 pub use explain::spotlight::{
     Cause, Collector, Highlight, Spotlight, Story, broken, broken_later, moment_of,
 };

@@ -5,6 +5,7 @@ mod command;
 use player::Notice;
 
 use crate::features::prelude::*;
+use crate::ui::with_spoken_forms;
 
 pub use command::Command;
 
@@ -17,11 +18,10 @@ impl Feature for State {}
 /// The notices, each with a button that dismisses it.
 pub(crate) fn notices(notices: &[Notice], on: &Callback<super::Command>) -> Html {
     html! {
-        // Without this attribute a screen reader would read all notices again, not just the new one.
-        <div class="notices" role="status" aria-atomic="false">
+        <div class="notices">
             for Notice { id, text, .. } in notices.iter() {
                 <div class="notice" key={*id} data-notice={id.to_string()}>
-                    <p>{ text }</p>
+                    <p data-say="">{ with_spoken_forms(text) }</p>
                     { button(Command::Dismiss(*id), None, on) }
                 </div>
             }

@@ -28,6 +28,7 @@ impl Page {
         (screen.panels, screen.tab, screen.allowed) =
             (options.panels, options.panels.first_tab(), options.controls.clone());
         screen.shows_tools = options.names_panels;
+        screen.motion.has_autoplay = options.autoplay.is_some();
         // The author sees the errors.
         if let Some(text) =
             options.text.as_ref().filter(|text| !is_open && screen.can_edit() && Scenario::is_meant(text))
@@ -234,6 +235,13 @@ impl Page {
     /// If the beginning of the run is no longer in memory.
     pub fn session(&self) -> Result<String, SessionError> {
         self.screen.session(&self.player)
+    }
+
+    /// The step whose question or task waits for the reader, if one does.
+    pub fn open_turn(&self) -> Option<usize> {
+        let player = &self.player;
+        let is_task = self.screen.mode(player) == Mode::Lesson(Phase::Task) && !player.is_presenting;
+        (player.waits_for_answer() || is_task).then(|| player.sentence().unwrap_or_default())
     }
 
     /// Where the focus goes if its element is gone: from a message that has arrived to its receiver, with tools to the

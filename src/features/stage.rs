@@ -34,7 +34,7 @@ use crate::ui::point::vector;
 use messages::traffic::Traffic;
 
 pub(crate) use beside::{beside, name_of_shown};
-pub(crate) use clients::{people, requests_card};
+pub(crate) use clients::{announce_people, people, requests_card};
 pub use command::Command;
 pub(crate) use focus::{link_episodes, link_sight};
 #[cfg(not(target_arch = "wasm32"))]

@@ -22,7 +22,8 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { title(cx, on) }
             }
             if by_hand.is_some() {
-                <h2>{ translated("What happened") }</h2>
+                // The list comes much later in the reading order, and has a heading of its own.
+                <h2 aria-hidden="true">{ translated("What happened") }</h2>
             } else if let Some(playing) = playing && !has_more {
                 { (playing.sizes)(cx, on) }
             }

@@ -4,7 +4,6 @@
 use super::drawings::{Drawings, PaneSlot, has_account};
 use super::{planned, requests, screens, spoken};
 use crate::features::lesson::desk::{self, deciding};
-use crate::features::lesson::step::live;
 use crate::features::prelude::*;
 use crate::features::shared::pane::DrawerContents;
 use crate::features::shared::plan::{Desk, Plan};
@@ -88,7 +87,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
             }
             // It comes last, so that the keyboard reaches all else before its many rows.
             if has_account(cx) {
-                <div class="account">{ drawings.show(PaneSlot::Account, cx) }</div>
+                <div class="account"><h2 class="unseen">{ translated("What happened") }</h2>{ drawings.show(PaneSlot::Account, cx) }</div>
             }
         </div>
     }
@@ -181,12 +180,12 @@ fn cluster(cx: &ViewContext, picture: Html, beside: Option<Html>) -> Html {
         ("pictures", Html::default())
     };
     html! {
-        <div role="group" class="stage" aria-label={translated("Cluster")}>
+        <div class="stage">
             <h2 class="unseen">{ translated("Cluster") }</h2>
             if let Some(summary) = spoken::summary(cx) {
                 <p class="unseen">{ summary }</p>
             }
-            { stage::people(cx.player, live(cx.player)) }
+            { stage::people(cx.player) }
             <div {class}>{ name }{ picture }{ beside.unwrap_or_default() }</div>
         </div>
     }

@@ -1,6 +1,7 @@
 //! The guide of a lesson. It has three places, each filled by one match on the [`Phase`]: the `caption` with its text, the
 //! reader's `turn`, and the `way` with the main button.
 
+mod announcements;
 mod caption;
 mod earlier;
 mod end;

@@ -1,15 +1,17 @@
 //! The headline of a run without a lesson, for the eye and for screen readers.
 
-use player::account::Episode;
-use player::account::words::{Voice, Words, joined};
+use player::account::words::{Voice, Words, joined, of_action};
+use player::account::{Author, Deed, Episode, Kind};
 use player::sight::Sight;
 use player::{Remark, Situation, Speed, Verbosity};
 
-use super::spoken::announcements;
+use super::spoken::{hears_single_events, single_event};
 use crate::features::prelude::*;
 use crate::features::shared::things_to_try::{next_try, title};
 use crate::features::{time, tries};
+use crate::ui::announcement::{Due, announcement};
 use crate::ui::memo;
+use crate::ui::with_spoken_forms;
 use crate::words::{Explained, marked};
 
 /// For so long, an outcome stands alone before a suggestion joins it. At the speed *auto*, that is nine seconds.
@@ -35,23 +37,13 @@ pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html)
         return of_server(sight, player);
     }
     if let Some(words) = of_others(cx) {
-        return (
-            memo(draw, words),
-            if player.has_guests() { Html::default() } else { announcements(player, None) },
-        );
+        return (memo(draw, words), if player.has_guests() { Html::default() } else { single_event(player) });
     }
     if let Some((headline, detail)) = of_replay(player) {
-        let spoken = spoken(player, &headline, &detail);
-        return (memo(draw, (headline, detail)), announcements(player, spoken));
+        let spoken = as_news(player, &headline, &detail);
+        return (memo(draw, (headline, detail)), spoken);
     }
     let words = narration(cx);
-    let spoken = match player.caption.verbosity {
-        // These listeners hear single events.
-        _ if player.caption.is_about_step => None,
-        Verbosity::Everything => None,
-        Verbosity::Changes => spoken(player, &words.headline, ""),
-        Verbosity::Decisions | Verbosity::Nothing => spoken(player, &words.headline, &words.detail),
-    };
     let mut detail = words.gray_line();
     let next = suggestion(cx).filter(|_| language::width(&detail) <= MAX_WIDTH_BESIDE_SUGGESTION);
     if next.is_some() && player.last_action().is_none() {
@@ -72,12 +64,50 @@ pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html)
         true => memo(draw_calm, (words.headline, detail, next.filter(|_| player.is_playing()), on.clone())),
         false => memo(draw, (words.headline, detail)),
     };
-    (drawn, announcements(player, spoken))
+    (drawn, announcements(cx))
 }
 
-/// What a screen reader announces, unless that is switched off.
-fn spoken(player: &Player, headline: &str, detail: &str) -> Option<[String; 2]> {
-    (player.caption.verbosity != Verbosity::Nothing).then(|| [headline.to_owned(), detail.to_owned()])
+/// One announcement for the visitor's action, and one for its outcome. The steps in between would only delay the outcome.
+pub(super) fn announcements(cx: &ViewContext) -> Html {
+    let player = cx.player;
+    if hears_single_events(player) {
+        return html! { <>{ single_event(player) }{ action(player) }</> };
+    }
+    let subject = player.subject();
+    let is_outcome = |episode: &Episode| {
+        !episode.is_open() || episode.is_harm() || episode.outlook(&player.run).is_blocked()
+    };
+    // The story's clients announce their own outcomes.
+    let outcome = (subject.is_none_or(is_outcome) && !player.names().are_given()).then(|| {
+        let Words { headline, detail, .. } = narration(cx);
+        let repeats_action = subject.is_some_and(|episode| {
+            matches!(episode.kind, Kind::Action { .. }) && episode.author() == Some(Author::Visitor)
+        });
+        as_news(player, if repeats_action { "" } else { &headline }, &detail)
+    });
+    html! { <>{ action(player) }{ outcome.unwrap_or_default() }</> }
+}
+
+/// What the visitor has just done.
+fn action(player: &Player) -> Html {
+    let deed = player.account().and_then(|account| account.visitors_deed());
+    let is_new = |deed: &&Deed| player.caption.arrived_at < Some(deed.moment);
+    let is_told_by_client = |deed: &&Deed| {
+        player.names().are_given()
+            && matches!(deed.action, sim::Action::Cluster(sim::ClusterAction::Request { .. }))
+    };
+    let deed = deed
+        .filter(is_new)
+        .filter(|deed| !is_told_by_client(deed) && player.caption.verbosity != Verbosity::Everything);
+    let words = deed.map_or_else(String::new, |deed| of_action(&deed.action, true));
+    announcement(player, "action", Due::Again(deed.map_or(0, |deed| deed.moment.events)), &words)
+}
+
+/// The headline and its reason. While the cluster plays, they wait for a pause in the speech.
+fn as_news(player: &Player, headline: &str, detail: &str) -> Html {
+    let detail = if player.caption.verbosity == Verbosity::Changes { "" } else { detail };
+    let due = if player.is_playing() { Due::AsNews } else { Due::WhenChanged };
+    announcement(player, "outcome", due, &joined([headline.to_owned(), detail.to_owned()]))
 }
 
 /// The words about the selected server, or about its decision.
@@ -88,10 +118,10 @@ fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
     let request = player.subject().filter(has_news).filter(|_| !player.shows_decision());
     let news =
         request.map_or_else(String::new, |episode| episode.words(&player.run, Voice::Visitor).headline);
-    let spoken = spoken(player, &joined([news.clone(), sight.headline.clone()]), &sight.spoken);
+    let spoken = as_news(player, &joined([news.clone(), sight.headline.clone()]), &sight.spoken);
     (
         memo(draw, (sight.headline.clone(), joined([news, sight.detail.clone()]))),
-        announcements(player, spoken),
+        html! { <>{ action(player) }{ spoken }</> },
     )
 }
 
@@ -153,7 +183,7 @@ fn suggestion(cx: &ViewContext) -> Option<&'static str> {
 fn draw((headline, detail): &(String, String)) -> Html {
     html! {
         <Explained>
-            <div class="headline" data-caption="">{ headline }</div>
+            <div class="headline" data-caption="">{ with_spoken_forms(headline) }</div>
             <p class="detail">{ marked(detail) }</p>
         </Explained>
     }
@@ -165,9 +195,9 @@ fn draw_calm(
 ) -> Html {
     html! {
         <div>
-            <div class="headline" data-caption="">{ headline }</div>
+            <div class="headline" data-caption="">{ with_spoken_forms(headline) }</div>
             <p class="detail">
-                { detail }
+                { with_spoken_forms(detail) }
                 if let Some(next) = next {
                     { language::gap() }
                     <button type="button" class="next-try" onclick={click(tries::Command::Toggle, on)}>{ tr!("Try this: {next}") }</button>

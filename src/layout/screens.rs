@@ -9,7 +9,7 @@ use super::{
     account, drawer, last_entries, lesson, more, narrator, playing, signs, timeline, verdict, welcome,
 };
 use crate::features::prelude::*;
-use crate::features::shared::context::Narrate;
+use crate::features::shared::context::Narrator;
 use crate::features::shared::pane::DrawerContents;
 use crate::features::shared::part::{DownloadError, entry};
 use crate::features::{link_playing, link_steps, server, stage};
@@ -32,7 +32,7 @@ const LESSON: LessonViews =
 pub(super) struct PlayingViews {
     guide: fn(&ViewContext, Html, &On) -> Html,
     actions: View,
-    narrator: Narrate,
+    narrator: Narrator,
 
     pub(super) signs: View,
     pub(super) named_controls: OptionalView,
@@ -48,7 +48,7 @@ pub(super) struct PlayingViews {
 const PLAYING: PlayingViews = PlayingViews {
     guide: playing::guide,
     actions: playing::actions,
-    narrator: narrator::words,
+    narrator: Narrator { words: narrator::words, announcements: narrator::announcements },
 
     signs: signs::in_bar,
     named_controls: more::named_by_host,

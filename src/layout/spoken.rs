@@ -1,26 +1,24 @@
 //! The cluster in words, for screen readers and for readers who have changed it.
 
-use player::Commits;
+use player::{Commits, Verbosity};
 
 use crate::features::prelude::*;
+use crate::ui::announcement::{Due, announcement};
 
-/// The headline and the gray line, or else the latest important event. Each has an element of its own, so that a screen reader announces
-/// only the one that has changed.
-pub(super) fn announcements(player: &Player, narration: Option<[String; 2]>) -> Html {
-    let caption = &player.caption;
-    // A new element is announced even if the text is the same.
-    let count = if narration.is_some() { 0 } else { caption.announcement_count() };
-    let texts = narration.unwrap_or_else(|| [caption.spoken().to_owned(), String::new()]);
-    let paragraph =
-        |(index, text): (usize, String)| html! { <p key={format!("{index} {count} {text}")}>{ text }</p> };
-    let paragraphs = texts.into_iter().enumerate().filter(|(_, text)| !text.is_empty()).map(paragraph);
-    html! { <div class="unseen" aria-live="polite">{ for paragraphs }</div> }
+/// The event that the visitor has stepped to, or the latest important one while the cluster plays.
+pub(super) fn single_event(player: &Player) -> Html {
+    announcement(player, "event", Due::Again(player.caption.announcement_count()), player.caption.spoken())
+}
+
+/// Whether the listener hears single events instead of their outcomes.
+pub(super) fn hears_single_events(player: &Player) -> bool {
+    player.caption.is_about_step || player.caption.verbosity == Verbosity::Everything
 }
 
 /// The narrator's words about a run that the reader has changed, once it has arrived. A story's clients show its outcomes themselves.
 pub(super) fn narration(cx: &ViewContext) -> Option<(String, String)> {
     let narrator = cx.narrator?;
-    (cx.player.has_changed_run() && !cx.player.names().are_given()).then(|| narrator(cx))
+    (cx.player.has_changed_run() && !cx.player.names().are_given()).then(|| (narrator.words)(cx))
 }
 
 /// The [`narration`] as one text, or else only the roles.
@@ -29,34 +27,25 @@ pub(super) fn narrated(cx: &ViewContext) -> String {
         .map_or_else(|| player::roles(cx.player.world()), |(headline, why)| headline + language::gap() + &why)
 }
 
-/// The cluster in words, unless they would answer a question or are too technical.
+/// The cluster in words. It leaves out what would answer a question, or is too technical for the reader.
 pub(crate) fn summary(cx: &ViewContext) -> Option<String> {
     let player = cx.player;
     let is_understood = cx.screen.detail(player) == Detail::Tools || player.has_taught_entries();
-    let is_secret = player.hides_commits() || player.deciding_alone().is_some();
-    (is_understood && !is_secret && !player.has_guests()).then(|| overview(&player.run))
+    let has_details = is_understood && !player.hides_commits() && !player.has_guests();
+    let roles = || player::roles_and_links(player.world());
+    player.deciding_alone().is_none().then(|| if has_details { overview(&player.run) } else { roles() })
 }
 
-/// A summary for visitors who arrive without seeing the stage: *Five servers. S2 leads term 1. One entry is
+/// A summary for visitors who arrive without seeing the stage: *5 servers. S2 is the leader. The latest term is 1. One entry is
 /// committed.*
 fn overview(run: &Experiment) -> String {
     let world = run.world();
     let servers = match world.hosts().len() {
         1 => tr!("One server"),
-        many => tr!("{} servers", number(many as u64)),
+        many => tr!("{} servers", many),
     };
-    let leader = world
-        .leader()
-        .and_then(|leader| world.host(leader))
-        .map_or_else(|| tr!("There is no leader"), |host| tr!("{} leads term {}", host.id(), host.term()));
-
-    tr!("{servers}. {leader}. {}", committed(run))
-}
-
-/// A number from two on, at the beginning of a sentence.
-fn number(number: u64) -> String {
-    const WORDS: [&str; 8] = translatable(["Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"]);
-    WORDS.get(number as usize - 2).map_or_else(|| text::thousands(number), |word| translated(word).to_owned())
+    let term = world.highest_term();
+    tr!("{servers}. {} The latest term is {term}. {}", player::roles_and_links(world), committed(run))
 }
 
 fn committed(run: &Experiment) -> String {
@@ -66,7 +55,7 @@ fn committed(run: &Experiment) -> String {
         0 if has_entries => tr!("No entry is marked committed."),
         0 => tr!("No entry is committed."),
         1 => tr!("One entry is committed."),
-        many => tr!("{} entries are committed.", number(many)),
+        many => tr!("{} entries are committed.", text::thousands(many)),
     }
 }
 
@@ -79,7 +68,10 @@ mod tests {
     #[test]
     fn the_summary_has_the_leader_and_the_number_of_committed_entries() {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
-        assert_eq!(overview(&page.player.run), "Five servers. There is no leader. No entry is committed.");
+        assert_eq!(
+            overview(&page.player.run),
+            "5 servers. There is no leader. The latest term is 0. No entry is committed."
+        );
         page.update(
             Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Election))),
             &mut Vec::new(),
@@ -93,12 +85,14 @@ mod tests {
             &mut Vec::new(),
         );
         let leader = page.player.world().leader().expect("there is a leader");
-        let expected = format!("Five servers. {leader} leads term 1. One entry is committed.");
+        let expected =
+            format!("5 servers. {leader} is the leader. The latest term is 1. One entry is committed.");
         assert_eq!(overview(&page.player.run), expected);
         for server in raft::ServerSet::first(5).iter() {
             let crash = sim::Action::Server(server, sim::ServerAction::Crash);
             page.act(crash);
         }
-        assert_eq!(overview(&page.player.run), "Five servers. There is no leader. One entry is committed.");
+        let expected = "5 servers. S1, S2, S3, S4 and S5 have crashed. There is no leader. The latest term is 1. One entry is committed.";
+        assert_eq!(overview(&page.player.run), expected);
     }
 }

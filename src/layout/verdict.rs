@@ -8,6 +8,7 @@ use scenario::{Sentence, narrate_gap, narrate_mistake, narrate_verdict};
 use crate::features::evidence;
 use crate::features::prelude::*;
 use crate::ui::menu;
+use crate::ui::with_spoken_forms;
 
 /// A broken guarantee, or a wrong decision.
 struct Alert {
@@ -70,7 +71,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
         (None, Some(_)) => ("safe", translated("✓ Safe so far")),
         (None, None) => ("safe", translated("✓ Safe")),
     };
-    let name = html! { <span data-verdict={class}>{ status }</span> };
+    let name = html! { <span data-verdict={class}>{ with_spoken_forms(status) }</span> };
     let events = text::events(player.world().events());
     let details = html! {
         <ul>
@@ -78,7 +79,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 <li>{ why }</li>
             } else if broken.is_empty() {
                 // In the bar itself, this number would cause a new layout of the page several times a second.
-                <li><b>{ translated("✓ All checked guarantees hold so far") }</b>{ tr!(", after {events}") }</li>
+                <li><b>{ with_spoken_forms(translated("✓ All checked guarantees hold so far")) }</b>{ tr!(", after {events}") }</li>
             }
             for found in broken.iter().chain(&later) {
                 { violation(found, on) }
@@ -88,7 +89,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
             }
             if doubt.is_none() && broken.is_empty() && later.is_empty() {
                 for property in Property::ALL {
-                    <li>{ holds(property, &partly_checked, run) }</li>
+                    <li>{ with_spoken_forms(&holds(property, &partly_checked, run)) }</li>
                 }
             }
         </ul>
@@ -160,9 +161,9 @@ fn violation(Alert { headline, detail, at, control }: &Alert, on: &Callback<Comm
         <li>
             <button type="button" class="violation" data-control={description.id} title={translated(description.help)}
                 onclick={click(control, on)}>
-                <b>{ "✕ " }{ headline }</b><time>{ text::seconds(*at) }{ " s" }</time>
+                <b>{ with_spoken_forms(&format!("✕ {headline}")) }</b><time>{ text::seconds(*at) }{ " s" }</time>
                 if !detail.is_empty() {
-                    <small>{ detail }</small>
+                    <small>{ with_spoken_forms(detail) }</small>
                 }
             </button>
         </li>

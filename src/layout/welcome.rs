@@ -6,7 +6,6 @@ use player::Audience;
 use super::spoken::narrated;
 use crate::control::icon;
 use crate::features::lesson::review::due;
-use crate::features::lesson::step::live;
 use crate::features::prelude::*;
 use crate::features::shared::draw;
 use crate::features::{server, time};
@@ -19,7 +18,7 @@ const RAFT: &str = translatable(
 pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
-            <div class="caption lesson" role="group" aria-labelledby="sentence" tabindex="-1">
+            <div class="caption lesson" tabindex="-1">
                 <p class="motto">
                     <span>{ translated("Servers crash.") }</span>{ language::gap() }<span>{ translated("Raft keeps the data.") }</span>
                 </p>
@@ -27,7 +26,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
             </div>
             <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
                 // It is always there, so that no link of the prerendered picture gets another place in the tree.
-                <div class="told" aria-live={live(cx.player)}>{ due(cx.player, on) }</div>
+                <div class="told">{ due(cx.player, on) }</div>
                 { choices(cx, on) }
             </div>
             { narration(cx, on) }
@@ -84,13 +83,13 @@ fn narration(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             <div class="narration">
-                <p aria-hidden={player.has_changed_run().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+                <p>{ Looks::of(player.world()).text(&words) }</p>
                 { crash_the_leader(cx, on) }
                 { button(if player.is_playing() { time::Command::Pause } else { time::Command::Play }, None, on) }
             </div>
-            <div class="unseen" aria-live={live(player)}>
-                { player.has_changed_run().then(|| html! { <p>{ words }</p> }) }
-            </div>
+            if let Some(narrator) = cx.narrator.filter(|_| player.has_changed_run()) {
+                { (narrator.announcements)(cx) }
+            }
         </>
     }
 }

@@ -16,6 +16,11 @@ pub(crate) fn is_within(root: &HtmlElement) -> bool {
     root.matches(":focus-within").unwrap_or(false)
 }
 
+/// Whether the focus is on the main button of a lesson, or beside it.
+pub(crate) fn is_on_main_button(root: &HtmlElement) -> bool {
+    find::<Element>(root, ".forward :focus").is_some()
+}
+
 /// Moves the focus to the first match of a selector, or else to the root.
 pub(crate) fn put(root: &HtmlElement, selector: Option<String>) {
     match selector.and_then(|selector| find::<HtmlElement>(root, &selector)) {
@@ -120,6 +125,11 @@ impl FocusHistory {
         }
     }
 
+    /// Forgets the way back.
+    pub(crate) fn forget(&mut self) {
+        (self.from, self.to) = (None, None);
+    }
+
     /// Whether the element that it was moved to is gone.
     pub(crate) fn is_target_gone(&self) -> bool {
         self.to.as_ref().is_some_and(|to| !to.is_connected())
@@ -162,6 +172,17 @@ pub(crate) fn resume(root: &HtmlElement, left: &HtmlElement) {
     }
 }
 
+/// Moves the focus to where the visitor goes on: the text of a question or a task, which their answers or moves follow, or else the
+/// main button of a lesson, or the heading of a page without a cluster.
+pub(crate) fn put_on_next_action(root: &HtmlElement) {
+    const PLACES: [&str; 3] = [
+        ":is([data-mode='asked'], [data-mode='task']) .lesson",
+        ".forward > *",
+        ".turn, .audience, .incident-head, .plan-head",
+    ];
+    put(root, PLACES.into_iter().find(|place| find::<Element>(root, place).is_some()).map(str::to_owned));
+}
+
 /// Moves the focus to the tab of the open tool, or to the menu that stands for it.
 pub(crate) fn put_on_open_tab(root: &HtmlElement) {
     const TAB: &str = ".tabs [aria-selected='true']";
@@ -191,6 +212,8 @@ pub(crate) fn show_dialog(root: &HtmlElement) {
     if let Some(dialog) = find::<HtmlDialogElement>(root, "dialog") {
         // This only fails if it is open already.
         let _ = dialog.show_modal();
+        // Otherwise the link would get the focus, and a screen reader would spell out hundreds of characters.
+        find::<HtmlElement>(&dialog, "[data-control='copy-link']").inspect(|button| _ = button.focus());
     }
 }
 

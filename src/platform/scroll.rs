@@ -1,4 +1,4 @@
-//! Scrolling within a part of the page.
+//! Scrolling something into sight.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, MouseEvent};
@@ -49,5 +49,18 @@ pub(crate) fn raise_unfolded(event: &MouseEvent) {
     if section.toggle_attribute("open") == Ok(true) {
         let below_top = section.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
         panel.set_scroll_top(panel.scroll_top() + below_top as i32);
+    }
+}
+
+/// At 400 % zoom the page itself scrolls. This brings back an element whose beginning is above the window.
+pub(crate) fn show_in_low_window(area: &Element, selector: &str) {
+    let is_low = super::window()
+        .and_then(|window| window.match_media("(height <= 18.75em)").ok()?)
+        .is_some_and(|query| query.matches());
+    if is_low
+        && let Some(element) = find::<Element>(area, selector)
+        && element.get_bounding_client_rect().top() < 0.0
+    {
+        element.scroll_into_view();
     }
 }

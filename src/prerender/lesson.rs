@@ -51,7 +51,7 @@ pub(super) fn page(lesson: &'static Lesson, site: &Site) -> (String, Html) {
     let text = html! {
         <>
             <p class="above">{ chapter }{ translated(" · The lesson as text") }</p>
-            <h1>{ lesson_line(lesson.title()) }</h1>
+            <h2 class="title">{ lesson_line(lesson.title()) }</h2>
             { parts.into_iter().rev().fold(None, fold) }
             <nav class="neighbors" aria-label={translated("Lessons")}>
                 { previous.map(|lesson| neighbor(translated("Previous lesson"), lesson)) }

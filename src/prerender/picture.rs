@@ -16,7 +16,9 @@ use serde::Serialize;
 use yew::prelude::*;
 
 use super::render;
+use crate::features::logs::still::StillLogs;
 use crate::features::shared::classes::Extent;
+use crate::features::shared::context::ViewContext;
 use crate::features::shared::options::Options;
 use crate::features::shared::route::Route;
 use crate::features::{Page, stage};
@@ -121,19 +123,33 @@ fn shape(page: &mut Page, width: u32, height: u32, rows: bool) -> Shape {
     Shape { width, height, rows, html: render(stage) }
 }
 
+/// All that the argument of a step needs: the roles, the links, the logs and the marks.
+fn description(cx: &ViewContext, has_logs: bool) -> String {
+    let logs = StillLogs::of(cx.player, false, None);
+    let table = StillLogs::draw(&[&logs], false).steps.pop().filter(|_| has_logs).map(|(_, words)| words);
+    let mut parts =
+        [summary(cx), table, Some(logs.marks_in_words())].into_iter().flatten().collect::<Vec<_>>();
+    parts.retain(|part| !part.is_empty());
+    crate::ui::spoken(&if parts.is_empty() {
+        player::roles(cx.player.world())
+    } else {
+        parts.join(language::gap())
+    })
+}
+
 /// The cluster and the logs at this moment. They have a shadow root, which keeps the playground's style away from the text.
 /// That style is a download, so where scripts run, `www/site/texts.js` unwraps the figure only when the text is in sight.
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page, &[PaneSlot::Stage, PaneSlot::Logs]));
     let has_logs = shows_logs(cx);
     html! {
-        <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| player::roles(page.player.world()))}>
+        <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={description(cx, has_logs)}>
             <noscript><div inert=true>
                 <template shadowrootmode="closed">
                     <link rel="stylesheet" href={format!("{root}site/figure.css")} />
                     <div class="mount">
                         <div class="views">
-                            <div class="stage">{ stage::people(&page.player, "off") }<div class="pictures">{ drawings.show(PaneSlot::Stage, cx) }</div></div>
+                            <div class="stage">{ stage::people(&page.player) }<div class="pictures">{ drawings.show(PaneSlot::Stage, cx) }</div></div>
                             if has_logs {
                                 <div class="board">{ drawings.show(PaneSlot::Logs, cx) }</div>
                             }

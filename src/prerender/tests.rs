@@ -43,7 +43,7 @@ fn the_text_of_each_lesson_is_whole_and_its_answers_are_folded() {
 #[test]
 fn the_answer_comes_with_the_rule_of_the_paper_and_a_picture() {
     let lesson = lessons::Lesson::named("log-figure-8").unwrap();
-    let text = place(Route::Lesson(lesson)).unwrap().text;
+    let text = crate::features::tests::without_spoken_symbols(&place(Route::Lesson(lesson)).unwrap().text);
     let (open, folded) = text.split_once("<details>").unwrap();
     assert!(open.contains("Commit it: three are a majority") && !open.contains("class=\"rule\""));
     let (answer, _) = folded.split_once("class=\"figure").unwrap();

@@ -4,6 +4,8 @@ use language::translated;
 use scenario::Source;
 use yew::prelude::*;
 
+use super::symbols::with_spoken_forms;
+
 /// The extended version of the Raft paper.
 pub(crate) const PAPER: &str = "https://raft.github.io/raft.pdf";
 const THESIS: &str = "https://github.com/ongardie/dissertation";
@@ -22,13 +24,13 @@ pub(crate) fn source(source: Option<Source>) -> Html {
     // The item that contains the link reacts to clicks, too.
     let onclick = |event: MouseEvent| event.stop_propagation();
     html! {
-        <a class="source" {href} {title} target="_blank" rel="noopener" {onclick}>{ translated(section) }{ " · " }{ translated(rule) }</a>
+        <a class="source" {href} {title} target="_blank" rel="noopener" {onclick}>{ with_spoken_forms(&[translated(section), translated(rule)].join(" · ")) }</a>
     }
 }
 
 /// The section and the rule without a link, for long lists: the links would have to be passed with the Tab key.
 pub(crate) fn source_name(source: Option<Source>) -> Html {
     source.map_or_else(Html::default, |Source { section, rule }| {
-        html! { <small class="source">{ translated(section) }{ " · " }{ translated(rule) }</small> }
+        html! { <small class="source">{ with_spoken_forms(&[translated(section), translated(rule)].join(" · ")) }</small> }
     })
 }

@@ -4,6 +4,8 @@ use raft::{ServerId, Term};
 use sim::{Status, World};
 use yew::prelude::*;
 
+use crate::ui::with_spoken_forms;
+
 /// The class for the colors of a term. The number is always shown, too.
 pub(crate) fn term_class(term: Term) -> &'static str {
     const CLASSES: [&str; 9] = ["t8", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t0"];
@@ -29,14 +31,14 @@ impl Looks {
             if let Some((id, term, status)) = self.0.iter().find(|(id, ..)| Some(id.number()) == number) {
                 let class = classes!("server-name", term_class(*term), status.name());
                 pieces.extend([
-                    html! { &text[done..start] },
+                    with_spoken_forms(&text[done..start]),
                     html! { <span {class}>{ id.to_string() }</span> },
                 ]);
                 done = end;
             }
             start = end + next.len_utf8();
         }
-        pieces.into_iter().chain([html! { &text[done..] }]).collect()
+        pieces.into_iter().chain([with_spoken_forms(&text[done..])]).collect()
     }
 }
 

@@ -1,7 +1,7 @@
 // The first lessons, for those who listen, who double-click, and who want to go on without searching.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { focused, installEars } from "./ears.mjs";
+import { focused, focusedText, hear, installEars } from "./ears.mjs";
 import { test } from "./test.mjs";
 import { control, drawn, holds, look, named, newPage, onServer, pass, ready, shows, start, state } from "./visit.mjs";
 
@@ -21,7 +21,8 @@ async function settle(page) {
   await pass(page, 60);
   await holds(page, ({ playing, scenario }) => !playing || scenario?.over, null, { frameMs: 50, framesPerLook: 4 });
   await pass(page, 100);
-  return page.evaluate(() => window.hear());
+  const isOnText = await look(page, (root) => root.activeElement?.matches(".lesson"));
+  return [...(isOnText ? [await focusedText(page)] : []), ...(await hear(page))].join(" ");
 }
 
 /** Presses Tab until the focus is on a button or field with such a name, and returns the names on the way. */
@@ -42,13 +43,11 @@ test("who listens hears each question before the answer, then the explanation, a
   const { page, errors } = await visit("chapter/raft-in-ten-minutes/");
   await tabTo(page, /^Next: What happens to x/);
   await page.keyboard.press("Enter");
-  // After a list, the first sentence is the name of what gets the focus.
-  let heard = [...(await settle(page)), (await focused(page)).name];
-  assert.equal(heard[0], await page.locator(".sentence").innerText());
+  let heard = await settle(page);
   for (let lesson = 1; lesson <= 8; lesson += 1) {
     const { scenario } = await state(page);
-    assert.equal(heard.length, 1, `${scenario.name} begins with ${heard}`);
-    for (let asked = await question(page); !heard.some((words) => words.includes("You now know")); asked = await question(page)) {
+    assert.equal(heard.split(/Step 1 of \d+\. \S/).length, 2, `${scenario.name} begins with ${heard}`);
+    for (let asked = await question(page); !heard.includes("You now know"); asked = await question(page)) {
       const passed = await tabTo(
         page,
         asked ? /^(That x is 7|Not in this election|0|1|2|S1|S1's client|Number)$/ : /^(Next|Hint|Show me how)$/,
@@ -58,12 +57,12 @@ test("who listens hears each question before the answer, then the explanation, a
       await page.keyboard.press("Enter");
       heard = await settle(page);
       const on = await focused(page);
-      assert.ok(on.name.length && on.name.length < 80, `${scenario.name}: the focus is on ${on.role} “${on.name}”`);
+      const isOnText = await page.locator(".lesson:focus").count();
+      assert.ok(isOnText || ["button", "link"].includes(on.role), `${scenario.name}: the focus is on ${on.role} “${on.name}”`);
       const next = await question(page);
-      if (next) assert.ok(heard.includes(next), `${scenario.name}: “${next}” is not in ${heard.join(" | ")}`);
+      if (next) assert.ok(heard.includes(next), `${scenario.name}: “${next}” is not in ${heard}`);
       if (asked && scenario.name !== "basics-8-your-turn") {
-        const answer = heard.findIndex((words) => /^(Right|Not quite): the answer is/.test(words));
-        assert.ok(0 <= answer, `${scenario.name}: the answer is not in ${heard.join(" | ")}`);
+        assert.match(heard, /(Right|Not quite): the answer is/, scenario.name);
       }
     }
     await tabTo(page, lesson < 8 ? /^Next lesson$/ : /^Finish the chapter$/);

@@ -75,6 +75,7 @@ test("on a phone, each tool gets at least 70 % of the height, below all servers"
 test("a click on Logs folds them to the leader's row, and the tool gets the room", async () => {
   const { page } = await played(1366, 650);
   await control(page, "all-tools").click();
+  await page.locator(".drawer").waitFor();
   const [[, , , before]] = await boxes(page, ".drawer");
   await control(page, "fold-logs").click();
   await shows(page, (root) => root.querySelector(".with-folded-logs"));

@@ -1,43 +1,33 @@
-// What a screen reader says: the name of what gets the focus, and what changes in live regions.
+// What a screen reader says: the announcements, and what gets the focus.
 
-/** Runs in the page before it loads. Notes what changes in the live regions of the first playground. */
+/** Runs in the page before it loads. The announcers are in closed shadow roots, so it listens to those. */
 export function installEars() {
   const heard = [];
-  const LIVE = "[aria-live], [role='status'], [role='alert']";
-
-  const listen = (root) => {
-    let known = new Set(root.querySelectorAll(LIVE));
-    new MutationObserver((records) => {
-      const changed = new Set();
-      for (const { type, target, addedNodes } of records) {
-        const region = (target.closest ? target : target.parentElement)?.closest(LIVE);
-        // A region that appears together with its text isn't read.
-        if (!region || !known.has(region) || region.getAttribute("aria-live") === "off") continue;
-        for (const node of type === "childList" ? addedNodes : [target]) {
-          const element = node.closest ? node : node.parentElement;
-          if (!element?.checkVisibility() || element.closest("[aria-hidden='true']")) continue;
-          // All of an atomic element is read, even if only a part of it has changed.
-          const atomic = element.closest("[aria-atomic='true']");
-          changed.add(region.contains(atomic) ? atomic : node);
-        }
-      }
-      const whole = [...changed].filter((node) => ![...changed].some((other) => other !== node && other.contains(node)));
-      whole.sort((one, other) => (one.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1));
-      const texts = whole.map((node) => node.textContent.replace(/\s+/g, " ").trim());
-      heard.push(...texts.filter((text) => text));
-      known = new Set(root.querySelectorAll(LIVE));
-    }).observe(root, { subtree: true, childList: true, characterData: true });
+  const { attachShadow } = Element.prototype;
+  Element.prototype.attachShadow = function (options) {
+    const root = attachShadow.call(this, options);
+    const note = (records) => heard.push(...records.flatMap(({ addedNodes }) => [...addedNodes].filter((node) => node.localName === "p")));
+    if (options.mode === "closed") new MutationObserver(note).observe(root, { subtree: true, childList: true });
+    return root;
   };
-
-  const wait = () => {
-    const root = document.querySelector("raft-playground")?.shadowRoot;
-    if (root) listen(root);
-    else setTimeout(wait, 5);
+  /** The announcements since the last call. */
+  window.hear = async () => {
+    // The announcer gathers changes with a real timer of 80 ms, and this one ends after it.
+    await new Promise((resolve) => setTimeout(resolve, 90));
+    return heard.splice(0).map(({ textContent }) => textContent);
   };
-  wait();
-  /** What was read since the last call. */
-  window.hear = () => heard.splice(0);
 }
+
+/** The announcements since the last call, in a page with `installEars`. */
+export const hear = (page) => page.evaluate(() => window.hear());
+
+/** The text of the element with the focus, with the words that only a screen reader gets. */
+export const focusedText = (page) =>
+  page.evaluate(() => {
+    const read = (node) =>
+      node.ariaHidden ? "" : (node.dataset?.spoken ?? (node.children ? [...node.childNodes].map(read).join("") : node.textContent));
+    return read(document.querySelector("raft-playground").shadowRoot.activeElement).replace(/\s+/g, " ").trim();
+  });
 
 /** The role and the name of the element with the focus, as the browser tells them to a screen reader. */
 export async function focused(page) {

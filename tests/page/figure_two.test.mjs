@@ -70,7 +70,7 @@ test("in the recap of elections, a reader on a phone deposes the leader by keybo
     until(
       page,
       (words) =>
-        document.querySelector("raft-playground").shadowRoot.querySelector(".roles-sample [aria-live]")?.textContent.includes(words),
+        document.querySelector("raft-playground").shadowRoot.querySelector(".roles-sample [data-say]")?.textContent.includes(words),
       words,
       { frameMs: 100 },
     );

@@ -300,7 +300,7 @@ test("a screen reader finds headings, a summary, and the servers before the link
   const { page, errors } = await open("?seed=1&paused");
   const headings = await page.locator("h1, h2").allInnerTexts();
   for (const name of ["Cluster", "Logs", "What happened, and why", "Playback"]) assert.ok(headings.includes(name), name);
-  await page.getByText("Five servers. There is no leader. No entry is committed.").waitFor();
+  await page.getByText("5 servers. There is no leader. The latest term is 0. No entry is committed.").waitFor();
   const names = await namesRead(page);
   assert.equal(
     names.findIndex((name) => name.startsWith("Link")),

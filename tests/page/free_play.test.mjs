@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { appears, axeFindings, control, drawn, holds, inMore, look, named, ready, start, state, until } from "./visit.mjs";
+import { appears, axeFindings, control, drawn, holds, inMore, look, named, ready, shows, start, state, until } from "./visit.mjs";
 
 const site = await start();
 after(site.stop);
@@ -96,7 +96,7 @@ test("by keyboard alone, a visitor commits a value of their own, cuts a link, an
   assert.deepEqual(await axeFindings(page), []);
   await page.keyboard.type("42\n");
   await says(page, "Your write x←42 is committed.");
-  assert.match(await page.locator(".caption [aria-live]").textContent(), /^Your write x←42 is committed/);
+  await shows(page, (root) => root.querySelector("[data-say=outcome][data-spoken^='Your write set x to 42 is committed']"));
   await tabTo(page, "[data-link]");
   for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   assert.equal(await page.locator(".link.cut").getAttribute("data-link"), "1-4");

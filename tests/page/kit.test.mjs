@@ -6,10 +6,11 @@ import { join } from "node:path";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { marked } from "marked";
+import { hear, installEars } from "./ears.mjs";
 import { downloaded, embedFigure, kitBytes, showsFigure, unzipKit } from "./kit.mjs";
 import { DIST, serveFolder } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { aLeader, control, newPage, ready, start, until } from "./visit.mjs";
+import { aLeader, control, newPage, pass, ready, start, until } from "./visit.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "raft-kit-"));
 const files = unzipKit(folder);
@@ -121,12 +122,15 @@ test("a scenario that Markdown has moved out of its element is reported", async 
 });
 
 test("an embed is silent until it has the focus, or a button of the page uses it", async () => {
-  const speaking = ":is([aria-live], [role=status], [role=alert]):not([aria-live=off])";
-  for (const use of [(page) => page.locator(".app").focus(), (page) => page.locator("[data-raft]").click()]) {
-    const { page } = await coursePage(`${SCRIPT}<button data-raft="crash S1">Crash</button><raft-playground seed="1"></raft-playground>`);
+  for (const use of [(page) => page.locator('[data-control="crash"]').press("Enter"), (page) => page.locator("[data-raft]").click()]) {
+    const { page } = await coursePage(
+      `<script>(${installEars})()</script>${SCRIPT}<button data-raft="crash S1">Crash</button><raft-playground seed="1"></raft-playground>`,
+    );
     await aLeader(page);
-    assert.equal(await page.locator(`.app ${speaking}`).count(), 0);
+    await pass(page, 2_000);
+    assert.deepEqual(await hear(page), []);
     await use(page);
-    await page.locator(`.caption ${speaking}`).first().waitFor({ state: "attached" });
+    await pass(page, 100);
+    assert.match((await hear(page)).join(), /crashed S\d/);
   }
 });

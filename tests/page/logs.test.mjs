@@ -69,12 +69,12 @@ test("a selected entry shows where it is stored, why it is committed or not, and
   assert.match(text, /Created by the leader S\d at/);
   const active = () =>
     look(page, (root) => {
-      return root.getElementById(root.activeElement.getAttribute("aria-activedescendant"))?.getAttribute("aria-label");
+      return root.getElementById(root.activeElement.getAttribute("aria-activedescendant"))?.querySelector("[data-spoken]")?.dataset.spoken;
     });
-  assert.match(await active(), /^entry 1, term \d+, .+, committed$/);
+  assert.match(await active(), /^S\d: entry 1, term \d+, .+, committed$/);
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowRight");
-  assert.match((await active()) ?? "", /^entry 2, /);
+  assert.match((await active()) ?? "", /^S\d: entry 2, /);
   assert.equal((await state(page)).events, events, "the arrow keys only move within the focused grid");
   await card.locator('[data-do="tell"]').click();
   assert.ok((await state(page)).events < events, "to the moment when it was added");

@@ -43,7 +43,7 @@ for (const [width, height] of [
       );
       const isOver = ([left, top, right, bottom]) => left < x + width && x < right && top < y + height && y < bottom;
       assert.deepEqual(controls.filter(isOver), []);
-      assert.equal(await page.locator(`[role="status"]`, { hasText: words }).count(), 1, "a screen reader says it once");
+      assert.equal(await page.locator("[data-say]", { hasText: words }).count(), 1, "a screen reader says it once");
       await page.keyboard.press("ArrowRight");
       await told.waitFor({ state: "detached" });
     }

@@ -38,6 +38,8 @@ test("a new cluster from an old backup names the entries that it lacks", async (
   await press(1, "back-up");
   await holds(page, ({ servers }) => servers.every(({ last_applied }) => 6 <= last_applied));
   await press(1, "restore-backup");
+  // The card with all its actions has the room of the list.
+  await page.locator(".card").getByRole("button", { name: "Close" }).click();
   await page.locator("[data-control=list-events]").click();
   await appears(page, page.getByText(/Entries \d+ to \d+ were committed, and are lost/).first());
   assert.deepEqual(errors, []);

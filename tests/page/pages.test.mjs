@@ -92,7 +92,7 @@ test("the text follows the lesson, and keys scroll it while it is in sight", asy
   await page.locator('#text[data-path="learn/basics-1-crash/"]').waitFor();
   await page.keyboard.press("PageDown");
   await holds(page, ({ scenario }) => scenario.sentence === 2);
-  await named(page, "Read as text ↓").click();
+  await named(page, "Read as text").click();
   await page.waitForFunction(() => document.activeElement.id === "text" && scrollY > innerHeight / 2);
   await page.locator("#text template").first().waitFor({ state: "detached" });
   await page.locator("#text summary").first().focus();

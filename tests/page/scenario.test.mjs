@@ -74,7 +74,7 @@ test("a scenario is stepped through, edited, corrected and run, with the keyboar
   await page.locator(".drawn .wrong", { hasText: "serfers 5" }).waitFor();
   assert.match(await page.locator(".errors").innerText(), /line 2 “serfers”.*did you mean “servers”/);
   assert.equal(await text.getAttribute("aria-invalid"), "true");
-  await appears(page, page.locator('.text [role="status"]', { hasText: "line 2, column 1" }));
+  await appears(page, page.locator(".text [data-say]", { hasText: "line 2, column 1" }));
   await page.keyboard.press("PageDown");
   await tabTo(page, "run-text");
   await page.keyboard.press("Enter");

@@ -143,10 +143,10 @@ test("an arrow is explained after a click or a key, and a click on a lane goes t
   await page.keyboard.press("Space");
   const later = await state(page);
   await strip(page).focus();
-  const words = page.locator(".diagram [aria-live]");
+  const words = page.locator(".diagram [data-say]");
   await page.keyboard.press("ArrowLeft");
   const last = await words.textContent();
-  assert.match(last, /S\d → S\d|→/);
+  assert.match(last, /(S\d|client( \d+)?) +to +(S\d|the client|client \d)/);
   // Back to one that has arrived.
   for (let step = 0; step < 20 && !/arrives at/.test(await words.textContent()); step += 1) await page.keyboard.press("ArrowLeft");
   for (let step = 0; step < 12; step += 1) await page.keyboard.press("ArrowLeft");

@@ -60,7 +60,7 @@ test("a request has a wire, travels as a hollow cell, and ends as a full one, an
   await sees(".client.served", request);
   await sees(".headline", `Your write ${request} is committed`);
   assert.equal(await page.locator('.client-wire, [data-log="1"] td.open').count(), 0);
-  await sees(".tape", request);
+  await sees(".tape", `set ${request.replace("←", " to ")}`);
   assert.deepEqual(errors, []);
 });
 

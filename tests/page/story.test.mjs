@@ -18,10 +18,10 @@ const STORY = [
   [3, ["Crash S1", "Ben buys"], ["Ana no answer", "Ben ✕ refused"]],
 ];
 
-test("with the keyboard, the focus goes from Next to the moves of the task", async () => {
+test("with the keyboard, the focus goes from Next to the task, which its moves follow", async () => {
   const { page } = await open("learn/story-3-majority/", { firstVisit: true });
   await control(page, "next-sentence").press("Enter");
-  await appears(page, page.locator(".turn:focus"));
+  await appears(page, page.locator(".lesson:focus"));
   await page.keyboard.press("Tab");
   await appears(page, page.locator(".offer:focus", { hasText: "Ana buys" }));
 });
@@ -29,9 +29,9 @@ test("with the keyboard, the focus goes from Next to the moves of the task", asy
 test("by keyboard, a reader undoes a wrong move, and is back at the moves", async () => {
   const { page, errors } = await open("learn/story-2-sold-twice/?speed=1/5&start=end", { firstVisit: true });
   await page.locator(".offer", { hasText: "Ana buys" }).press("Enter");
-  await appears(page, page.locator("[data-mode=failed] .turn:focus"));
+  await appears(page, page.locator("[data-mode=failed] [data-control=undo-move]:focus"));
   await control(page, "undo-move").press("Enter");
-  await appears(page, page.locator("[data-mode=task] .turn:focus"));
+  await appears(page, page.locator("[data-mode=task] .lesson:focus"));
   assert.deepEqual([await page.locator(".forward button").allInnerTexts(), errors], [["Hint"], []]);
 });
 

@@ -191,6 +191,6 @@ test("a screen reader announces only as much as the visitor wants", async () => 
   await page.keyboard.press("Escape");
   await aLeader(page);
   await page.keyboard.press("Space");
-  assert.equal(await page.locator('[aria-live="polite"]').first().innerText(), "");
+  assert.equal(await page.locator(".caption [data-say]").count(), 0);
   assert.deepEqual(errors, []);
 });

@@ -47,7 +47,7 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
   await page.keyboard.type(mine);
   await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
-  assert.match(await page.locator(".left > [role=status]").textContent(), /^Your servers followed Raft/);
+  assert.match(await page.locator(".left > [data-say]").getAttribute("data-spoken"), /^Your servers followed Raft/);
   await page.keyboard.press("Escape");
   for (const _ of ["the fold", "the divider", "the tabs", "our solution", "Run", "Hint", "See the lesson", "Next"])
     await page.keyboard.press("Tab");

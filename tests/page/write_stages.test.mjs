@@ -22,7 +22,7 @@ test("the store goes on to the next stage, and by keyboard a test runs alone wit
   await backToCode(page);
   assert.equal(await page.locator(".pane .before").textContent(), "In the test “Add, set and get”:");
   assert.equal(await page.locator(".checklist [aria-current=step]").getAttribute("aria-label"), "Answer, failed");
-  assert.match(await page.locator(".checklist [role=status]").textContent(), /^Stage 2 of 7: Answer\. onCommand gets/);
+  assert.match(await page.locator(".checklist [data-say]").textContent(), /^Stage 2 of 7: Answer\. onCommand gets/);
   assert.ok(await page.locator(".columns").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page, {}, ".checklist, .editor"), []);
   await button(page, "Apply, passed").press("Enter");

@@ -23,6 +23,7 @@ import { poster } from "./screens.js";
 import { SETTINGS } from "./setting-names.js";
 import { Settings } from "./settings.js";
 import { whenNear } from "./sight.js";
+import { Announcer } from "./announcer.js";
 import { silenceUntilUsed } from "./silence.js";
 import { firstViews } from "./views.js";
 import { WriteRun } from "./write-run.js";
@@ -74,6 +75,7 @@ class Controller {
       picturePanels: root.adoptedStyleSheets[1],
       settings,
       sessions: new SavedSessions(host, settings),
+      announcer: new Announcer(root),
       printLink: new PrintLink(host, settings),
       loader,
       isInWriteRaft: () => Boolean(this.#outer),
@@ -177,7 +179,7 @@ class Controller {
     settings.readAddress();
     isolateEvents(host, root, !settings.ownsAddress, signal);
     const isEmbedded = (!settings.ownsAddress || window !== parent) && !this.#outer;
-    if (isEmbedded) this.#endSilence = silenceUntilUsed(root, signal);
+    this.#endSilence = silenceUntilUsed(this.#context, isEmbedded, signal);
     const openLink = () => this.#call((playground) => playground.open(location.hash)).catch(() => {});
     addEventListener("hashchange", () => settings.ownsAddress && openLink(), { signal });
     // Print doesn't wait for a download, but a program that is here can draw a picture at once.

@@ -100,9 +100,11 @@ export class Run {
  * @param {Node[]} nodes
  * @param {CSSStyleSheet[]} [sheets] those after the base sheet; without them, the style stays
  */
-export function show({ root, printLink }, nodes, sheets) {
+export function show({ root, printLink, announcer }, nodes, sheets) {
   if (sheets) root.adoptedStyleSheets = [baseSheet(), ...sheets];
-  root.replaceChildren(...nodes, printLink.line);
+  if (announcer.element.parentNode !== root) root.append(announcer.element);
+  while (announcer.element.previousSibling) announcer.element.previousSibling.remove();
+  root.prepend(...nodes, printLink.line);
 }
 
 /** Waits until the parser has added the content of every element. */

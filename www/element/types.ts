@@ -1,4 +1,5 @@
 // What the element's modules know of the program, and of each other.
+import type { Announcer } from "./announcer.js";
 import type { Loader } from "./loader.js";
 import type { PrintLink } from "./print-link.js";
 import type { Run } from "./run.js";
@@ -113,6 +114,7 @@ export interface RunContext {
   picturePanels: CSSStyleSheet | undefined;
   settings: Settings;
   sessions: SavedSessions;
+  announcer: Announcer;
   printLink: PrintLink;
   loader: Loader;
   /** Whether this playground shows the servers of Write Raft. */

@@ -99,7 +99,7 @@ function submitNumber(homework) {
     showError("takes", `“${number}” isn't a student number. ${NUMBER_RULE}.`);
   } else {
     homework.setStudent(homework.knownSpellingOf(number));
-    showWork(homework);
+    goOn(homework);
   }
 }
 
@@ -169,6 +169,9 @@ async function showWork(homework, notice = "") {
     byId("next").textContent = codes.length + 1 < lessons.length ? "Next lesson" : "Show my code";
     show("next");
   });
+  // The student has just asked for this lesson, so a screen reader goes on with its title and its first step.
+  const focusBeginning = () => /** @type {HTMLElement | null} */ (playground.shadowRoot?.querySelector(".lesson, .left h2"))?.focus();
+  playground.addEventListener("ready", () => document.activeElement === byId("state") && focusBeginning(), { once: true });
   byId("place").replaceChildren(playground);
 }
 

@@ -14,6 +14,7 @@ let wanted = document.getElementById("text")?.dataset.path;
 
 // The playground fills the window, so nothing else shows that there is a text below it.
 const down = Object.assign(document.createElement("button"), { type: "button", className: "down", textContent: tr("Read as text ↓") });
+down.ariaLabel = down.textContent.replace("↓", "").trim();
 down.addEventListener("click", () => {
   const menu = down.closest("nav");
   if (menu?.matches(":popover-open")) menu.hidePopover();

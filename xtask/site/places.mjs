@@ -14,6 +14,9 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
  */
 /** @typedef {{ width: number, height: number, rows: boolean, html: string }} Shape the cluster of a picture, for a stage of this size */
 
+/** Nothing is announced until the program has replaced the prerendered picture, so the picture needs none of these attributes. */
+const FOR_ANNOUNCER = / data-(say|again|news|usual|spoken)="[^"]*"/g;
+
 /** The pages of www/ that fill the template's blocks, by their addresses. */
 export const FOR_TEACHERS = {
   "homework.html": "homework/homework.html",
@@ -55,7 +58,7 @@ export function addPlaces(dist, site, language, drawn) {
   const [top, panels, tools] = [join(dist, language.folder), styleOf("panels"), styleOf("tools")];
   /** @param {Drawn["places"][number]} place */
   const pictureOf = ({ picture, shapes }) =>
-    `${picture}<style>${shapes.length ? rulesFor(picture) : tools}</style>` +
+    `${picture.replace(FOR_ANNOUNCER, "")}<style>${shapes.length ? rulesFor(picture) : tools}</style>` +
     shapes
       .map(({ width, height, rows, html }) => `<template data-size="${width} ${height}${rows ? " 1" : ""}">${html}</template>`)
       .join("");

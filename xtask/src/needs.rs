@@ -196,6 +196,9 @@ fn find_package(package: Package, tools: &mut Toolbox) -> Result<bool> {
         Package::Poppler => has("pdftotext"),
         Package::Hugo => has("hugo"),
         Package::Wine => has("wine") && has("x86_64-w64-mingw32-gcc"),
+        Package::Orca => {
+            ["orca", "speech-dispatcher", "dbus-daemon", "Xvfb", "openbox", "xdotool"].into_iter().all(has)
+        }
         Package::Firefox => has("firefox-esr") || has("firefox"),
         Package::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(has),
     })

@@ -36,6 +36,7 @@ pub enum Package {
     Hugo,
     Firefox,
     WebKit,
+    Orca,
     Wine,
 }
 
@@ -55,6 +56,7 @@ impl Package {
             Package::Hugo => "Hugo",
             Package::Firefox => "Firefox",
             Package::WebKit => "WebKitGTK's driver with Xvfb",
+            Package::Orca => "the screen reader Orca with Xvfb, Openbox and xdotool",
             Package::Wine => "Wine with MinGW's linker",
         }
     }
@@ -62,6 +64,7 @@ impl Package {
     /// Its names in the order of [`System`]. They are empty if a package manager doesn't have it.
     #[rustfmt::skip]
     fn names(self) -> [&'static str; 6] {
+        const ORCA: &str = "orca at-spi2-core speech-dispatcher dbus-x11 xvfb openbox xdotool";
         match self {
             Package::Node => ["nodejs npm", "nodejs npm", "nodejs npm", "nodejs npm", "node", "OpenJS.NodeJS.LTS"],
             Package::Python => ["python3-venv", "python3-venv", "python3", "python", "python", "Python.Python.3.13"],
@@ -75,6 +78,7 @@ impl Package {
             Package::Hugo => ["hugo", "hugo", "hugo", "hugo", "hugo", "Hugo.Hugo"],
             Package::Firefox => ["firefox-esr", "firefox", "firefox", "firefox", "", ""],
             Package::WebKit => ["webkit2gtk-driver xvfb xauth", "webkit2gtk-driver xvfb xauth", "", "", "", ""],
+            Package::Orca => [ORCA, ORCA, "", "", "", ""],
             Package::Wine => ["wine wine64 gcc-mingw-w64-x86-64-win32", "wine wine64 gcc-mingw-w64-x86-64-win32", "", "", "", ""],
         }
     }

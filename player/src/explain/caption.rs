@@ -22,6 +22,8 @@ pub struct Caption {
     pub verbosity: Verbosity,
     /// Whether the visitor has stepped or jumped here, so that the announcement is about that event.
     pub is_about_step: bool,
+    /// Where the visitor has last stepped or jumped to. Their actions up to there are no news.
+    pub arrived_at: Option<sim::Moment>,
     shown: Option<Sentence>,
     /// The latest event, if the caption is still about a more important one.
     waiting: Option<Sentence>,

@@ -152,20 +152,53 @@ impl Situation {
 
 /// Only who runs and who leads, for lessons: what follows from it would answer their questions.
 pub fn roles(world: &World) -> String {
-    let with = |status| world.servers_where(&|host| host.status() == status);
-    let (crashed, leaders, candidates) =
-        (have_crashed(with(Status::Crashed)), with(Status::Leader), with(Status::Candidate));
-    if world.hosts().len() == 1 {
-        return crashed;
-    }
     let split = if sides(world).is_empty() { "" } else { translated("The network is split. ") };
-    let who = match (candidates.len(), leaders.len()) {
-        (1.., _) => tr!("{}.", Situation::Election(candidates).headline()),
-        (0, 0) => tr!("There is no leader."),
-        (0, 1) => tr!("{} is the leader.", text::servers(leaders)),
-        (0, _) => tr!("{} are leaders.", text::servers(leaders)),
-    };
-    crashed + split + &who
+    crashes(world) + split + &candidates_in_words(world).unwrap_or_else(|| leaders_in_words(world))
+}
+
+/// Who has crashed, which links are cut, who leads and who asks for votes, for a reader who can't see the picture.
+pub fn roles_and_links(world: &World) -> String {
+    let sentences = [cuts_in_words(world), Some(leaders_in_words(world)), candidates_in_words(world)];
+    crashes(world) + &sentences.into_iter().flatten().collect::<Vec<_>>().join(language::gap())
+}
+
+/// The sides of a split network, or else the links that are cut, if any are.
+pub fn cuts_in_words(world: &World) -> Option<String> {
+    let sides: Vec<String> = sides(world).into_iter().map(text::servers).collect();
+    if !sides.is_empty() {
+        return Some(tr!("The network is split into these sides: {}.", sides.join(translated("; "))));
+    }
+    let mut links = Vec::new();
+    for (from, to) in crate::servers::cut(world) {
+        if !world.link(to, from).cut {
+            links.push(tr!("from {from} to {to}"));
+        } else if from < to {
+            links.push(tr!("between {from} and {to}"));
+        }
+    }
+    (!links.is_empty()).then(|| tr!("Cut links: {}.", links.join(translated("; "))))
+}
+
+/// Who leads. A single server needs no leader.
+pub fn leaders_in_words(world: &World) -> String {
+    let leaders = world.servers_where(&|host| host.status() == Status::Leader);
+    match leaders.len() {
+        _ if world.hosts().len() == 1 => String::new(),
+        0 => tr!("There is no leader."),
+        1 => tr!("{} is the leader.", text::servers(leaders)),
+        _ => tr!("{} are leaders.", text::servers(leaders)),
+    }
+}
+
+/// Who asks for votes, if any server does.
+pub fn candidates_in_words(world: &World) -> Option<String> {
+    let candidates = world.servers_where(&|host| host.status() == Status::Candidate);
+    (!candidates.is_empty() && 1 < world.hosts().len())
+        .then(|| tr!("{}.", Situation::Election(candidates).headline()))
+}
+
+fn crashes(world: &World) -> String {
+    have_crashed(world.servers_where(&|host| host.status() == Status::Crashed))
 }
 
 /// The beginning of a text, if servers have crashed.

@@ -158,6 +158,7 @@ impl Player {
         self.caption.show_latest(self.run.feed());
         self.caption.announce_result(describe_last_step(&self.run));
         self.caption.is_about_step = true;
+        self.caption.arrived_at = Some(self.run.moment());
     }
 
     /// Moves the cursor with the next frame. If the timeline is dragged several times before a frame, only the last position

@@ -9,6 +9,7 @@ use sim::{Endpoint, Packet};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 use crate::features::shared::plan::Desk;
+use crate::ui::with_spoken_forms;
 
 /// A phone has room for this many entries. Those before them are left out.
 const MAX_COLUMNS: u64 = 4;
@@ -250,7 +251,7 @@ fn row_header(words: &'static str) -> Html {
 fn cell(term: Option<Term>, words: String, class: Classes) -> Html {
     html! {
         <td class={classes!(term.map(|term| classes!("cell", term_class(term))), class)}>
-            <i>{ words }</i>{ " " }<b>{ term.map(|term| tr!("term {term}")) }</b>
+            <i>{ with_spoken_forms(&words) }</i>{ " " }<b>{ term.map(|term| tr!("term {term}")) }</b>
         </td>
     }
 }

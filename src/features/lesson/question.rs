@@ -147,7 +147,7 @@ pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
 /// The question itself.
 pub(crate) fn asked(quiz: &Quiz) -> Html {
     let words = lesson_line(quiz.question.text.as_str());
-    html! { <p class="asked" aria-atomic="true">{ unmarked(&words) }</p> }
+    html! { <p class="asked">{ unmarked(&words) }</p> }
 }
 
 /// The rule that has decided the question. An author who words the verdict may write in a language that the page lacks.
@@ -218,7 +218,7 @@ pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     } else {
         translated(CHANGE)
     };
-    html! { <p class="said-reply" aria-atomic="true">{ given(player, quiz) }{ advice }</p> }
+    html! { <p class="said-reply">{ given(player, quiz) }{ advice }</p> }
 }
 
 /// The right answer and whether the reader gave it, then the reply to theirs, or else the reason for the right one.
@@ -240,7 +240,7 @@ pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
         };
         html! { <b class="graded"><span {class}>{ grade }</span>{ unmarked(&answer) }</b> }
     });
-    html! { <p class="said-reply" aria-atomic="true">{ opening }{ unmarked(&given(player, quiz)) }<span class="because">{ unmarked(&why) }</span></p> }
+    html! { <p class="said-reply">{ opening }{ unmarked(&given(player, quiz)) }<span class="because">{ unmarked(&why) }</span></p> }
 }
 
 /// The answers to choose from, each with its votes.

@@ -2,12 +2,13 @@
 
 use check::Verdict;
 use lessons::Lesson;
-use player::{Verbosity, broken};
+use player::broken;
 use scenario::{Line, flaw_does};
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::choice;
 use crate::features::{lesson, scenarios};
+use crate::ui::announcement::subject;
 use crate::words::{Explained, marked_in, unmarked};
 
 /// What to do if the lesson can't go on.
@@ -18,14 +19,12 @@ pub(crate) const OFF_COURSE: &str = translatable(
 /// A result, with its symbol: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
 type Conclusion = (char, String, u32);
 
-/// The value of `aria-live`: whether a screen reader announces changes.
-pub(crate) fn live(player: &Player) -> &'static str {
-    if player.caption.verbosity == Verbosity::Nothing { "off" } else { "polite" }
-}
-
 /// What is wrong in a lesson that breaks Raft on purpose, so that no reader takes it for Raft.
 pub(crate) fn flaws(cx: &ViewContext) -> Html {
-    flaws_in_words(cx).map(|words| html! { <p class="flawed">{ words }</p> }).unwrap_or_default()
+    // For a screen reader, nothing stands between a question and its answers.
+    let hidden = cx.player.waits_for_answer().then_some("true");
+    let note = |words| html! { <p class="flawed" data-say={subject(cx.player, "flaws")} aria-hidden={hidden}>{ words }</p> };
+    flaws_in_words(cx).map(note).unwrap_or_default()
 }
 
 fn flaws_in_words(cx: &ViewContext) -> Option<String> {
@@ -50,11 +49,6 @@ pub(crate) fn names_flaws(cx: &ViewContext) -> bool {
         && cx.player.shows.flaws
         && !cx.player.has_own_buttons()
         && !cx.player.has_decisions()
-}
-
-/// Whether the sentence was already announced as the result of the visitor's step.
-pub(crate) fn is_announced(player: &Player) -> bool {
-    player.caption.spoken() == said(player)
 }
 
 /// The text of the current step.
@@ -159,20 +153,26 @@ impl Prose {
     }
 }
 
-#[derive(PartialEq)]
-pub(crate) struct StepText {
-    pub(crate) text: Prose,
-    pub(crate) is_announced: bool,
+/// The sentence of the step.
+pub(crate) fn sentence(text: &Prose) -> Html {
+    html! { <Explained><p class="sentence" data-sentence="">{ text.draw() }</p></Explained> }
 }
 
-/// The sentence of the step. A screen reader reads all of it, even if a part has not changed.
-pub(crate) fn sentence(StepText { text, is_announced }: &StepText) -> Html {
-    html! {
-        <Explained>
-            <p class="sentence" data-sentence="" aria-atomic="true"
-                aria-live={is_announced.then_some("off")}>{ text.draw() }</p>
-        </Explained>
+/// What a screen reader says before the text of a step: its number, and at the first step also the title of the lesson.
+pub(crate) fn heading(player: &Player, phase: Phase) -> String {
+    let Some(index) = player.sentence() else { return String::new() };
+    if matches!(phase, Phase::Detour | Phase::Refuted) {
+        return tr!("What happens next") + translated(": ");
     }
+    let (here, count) = (index + 1, player.sentences().count());
+    let title = player.scenario_title().filter(|_| index == 0).map(|title| as_sentence(&lesson_line(title)));
+    title.unwrap_or_default() + &as_sentence(&tr!("Step {here} of {count}"))
+}
+
+/// Words with a full stop, unless they end with another mark, and with a space for the next sentence.
+pub(crate) fn as_sentence(words: &str) -> String {
+    let has_end = words.is_empty() || words.ends_with(['.', '?', '!', '。', '？', '！']);
+    words.to_owned() + if has_end { language::gap() } else { translated(". ") }
 }
 
 /// A segment for each step, a dot for the end, and a text such as *Step 2 of 7*. With the tools, also the switch for auto-play.
@@ -239,7 +239,7 @@ fn draw_conclusion(cx: &ViewContext, (symbol, words, line): &Conclusion, on: &Ca
     let control = Command::Scenarios(scenarios::Command::ToLine(*line));
     html! {
         <p class={match symbol { '✓' => "safe", '✕' => "broken", _ => "" }}>
-            { symbol }{ " " }{ words }
+            { unmarked(&format!("{symbol} {words}")) }
             if *line != 0 && cx.screen.panels.shows(Panel::Tab(Tab::Scenario)) {
                 { " " }
                 <button type="button" class="small" data-control={control.id()}
@@ -337,21 +337,5 @@ mod tests {
         let page = Page::new(&Options::default(), 1, Vec::new());
         assert_eq!(page.availability(&Command::Lesson(lesson::Command::Next)), Availability::Hidden);
         assert_eq!(page.availability(&Command::Lesson(lesson::Command::Back)), Availability::Hidden);
-    }
-
-    #[test]
-    fn a_sentence_that_a_step_has_led_to_is_read_aloud_once() {
-        let options = Options { autoplay: Some(false), ..Options::default() };
-        let mut page = Page::new(&options, 1, Vec::new());
-        act(&mut page, lesson::Command::Open("log-replication"));
-        let step = |page: &mut Page, action| page.update(action, &mut Vec::new());
-        while page.player.sentence().is_none() {
-            assert!(!is_announced(&page.player));
-            step(&mut page, time::Command::NextEvent);
-        }
-        assert_eq!(page.player.caption.spoken(), said(&page.player));
-        assert!(is_announced(&page.player));
-        step(&mut page, time::Command::NextEvent);
-        assert!(!is_announced(&page.player));
     }
 }

@@ -6,6 +6,7 @@ use raft::Flaw;
 use crate::features::catch;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
+use crate::ui::announcement::{Due, announcement};
 use crate::words::unmarked;
 
 /// Why a student gets no point for a task.
@@ -43,6 +44,29 @@ pub(crate) fn progress(player: &Player) -> Html {
         !player.is_for_beginners() || matches!(line.state, TaskState::Open(_) | TaskState::Reached)
     };
     html! { <ul class="goals">{ for player.task_lines().into_iter().filter(is_shown).map(line) }</ul> }
+}
+
+/// Announces each goal when the task begins and when the goal is reached, and then what is left to do.
+pub(crate) fn announcements(player: &Player) -> Html {
+    let mut lines = if player.is_hands_on_task() { player.task_lines() } else { Vec::new() };
+    lines.retain(|line| {
+        line.state != TaskState::Broken && (line.state != TaskState::Kept || !player.is_for_beginners())
+    });
+    let line = |(index, TaskLine { words, state }): (usize, &TaskLine)| {
+        let words = match state {
+            TaskState::Reached => tr!("Done: {words}."),
+            TaskState::Open(Some((some, all))) => tr!("Goal: {words}, so far {some} of {all}."),
+            TaskState::Open(None) => tr!("Goal: {words}."),
+            TaskState::Kept | TaskState::Broken => tr!("Rule: {words}."),
+        };
+        let due = if *state == TaskState::Reached { Due::WhenChanged } else { Due::AsNews };
+        announcement(player, &format!("goal {index}"), due, &words)
+    };
+    let done = lines.iter().filter(|line| line.state == TaskState::Reached).count();
+    let all = lines.iter().filter(|line| line.state != TaskState::Kept).count();
+    let next = lines.iter().find(|line| 0 < done && matches!(line.state, TaskState::Open(_)));
+    let progress = next.map_or_else(String::new, |next| tr!("{done} of {all} done. Next: {}.", next.words));
+    html! { <>{ for lines.iter().enumerate().map(line) }{ announcement(player, "progress", Due::WhenChanged, &progress) }</> }
 }
 
 /// The latest hint that the reader has asked for, or a reminder for a student who has come back after *Show me how*.

@@ -9,6 +9,7 @@ use super::sight::KnownLog;
 use super::table::{Cell, MAX_UNFOLDED, Row};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
+use crate::ui::{only_spoken, spoken, with_spoken_forms};
 
 /// The element id of the selected cell.
 pub(super) const CHOSEN_ID: &str = "chosen-cell";
@@ -89,7 +90,7 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
     let margin = known.and_then(KnownLog::margin);
     html! {
         <tr class={classes!(row.status.name(), unheard, row.is_selected.then_some("selected"), row.is_named.then_some("named"), row.is_folded_away.then_some("folded-away"))} data-log={row.server.number().to_string()}>
-            <th scope="row" class={has_no_match.then_some("match")}>{ row.side.map(|side| html! { <small>{ side }</small> }) }{ row.server }{ " " }{ text::sign(row.status) }</th>
+            <th scope="row" class={has_no_match.then_some("match")}>{ row.side.map(|side| html! { <small>{ side }</small> }) }{ with_spoken_forms(&format!("{} {}", row.server, text::sign(row.status))) }</th>
             if 0 < covered {
                 <td class={classes!("cell", "snapshot", unknown_snapshot, row.named.iter().any(|index| *index <= row.base).then_some("named"))} colspan={covered.to_string()} data-index={row.base.to_string()}
                     id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= row.base)).then_some(CHOSEN_ID)}>
@@ -119,8 +120,10 @@ fn snapshot_label(row: &Row, width: u64, total_width: u64) -> Html {
         (_, 3..) => tr!("snapshot"),
         _ => String::new(),
     };
+    // In a low row, the value wraps out of sight as a whole.
+    let (name, value) = words.split_at(words.find(['(', '（']).unwrap_or(words.len()));
     let last = if width >= 6 { tr!("term {term}") } else { format!("t{term}") };
-    html! { <div role="img" aria-label={title.clone()} {title}><span>{ words }</span><b class={term_class(term)}>{ last }</b></div> }
+    html! { <div role="img" aria-label={tr!("{}: {}", row.server, title)} {title}><span>{ name }{ value }</span><b class={term_class(term)}>{ last }</b></div> }
 }
 
 /// A narrow cell's piece of the band that joins it with its equal neighbors. So a gap shows where the term changes.
@@ -186,21 +189,27 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         has_room || !row.needs_terms || language::width(&cell.label) > MAX_LETTERS_BESIDE_SHORT_TERM;
     let beside = full.clone().map(|full| if is_full { full } else { format!("t{term}") });
     let full = full.filter(|_| width_of(columns) <= MAX_UNFOLDED && known.is_none());
-    let mut description = if row.is_plain { cell.command.clone() } else { label(cell, column, term) };
+    let contents = match cell.committed {
+        _ if !row.is_plain => label(cell, column, term),
+        Some(false) => tr!("{}, saved, but not carried out yet", cell.command),
+        _ => cell.command.clone(),
+    };
+    let mut description = tr!("{}: {}", row.server, contents);
     description.extend(unknown_to.map(|server| tr!(", unknown to {}", server)));
     let stripes = cell.terms.iter().skip(cell.terms.len().saturating_sub(MAX_STRIPES));
     html! {
         <td key={column.from} class={classes!("cell", term_class(term), state.to_vec(), marks.to_vec())} {id}
-            data-index={index.to_string()} aria-label={description}>
+            data-index={index.to_string()}>
             { band }
             if column.is_wide {
-                <i data-term={beside} data-full={full}>{ &cell.label }</i>
+                <i aria-hidden="true" data-term={beside} data-full={full}>{ &cell.label }</i>
             }
-            <b>{ (!row.is_plain).then_some(words) }</b>
+            <b aria-hidden="true">{ (!row.is_plain).then_some(words) }</b>
             if !earlier.is_empty() {
                 <span class="stripes">{ for stripes.map(|term| html! { <s class={term_class(*term)} /> }) }</span>
             }
             { frame }
+            { only_spoken(spoken(&description)) }
         </td>
     }
 }

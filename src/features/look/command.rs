@@ -226,10 +226,12 @@ impl CommandHandler<State> for Command {
             }
             Command::Play => {
                 player.play_freely();
+                screen.pause_for_reduced_motion(player);
                 screen.shows_tools = player.shows.host_panels;
             }
             Command::PlayWith(tab) => {
                 player.play_freely();
+                screen.pause_for_reduced_motion(player);
                 screen.then(Command::OpenByKey(tab));
             }
             Command::ShowTools => {

@@ -2,3 +2,6 @@
 
 pub mod audiences;
 pub mod help;
+
+/// The page of the manual with the accessibility statement.
+const ACCESSIBILITY: &str = "manual/accessibility/";

@@ -86,7 +86,7 @@ impl Feature for State {
         match &self.demonstration {
             Some(shown) => html! {
                 <div class="actions shown-try">
-                    <p role="status"><small>{ shown.caption() }</small><b>{ &shown.pressed }</b></p>
+                    <p data-say=""><small>{ shown.caption() }</small><b>{ &shown.pressed }</b></p>
                     { button(Command::Return, None, on) }
                 </div>
             },

@@ -16,9 +16,10 @@ pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Co
             *via = Some(Who::Server(server));
         }
         let (command, refusal) = cx.checked_if_visible(server::Command::Offer(statements))?;
+        // The description keeps a screen reader from saying the refusal in the title right after a click has succeeded.
         Some(html! {
             <button type="button" class="offer" title={refusal.map(Unavailable::sentence)} aria-disabled={refusal.map(|_| "true")}
-                onclick={click(command, on)}>{ label }</button>
+                aria-description={label.clone()} onclick={click(command, on)}>{ label }</button>
         })
     };
     cx.player.task_buttons().into_iter().filter_map(button).collect()

@@ -4,6 +4,7 @@ use raft::Term;
 
 use super::classes::term_class;
 use crate::features::prelude::*;
+use crate::ui::spoken;
 use crate::ui::{CardFact, facts};
 
 /// What a tap on a server opens.
@@ -65,7 +66,7 @@ pub(crate) struct InspectorCard {
 impl InspectorCard {
     pub(crate) fn draw(self) -> Html {
         html! {
-            <div role="group" class={classes!("card", self.class)} aria-label={self.label}>
+            <div role="group" class={classes!("card", self.class)} aria-label={spoken(&self.label)}>
                 <div class="card-face"><div class="card-top">{ self.top }</div>{ self.body }</div>
                 if let Some(actions) = self.actions { <div class="acts">{ actions }</div> }
             </div>
@@ -84,7 +85,7 @@ pub(crate) fn card(
     close: Html,
 ) -> Html {
     html! {
-        <div role="group" class={classes!("card", term_class(term))} aria-label={tr!("{name}, {subtitle}")}>
+        <div role="group" class={classes!("card", term_class(term))} aria-label={spoken(&tr!("{name}, {subtitle}"))}>
             <div class="card-top">
                 <h2>{ name }<span>{ subtitle }</span></h2>
                 <div class="acts">{ actions }</div>

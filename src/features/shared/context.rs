@@ -15,12 +15,19 @@ pub(crate) struct ViewContext<'a> {
     pub(crate) screen: &'a Screen,
     /// How much of a list is drawn.
     pub(crate) extent: Extent,
-    /// The narrator's headline and gray line. It comes with the views of free play, so only the guide has it.
-    pub(crate) narrator: Option<Narrate>,
+    /// It comes with the views of free play, so only the guide has it.
+    pub(crate) narrator: Option<Narrator>,
     pub(super) page: &'a Page,
 }
 
-pub(crate) type Narrate = fn(&ViewContext) -> (String, String);
+/// Tells what happens in a run that the visitor has changed.
+#[derive(Clone, Copy)]
+pub(crate) struct Narrator {
+    /// The headline and the gray line.
+    pub(crate) words: fn(&ViewContext) -> (String, String),
+    /// The announcements of the visitor's action and of its outcome.
+    pub(crate) announcements: fn(&ViewContext) -> Html,
+}
 
 /// The shared context and one feature's state.
 pub(crate) struct FeatureContext<'a, S> {

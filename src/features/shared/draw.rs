@@ -92,10 +92,11 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
     // A symbol needs an accessible name; a word does not.
     let is_word = control.label.is_ascii() && 1 < control.label.len();
     let label = (!is_word).then_some(translated(control.name));
+    // The description doesn't follow the title, because a screen reader would say the refusal right after a click has succeeded.
     // The attribute `disabled` would take the focus away from a button that was just pressed.
     let disabled = refusal.map(|_| "true");
     html! {
-        <button type="button" data-control={control.id} {title} aria-label={label}
+        <button type="button" data-control={control.id} {title} aria-label={label} aria-description={translated(control.about())}
             aria-disabled={disabled} onclick={click(command, on)}>
             { icon(control.icon) }{ translated(control.label) }
         </button>

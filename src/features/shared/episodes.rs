@@ -12,6 +12,7 @@ use super::classes::term_class;
 use crate::features::prelude::*;
 use crate::platform::scroll;
 use crate::ui::keyed;
+use crate::ui::with_spoken_forms;
 
 /// How many key moments an open episode has in the brief list.
 const MAX_BRIEF: usize = 4;
@@ -109,7 +110,7 @@ impl EpisodeList<'_> {
             let words = html! {
                 <>
                     <time>{ text::seconds(key.moment.at) }{ " s" }</time>
-                    <span>{ episode.key_moment_in_words(key, run, Voice::Visitor) }</span>
+                    <span>{ with_spoken_forms(&episode.key_moment_in_words(key, run, Voice::Visitor)) }</span>
                 </>
             };
             let visit = self.allowed((self.visit_key_moment)(episode.number, key.moment));
@@ -140,16 +141,16 @@ fn draw_row(row: &Row) -> Html {
             <time>{ row.time.map_or_else(|| tr!("now"), |time| text::seconds(time) + " s") }</time>
             <i class={classes!("episode", row.look.clone())} />
             <span>
-                <b>{ &row.headline }</b>{ " " }
+                <b>{ with_spoken_forms(&row.headline) }</b>{ " " }
                 if row.is_later { <span class="unseen">{ translated(", later than now") }</span> }
-                <small>{ &row.numbers }</small>
+                <small>{ with_spoken_forms(&row.numbers) }</small>
             </span>
         </>
     };
     html! {
         <li class={row.is_later.then_some("later")} data-heading={row.is_later.then(|| translated("Still to come"))} aria-current={row.inside.is_some().then_some("true")}>
             { line(words, row.visit.clone(), &row.on) }
-            if !row.detail.is_empty() { <p>{ &row.detail }</p> }
+            if !row.detail.is_empty() { <p>{ with_spoken_forms(&row.detail) }</p> }
             { row.inside.clone().unwrap_or_default() }
         </li>
     }

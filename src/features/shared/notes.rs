@@ -4,6 +4,8 @@ use language::translated;
 use lessons::{ANSWERED, Chapter, PAPER, Stop};
 use yew::prelude::*;
 
+use crate::ui::with_spoken_forms;
+
 /// The problem of a chapter, and the idea that solves it.
 pub(crate) fn opening(chapter: Chapter) -> Html {
     html! { <><p class="problem">{ styled(chapter.notes().problem) }</p><p>{ styled(chapter.notes().idea) }</p></> }
@@ -85,5 +87,5 @@ fn styled(text: &'static str) -> Html {
         };
         text.split(mark).enumerate().map(piece).collect()
     }
-    alternate(translated(text), "**", "b", |piece| alternate(piece, "`", "code", Html::from))
+    alternate(translated(text), "**", "b", |piece| alternate(piece, "`", "code", with_spoken_forms))
 }

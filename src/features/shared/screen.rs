@@ -62,6 +62,8 @@ pub struct Screen {
 pub(crate) struct Motion {
     /// Whether messages jump instead of moving smoothly.
     pub(crate) is_reduced: bool,
+    /// Whether the setting `autoplay` is given. It then decides whether free play begins paused.
+    pub(crate) has_autoplay: bool,
     /// Steady playback, which the browser can continue by itself.
     pub(crate) pace: Option<SteadyPace>,
 }
@@ -121,6 +123,17 @@ pub(crate) enum Redraw {
 }
 
 impl Screen {
+    /// Pauses free play that has just begun on our own site, if the visitor prefers reduced motion. Host pages decide for themselves.
+    pub(crate) fn pause_for_reduced_motion(&self, player: &mut Player) {
+        if self.motion.is_reduced
+            && !self.motion.has_autoplay
+            && self.location.site.is_some()
+            && player.is_free_play()
+        {
+            player.set_playing(false);
+        }
+    }
+
     /// Queues a command, usually another feature's, to run after the current one. Locks don't apply to it.
     pub(crate) fn then(&mut self, command: impl Into<Command>) {
         self.next.push_back(command.into());

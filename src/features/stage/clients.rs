@@ -19,7 +19,9 @@ use super::label::Anchor;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
+use crate::ui::announcement::{Due, announcement};
 use crate::ui::point::{Vector, px, scale, translate, vector};
+use crate::ui::{self, with_spoken_forms};
 
 pub(crate) use card::requests_card;
 pub(super) use harm::harm_labels;
@@ -98,18 +100,41 @@ pub(super) fn seller(client: ClientId, run: &Experiment) -> Option<ServerId> {
     Names(run.scenario()).answer(answer).map(|_| server)
 }
 
-/// The clients with names, for screen readers. `live` says whether their results are announced.
-pub(crate) fn people(player: &Player, live: &'static str) -> Html {
-    let names = player.names();
+/// The clients with names, for screen readers.
+pub(crate) fn people(player: &Player) -> Html {
     let person = |client| {
-        let (outcome, words) = status(player.run.operations().latest(client), names, true);
-        html! { <li class={outcome.class()} aria-atomic="true"><b>{ names.client(client) }</b>{ " " }<span>{ words }{ harm::in_words(client, &player.run) }</span></li> }
+        let (outcome, words) = in_words(client, player);
+        html! { <li class={outcome.class()}><b>{ player.names().client(client) }</b>{ " " }<span>{ with_spoken_forms(&words) }</span></li> }
     };
     html! {
-        if named(names).next().is_some() {
-            <ul class="people unseen" aria-live={live}>{ for named(names).map(person) }</ul>
+        if named(player.names()).next().is_some() {
+            <ul class="people unseen">{ for named(player.names()).map(person) }</ul>
         }
     }
+}
+
+/// Announces what becomes of the requests of the clients with names.
+pub(crate) fn announce_people(player: &Player) -> Html {
+    let person = |client: ClientId| {
+        let (outcome, status) = status(player.run.operations().latest(client), player.names(), true);
+        let name = player.names().client(client).unwrap_or_default();
+        let words = match (outcome, harm::of(client, &player.run)) {
+            (Outcome::Idle, _) => String::new(),
+            (_, Some(Harm::Lost)) => {
+                tr!("{name} got the answer “{status}”, but the server in charge now has no record of it.")
+            }
+            (Outcome::Ticket, None) => tr!("{name} got the answer “{status}”."),
+            _ => tr!("{}: {}", name, ui::spoken(&in_words(client, player).1)),
+        };
+        announcement(player, &format!("client {}", client.0), Due::WhenChanged, &words)
+    };
+    named(player.names()).map(person).collect()
+}
+
+/// How the latest request of a client with a name stands, and any harm that the client has come to.
+fn in_words(client: ClientId, player: &Player) -> (Outcome, String) {
+    let (outcome, status) = status(player.run.operations().latest(client), player.names(), true);
+    (outcome, status + &harm::in_words(client, &player.run))
 }
 
 /// How a request stands, also in words, which are longer if there is room.
@@ -358,7 +383,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     };
     html! {
         <g class={classes!("client", outcome.class())} transform={translate(place.face)}
-            data-client={client.0.to_string()} {role} aria-hidden={hidden} aria-label={label}>
+            data-client={client.0.to_string()} {role} aria-hidden={hidden} aria-label={label.as_deref().map(ui::spoken)}>
             { person }
             { at(place.status, result) }
         </g>

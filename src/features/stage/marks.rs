@@ -11,6 +11,7 @@ use player::{Callout, Target};
 use super::geometry::Space;
 use super::inputs::{Contents, StageInputs};
 use crate::features::prelude::*;
+use crate::ui::spoken;
 
 /// The marks in one picture.
 #[derive(Default)]
@@ -39,7 +40,7 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> DrawnMarks {
         values.map(|values| values::draw(values, space, inputs.player)).unwrap_or_default();
     let in_words = argument.in_words();
     let description = (!in_words.is_empty())
-        .then(|| html! { <g class="marks-in-words" role="img" aria-label={in_words} /> });
+        .then(|| html! { <g class="marks-in-words" role="img" aria-label={spoken(&in_words)} /> });
     DrawnMarks {
         below: html! { <g class="marks"><g>{ groups.below }</g>{ lines }{ cables }</g> },
         above: html! { <><g class="marks" aria-hidden="true"><g>{ groups.above }</g>{ terms }{ values }</g>{ description }</> },

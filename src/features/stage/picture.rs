@@ -74,6 +74,7 @@ pub(crate) struct PictureView {
     messages: Vec<(MessageView, Placement)>,
     losses: Vec<LossView>,
     flows: String,
+    is_moving: bool,
     chain: Html,
 }
 
@@ -210,6 +211,7 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
         leases: leases.filter(|(host, _)| inputs.shows_inside(host.id())).map(left).collect(),
         messages,
         losses: losses::losses(inputs, &mut space),
+        is_moving: inputs.player.is_playing(),
         flows: match inputs.traffic {
             Some(traffic) if !inputs.is_plain => traffic.flows(layout),
             _ => String::new(),
@@ -253,7 +255,8 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     // Dots pass below all words.
     let messages = |has_look: fn(&Look) -> bool| {
         let chosen = view.messages.iter().filter(|(message, _)| has_look(&message.look));
-        html! { <g>{ for chosen.map(message) }</g> }
+        // Messages that come and go would disturb a screen reader's place in the page.
+        html! { <g aria-hidden={view.is_moving.then_some("true")}>{ for chosen.map(message) }</g> }
     };
     html! {
         <div class={classes!("picture", background.cuts.then_some("cutting"), background.seen_by.map(|_| "as-known"), is_column.then_some("in-rows"))}

@@ -49,7 +49,7 @@ pub(super) fn enabled(page: &Page) -> Vec<Command> {
 }
 
 pub(super) fn people(page: &Page) -> String {
-    texts(stage::people(&page.player, "off")).join(" ")
+    texts(stage::people(&page.player)).join(" ")
 }
 
 /// All that is seen or heard.
@@ -151,7 +151,7 @@ fn a_refused_buyer_can_ask_again_and_the_logs_have_the_names() {
     let mut page = at_task("story-5-log");
     press(&mut page, &["Ben buys"]);
     assert_eq!(people(&page), "Ana ticket Ben ✕ refused");
-    assert!(shown(&page).contains("S1, leader, seat: Ana") && shown(&page).contains("seat → Ben"));
+    assert!(shown(&page).contains("S1, leader, seat: Ana") && shown(&page).contains("seat becomes Ben"));
     press(&mut page, &["Ana cancels", "Ben buys", "Restart S3"]);
     assert!(page.player.has_reached_goals() && people(&page) == "Ana seat → free ✓ Ben ticket");
     assert!(!shown(&page).contains("term") && !shown(&page).contains("committed"));

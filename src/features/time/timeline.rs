@@ -14,7 +14,7 @@ use crate::features::shared::classes::term_class;
 use crate::features::time;
 use crate::platform::zoom;
 use crate::text::thousandths;
-use crate::ui::{memo, style, use_width};
+use crate::ui::{memo, style, use_stored, use_width};
 
 use rows::{Band, RowView};
 use scale::Scale;
@@ -57,12 +57,13 @@ pub(crate) struct Here {
     now_millis: AttrValue,
     end_millis: AttrValue,
     description: AttrValue,
+    is_playing: bool,
 }
 
 /// The current time for screen readers.
 pub(crate) fn here(player: &Player) -> Here {
     let [now_millis, end_millis] = times(player).map(|at| millis(at).into());
-    Here { now_millis, end_millis, description: description(player).into() }
+    Here { now_millis, end_millis, description: description(player).into(), is_playing: player.is_playing() }
 }
 
 /// *12.480 of 16.000 s, term 3, S2 leads*.
@@ -92,6 +93,14 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
     let width = use_width(&track, WIDTH);
     let hover = use_state_eq(|| None::<f64>);
     let pointer = pointer(track.clone(), timeline.scale, hover.setter(), on.clone());
+    // A screen reader says each new value of the focused slider, so the value stays while only playback changes it.
+    let held = use_stored(|| here.clone());
+    if !here.is_playing
+        || !track.cast::<Element>().is_some_and(|track| track.matches(":focus").unwrap_or(false))
+    {
+        held.set(here.clone());
+    }
+    let here = held.get();
     let CursorView { now, end, window } = *cursor;
     // At the end it would be hidden.
     let ahead = if now < end { now } else { 100.0 };
@@ -117,7 +126,7 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
             <p class="unseen" id="tape-summary">{ &timeline.summary }</p>
             <ul class="unseen" aria-label={translated("Your actions and violations")}>
                 for named in timeline.named.iter() {
-                    <li>{ named }</li>
+                    <li>{ crate::ui::spoken(named) }</li>
                 }
             </ul>
         </div>

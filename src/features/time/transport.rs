@@ -60,7 +60,8 @@ fn step_forward(command: time::Command, on: &Callback<Command>) -> Html {
 pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let now = html! {
-        <span class="now" data-show="now"><span><b>{ text::seconds(player.world().now()) }</b>{ " s" }</span></span>
+        // A screen reader would say every change. The timeline has the time for it.
+        <span class="now" data-show="now" aria-hidden="true"><span><b>{ text::seconds(player.world().now()) }</b>{ " s" }</span></span>
     };
     let jump = |command: time::Command, label| {
         Some((cx.view.keeps_button(command.control().id), cx.view.menu_item(command.into(), label, on)?))
@@ -76,7 +77,7 @@ pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
     for (is_named, control) in controls.into_iter().flatten() {
         if is_named { &mut named } else { &mut listed }.push(control);
     }
-    let name = html! { <><span class="unseen">{ translated("Playback speed and steps. Time: ") }</span>{ now.clone() }{ draw::icon(icon::DOWN) }</> };
+    let name = html! { <><span class="unseen">{ translated("Playback speed and steps") }</span>{ now.clone() }{ draw::icon(icon::DOWN) }</> };
     html! {
         <>
             if listed.is_empty() {

@@ -1,14 +1,18 @@
 //! What a lesson says: a sentence, a question, or the verdict on its answer.
 
-use player::{Prompt, Quiz, QuizStage, Verbosity};
+use player::{Prompt, Quiz, QuizStage};
 
+use super::announcements::{changes_in_picture, own_moves};
 use super::earlier::{self, Current, Earlier};
 use super::end::credit;
-use crate::features::lesson::question;
-use crate::features::lesson::step::{self, Prose, StepText, live, said};
+use crate::features::lesson::step::{self, Prose, said};
+use crate::features::lesson::{desk, question, task};
 use crate::features::prelude::*;
-use crate::layout::spoken::{self, announcements};
-use crate::ui::{aloud, memo};
+use crate::features::stage::plain;
+use crate::layout::spoken;
+use crate::ui::announcement::{Due, announcement, subject};
+use crate::ui::memo;
+use crate::ui::only_spoken;
 use crate::words::unmarked;
 
 /// What the caption has.
@@ -96,6 +100,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     let is_unread = player.is_at_step()
         || player.sentence().is_none()
         || phase == Phase::Solved
+        || phase == Phase::Finished && player.is_hands_on_task() && !player.shows_solution()
         || player.turning_point().is_some();
     let words = words(cx, phase);
     let earlier = match &words {
@@ -105,10 +110,23 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         }
         _ => earlier::texts(player, Current::Step),
     };
+    let opening = match &words {
+        Words::Question(quiz) => {
+            let has_several = quiz.question.kind == scenario::AnswerKind::Servers;
+            let advice = if has_several {
+                translated("You can select several servers before you answer. ")
+            } else {
+                ""
+            };
+            step::heading(player, phase) + advice + &picture_in_words(cx)
+        }
+        Words::Sentence(text) if *text == said(player) => step::heading(player, phase),
+        _ => String::new(),
+    };
     let (kind, text, is_new, question) = match words {
         Words::Sentence(text) => ("", sentence(cx, text), is_unread, None),
         Words::Event(text) => ("changing", sentence(cx, text), false, None),
-        Words::Question(quiz) => ("of-question", question::asked(&quiz), true, None),
+        Words::Question(quiz) => ("of-question", question::asked(&quiz), quiz.stage == QuizStage::Open, None),
         Words::Verdict(quiz) => {
             ("", question::verdict(player, &quiz), true, Some(lesson_line(quiz.question.text.as_str())))
         }
@@ -122,52 +140,46 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
             }
         </>
     };
-    let heard = if !is_plain(cx) {
-        let is_narrated = player.can_undo()
-            && is_between_steps(player)
-            && !player.caption.is_about_step
-            && player.caption.verbosity != Verbosity::Nothing;
-        announcements(player, is_narrated.then(|| [event(cx), String::new()]))
-    } else if player.is_hands_on_task() || is_between_steps(player) {
-        spoken(player, event(cx))
-    } else {
-        spoken(player, String::new())
-    };
     let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
-    let live = if is_new { live(player) } else { "off" };
-    group(kind, context, text, live, html! { <>{ trace }{ heard }</> })
+    // The text of a question or a task gets the focus. Orca loses its place if the children of that element change, so it is a new one.
+    let takes_focus = matches!(phase, Phase::Asked | Phase::Task);
+    let key = format!(
+        "{} {}",
+        player.runs(),
+        player.sentence().filter(|_| takes_focus).map_or(0, |index| index + 1)
+    );
+    let step = html! {
+        <div {key} class="lesson" tabindex="-1" data-say={subject(player, "step").filter(|_| is_new)} data-again={player.runs().to_string()}>
+            <div id="sentence">{ only_spoken(crate::ui::spoken(&opening)) }{ text }</div>
+        </div>
+    };
+    // The step is said again when the reader goes back to it, and so undoes their moves.
+    let left_step =
+        (!is_new && player.has_changed_run()).then(|| announcement(player, "step", Due::WhenChanged, ""));
+    html! { <div class={classes!("caption", kind)}>{ left_step.unwrap_or_default() }{ own_moves(cx, phase == Phase::Reading && is_between_steps(player) && !is_plain(cx)) }{ context }{ step }{ trace }{ changes_in_picture(cx) }{ task::announcements(player) }</div> }
 }
 
 /// The caption while a beginner tries a question.
 pub(super) fn of_trial(cx: &ViewContext) -> Html {
-    let (player, words) = (cx.player, spoken::narrated(cx));
-    let hint = tr!("Or click a server or a message in the picture.");
-    let more =
-        html! { <><p class="advice" aria-hidden="true">{ hint }</p>{ spoken(player, words.clone()) }</> };
-    group("changing", Html::default(), sentence(cx, words), "off", more)
-}
-
-/// The text is the name of its group, so that a screen reader reads it if the focus goes there.
-fn group(kind: &'static str, context: Html, text: Html, live: &'static str, more: Html) -> Html {
     html! {
-        <div class={classes!("caption", kind)}>
-            { context }
-            <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
-                <div id="sentence" aria-live={live}>{ text }</div>
-            </div>
-            { more }
+        <div class="caption changing">
+            { own_moves(cx, false) }
+            <div class="lesson" tabindex="-1"><div id="sentence">{ sentence(cx, spoken::narrated(cx)) }</div></div>
+            <p class="advice" aria-hidden="true">{ tr!("Or click a server or a message in the picture.") }</p>
+            { changes_in_picture(cx) }
         </div>
     }
 }
 
 fn sentence(cx: &ViewContext, text: String) -> Html {
-    let is_announced = cx.screen.detail(cx.player) != Detail::Values && step::is_announced(cx.player);
-    memo(step::sentence, StepText { text: Prose::of(cx, text), is_announced })
+    memo(step::sentence, Prose::of(cx, text))
 }
 
-/// What happens, for screen readers. They only hear it when something is due.
-fn spoken(player: &Player, words: String) -> Html {
-    html! { <div class="unseen" aria-live={live(player)}>{ aloud(words, player.caption.announcement_count()) }</div> }
+/// What a question is about, for a reader who can't see the picture.
+fn picture_in_words(cx: &ViewContext) -> String {
+    let is_plain = cx.screen.detail(cx.player) == Detail::Values;
+    let words = if is_plain { Some(plain::drawn(cx.player)) } else { desk::in_words(cx.player) };
+    step::as_sentence(&words.unwrap_or_default())
 }
 
 #[cfg(test)]

@@ -12,24 +12,27 @@ pub(super) fn area(cx: &ViewContext, caption: Html, turn: Html, on: &Callback<Co
     let hint = player.hint().filter(|_| mode == Mode::Lesson(Phase::Task)).cloned();
     let title =
         bar::lacks_title(cx).then(|| html! { <div class="lesson-title">{ bar::title(cx, on) }</div> });
-    html! { <TextArea step={(mode, player.sentence())} {hint}>{ title.unwrap_or_default() }{ caption }{ turn }</TextArea> }
+    let has_verdict = player.quiz().is_some_and(|quiz| quiz.stage == player::QuizStage::Decided);
+    html! { <TextArea step={(mode, player.sentence())} {has_verdict} {hint}>{ title.unwrap_or_default() }{ caption }{ turn }</TextArea> }
 }
 
 #[derive(PartialEq, Properties)]
 struct TextAreaProps {
     step: (Mode, Option<usize>),
+    has_verdict: bool,
     hint: Option<Text>,
     children: Html,
 }
 
 /// Each step is read from its beginning. A hint stands at the end, and comes into sight when the reader asks for it.
 #[component]
-fn TextArea(TextAreaProps { step, hint, children }: &TextAreaProps) -> Html {
+fn TextArea(TextAreaProps { step, has_verdict, hint, children }: &TextAreaProps) -> Html {
     let node = use_node_ref();
     let area = node.clone();
-    use_effect_with((*step, hint.clone()), move |(_, hint)| {
+    use_effect_with((*step, *has_verdict, hint.clone()), move |(_, _, hint)| {
         if let Some(area) = area.cast::<Element>() {
             area.set_scroll_top(if hint.is_some() { area.scroll_height() } else { 0 });
+            crate::platform::scroll::show_in_low_window(&area, ".app:focus-within #sentence");
         }
     });
     html! { <div class="lesson-text" ref={node}>{ children.clone() }</div> }

@@ -5,11 +5,12 @@ use scenario::{Instruction, Statement};
 use sim::ServerAction;
 
 use super::{caption, end};
-use crate::features::lesson::step::{self, OFF_COURSE, live};
-use crate::features::lesson::{class, code, desk, question, task};
+use crate::features::lesson::step::{self, OFF_COURSE};
+use crate::features::lesson::{class, code, question, task};
 use crate::features::prelude::*;
-use crate::features::stage::{plain, timers};
+use crate::features::stage::timers;
 use crate::features::{server, stage};
+use crate::ui::announcement::subject;
 use crate::words::unmarked;
 
 const CLICK: &str = translatable("Click or tap a server to see its actions.");
@@ -24,9 +25,7 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
     let (told, rest) = match phase {
         Phase::Reading | Phase::Detour => (nothing(), flaws()),
         Phase::Replaying => (why_it_differs(player), flaws()),
-        Phase::Asked => {
-            (picture_in_words(cx), html! { <>{ flaws() }{ class::answers(&cx.for_feature(), on) }</> })
-        }
+        Phase::Asked => (nothing(), html! { <>{ flaws() }{ class::answers(&cx.for_feature(), on) }</> }),
         Phase::Answered => (answer(cx, on), nothing()),
         Phase::Refuted => (refutation(player), nothing()),
         Phase::OffCourse => (setback(translated(OFF_COURSE).to_owned()), nothing()),
@@ -47,21 +46,14 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
     group(player, told, rest)
 }
 
-/// A screen reader announces what is `told`. That element is always there, because it only reads what changes in it.
+/// The announcer says what is `told`.
 pub(super) fn group(player: &Player, told: Html, rest: Html) -> Html {
     html! {
         <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
-            <div class="told" aria-live={live(player)}>{ told }</div>
+            <div class="told" data-say={subject(player, "told")}>{ told }</div>
             { rest }
         </div>
     }
-}
-
-/// What a question is about, for screen readers.
-fn picture_in_words(cx: &ViewContext) -> Html {
-    let is_plain = cx.screen.detail(cx.player) == Detail::Values;
-    let words = if is_plain { Some(plain::drawn(cx.player)) } else { desk::in_words(cx.player) };
-    html! { <p class="unseen">{ words }</p> }
 }
 
 /// What the caption doesn't say about the reader's answer and the right one.

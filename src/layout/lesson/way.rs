@@ -93,9 +93,6 @@ pub(super) fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
 
 /// The first of the `buttons` takes the place of *Next*, and so gets its focus.
 pub(super) fn row(cx: &ViewContext, back: Html, position: Html, buttons: Vec<Html>) -> Html {
-    // At a question or a task it is a new element, so that the focus leaves it for the answers or the moves.
-    let is_task = cx.screen.mode(cx.player) == Mode::Lesson(Phase::Task) && !cx.player.is_presenting;
-    let key = u8::from(cx.player.waits_for_answer() || is_task);
     let class =
         classes!("way", (1 < buttons.len()).then_some("several"), (2 < buttons.len()).then_some("full"));
     let mut buttons = buttons.into_iter();
@@ -105,7 +102,7 @@ pub(super) fn row(cx: &ViewContext, back: Html, position: Html, buttons: Vec<Htm
         <div {class}>
             <div key="back" class="backward">{ back }</div>
             <key="position">{ position }</>
-            <div {key} class="forward">{ first }{ rest }</div>
+            <div key="forward" class="forward">{ first }{ rest }</div>
             { shield }
         </div>
     }

@@ -10,6 +10,7 @@ use sim::{Operation, Status};
 use super::caption;
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
+use crate::features::shared::context::Narrator;
 use crate::features::stage::plain::saved_value;
 use crate::features::tests::{texts, update, visit};
 use crate::features::{Page, look, sessions, time};
@@ -23,7 +24,7 @@ fn start_page(seed: u64) -> Page {
 
 fn caption_of(page: &Page) -> String {
     let mut cx = page.view_context();
-    cx.narrator = Some(narrator::words);
+    cx.narrator = Some(Narrator { words: narrator::words, announcements: narrator::announcements });
     caption(&cx)
 }
 

@@ -53,6 +53,8 @@ export class Arrangement {
     const next = view === "code" ? this.#columns.querySelector(".run") : this.#result;
     /** @type {HTMLElement | null} */ (next)?.focus({ preventScroll: true });
     this.#columns.scrollTop = 0;
+    // In a tiny window, as at 400 % zoom, the page itself scrolls.
+    next?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {Aid} aid */

@@ -26,7 +26,7 @@ export class Checklist {
   instruction = make("p", { className: "instruction" });
   #menuName = make("span");
   #bar = make("progress", { "aria-hidden": "true" });
-  #announcement = make("p", { className: "unseen", role: "status" });
+  #announcement = make("p", { className: "unseen", "data-say": "" });
   /** The stage that is shown, and the suite's current stage when this panel was last drawn. */
   #openStage = 0;
   #currentStage = 0;

@@ -206,6 +206,14 @@ export async function mount(
     addEventListener("popstate", () => openRequested(new URLSearchParams(location.search).get("write")), { signal });
     markSection("write");
     shareAddress(signal);
+    const skipLink = document.querySelector("#site .skip a");
+    skipLink?.replaceChildren(tr("Skip to the editor"));
+    const skip = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      arrangement.show("code");
+      /** @type {HTMLElement | null} */ (left.querySelector(".cm-content"))?.focus();
+    };
+    skipLink?.addEventListener("click", skip, { signal });
   }
   await openRequested(requestedTask);
 

@@ -84,7 +84,7 @@ export class Workspace {
   #note = make("div", { className: "foreign-code" });
   #progress = make("span", { className: "progress" });
   #warning = make("p", { className: "warning", role: "alert" });
-  #announcement = make("p", { className: "unseen", role: "status" });
+  #announcement = make("i", { hidden: true, "data-say": "" });
 
   /**
    * @param {string} name the task
@@ -285,6 +285,7 @@ export class Workspace {
   /** Runs the code because the learner has asked for that. @param {Test} [onlyTest] */
   #runOnRequest(onlyTest) {
     this.#showsFailures = true;
+    this.#announce(tr("Running …"));
     this.#run(onlyTest);
     this.#context.arrangement.showRun();
   }
@@ -442,13 +443,19 @@ export class Workspace {
     const reason = tr("The picture shows one of its runs. Choose Run to try all tests.");
     pane.show({ kind: "other", summary: [title("✓", headline, "safe"), paragraph(reason, "reason")] });
     picture.show(update, 0, true);
-    fill(this.#announcement, make("span", {}, headline));
+    this.#announce(headline);
+  }
+
+  /** Has the announcer say something, even if it has just said the same. @param {string} words */
+  #announce(words) {
+    const { dataset } = this.#announcement;
+    dataset.spoken = words.replaceAll("§", tr("section "));
+    dataset.again = String(Number(dataset.again ?? 0) + 1);
   }
 
   /** @param {string} result @param {string} message @param {string} [detail] */
   #report(result, message, detail) {
-    // A screen reader announces a new element even if its text is the same as before.
-    if (this.#showsFailures) fill(this.#announcement, make("span", {}, plain([message, detail].filter(Boolean).join(tr(". ")))));
+    if (this.#showsFailures) this.#announce(plain([message, detail].filter(Boolean).join(tr(". "))));
     this.#context.emit("result", { exercise: this.#name, result, message: plain(message), code: this.#latestRun?.text });
   }
 }

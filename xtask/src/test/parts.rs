@@ -222,12 +222,12 @@ pub static PARTS: [Part; 28] = [
     Part {
         group: Group::Full,
         name: "tools",
-        about: "npm, site generators, other compilers, Firefox, WebKit, and xtask's commands",
+        about: "npm, site generators, other compilers, Firefox, WebKit, Orca, and xtask's commands",
         needs: &[
             TO_OPEN,
             TO_BUILD,
             OTHER_BROWSERS,
-            &[Need::System(Package::Poppler)],
+            &[Need::System(Package::Poppler), Need::System(Package::Orca)],
             &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON, CHINESE_FONT, PICTURE_FONTS],
             &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::SiteBuilders],
         ],

@@ -281,6 +281,7 @@ pub const FIRST_GROUP: &[&str] = &["tests/node/", "tests/page/main_job"];
 
 /// The files with sweeps over the lessons.
 pub const LESSONS: &[&str] = &[
+    "tests/page/announcer.",
     "tests/page/histories.",
     "tests/page/layout.",
     "tests/page/poster.",
@@ -291,6 +292,7 @@ pub const LESSONS: &[&str] = &[
 
 /// The files with sweeps over the pages of the site.
 pub const SITE: &[&str] = &[
+    "tests/page/access.",
     "tests/page/axe.",
     "tests/node/worker.",
     "tests/page/bad_network.",

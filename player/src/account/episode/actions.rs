@@ -170,6 +170,11 @@ impl Account {
         self.actions.by_visitor
     }
 
+    /// The latest action, if it is the visitor's.
+    pub fn visitors_deed(&self) -> Option<&Deed> {
+        self.actions.latest.as_ref().filter(|deed| deed.by_visitor().is_some())
+    }
+
     /// Returns the action as a deed, unless it only sets the scene or belongs to the action before it.
     pub(crate) fn note_action(&mut self, action: &Action, step: &ObservedStep) -> Option<Deed> {
         let sets_scene = matches!(action, Action::Server(_, ServerAction::SetState(_)));

@@ -62,9 +62,16 @@ pub(super) fn you_did(action: &Action) -> String {
             [side] => tr!("You split {} from the others.", servers(side)),
             _ => tr!(
                 "You split the network: {}.",
-                sides.iter().map(|side| servers(*side)).collect::<Vec<_>>().join(" | ")
+                sides.iter().map(|side| servers(*side)).collect::<Vec<_>>().join(language::translated("; "))
             ),
         }),
+        Action::Cluster(ClusterAction::Request { operation, via, .. }) => {
+            let request = crate::text::operation(*operation);
+            Some(match via {
+                Some(server) => tr!("You sent {server} the request {request}."),
+                None => tr!("You sent the request {}.", request),
+            })
+        }
         Action::Cluster(ClusterAction::LineUpTimers) => Some(tr!("You aligned the election timers.")),
         Action::Cluster(ClusterAction::SpreadTimers) => Some(tr!("You spread out the election timers.")),
         Action::Cluster(ClusterAction::TransferLeadership { to, .. }) => {

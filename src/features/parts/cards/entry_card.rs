@@ -10,6 +10,8 @@ use scenario::Question;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::{Command as AnyCommand, event_list, logs, look};
+use crate::ui::spoken;
+use crate::ui::with_spoken_forms;
 use crate::ui::{CardFact, facts, source};
 
 /// The entry card. It has no state: the player has the selection.
@@ -45,9 +47,9 @@ fn entry(player: &Player, on: &Callback<AnyCommand>) -> Html {
     };
     let class = classes!("entry-card", term_class(term.unwrap_or_default()));
     html! {
-        <div role="group" {class} aria-label={tr!("{name}, {what}")}>
+        <div role="group" {class} aria-label={spoken(&tr!("{name}, {what}"))}>
             <div class="card-top">
-                <h3>{ name }<span>{ what }</span></h3>
+                <h3>{ name }<span>{ with_spoken_forms(&what) }</span></h3>
                 if index.is_some() {
                     { button(look::Command::Open(Tab::WhyNot), None, on) }
                 }

@@ -7,6 +7,7 @@ use scenario::narrate_verdict;
 
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, evidence, look};
+use crate::ui::with_spoken_forms;
 
 /// The evidence card. It has no state: the player has the evidence.
 #[derive(Default)]
@@ -83,7 +84,7 @@ fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
     Some(html! {
         <div role="group" class="card evidence" aria-label={translated("Evidence")}>
             <div class="card-top">
-                <h2 role="status">{ "✕ " }{ headline(found, now) }</h2>
+                <h2 data-say="">{ with_spoken_forms(&format!("✕ {}", headline(found, now))) }</h2>
                 { button(evidence::Command::Close, None, on) }
             </div>
             <ol class="witnesses">

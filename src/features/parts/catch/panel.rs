@@ -26,7 +26,7 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         <div class="library catch">
             <p>
                 { translated("Each of these clusters has one bug. Write a test that passes on correct Raft and fails on the buggy cluster.") }
-                { language::gap() }<b role="status">{ tr!("{solved} of {} caught", Level::all().count()) }</b>
+                { language::gap() }<b data-say="">{ tr!("{solved} of {} caught", Level::all().count()) }</b>
             </p>
             <ol class="lessons">
                 for level in Level::all() {
@@ -103,13 +103,13 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
                 { cx.view.buttons([CatchCommand::Play, CatchCommand::TakeActions], on) }
                 { cx.view.visible_buttons([CatchCommand::TakeOther, CatchCommand::Hint], on) }
             </div>
-            <div role="status">
+            <div data-say="">
                 if let Some(last_attempt) = last_attempt {
                     { verdict(cx.player, &last_attempt.verdict, level, on) }
                 }
             </div>
             if 0 < cx.state.hints {
-                <ol class="hints" aria-label={translated("Hints")} aria-live="polite">
+                <ol class="hints" aria-label={translated("Hints")} data-say="">
                     for hint in level.hints.iter().take(cx.state.hints) {
                         <li>{ with_code_spans(translated(hint)) }</li>
                     }
@@ -197,7 +197,7 @@ fn suite_results(
                     <p class="missed"><b>{ test_name(&test.title, test.line) }{ translated(": ") }</b>{ with_code_spans(&fault.to_string()) }</p>
                 }
             }
-            <p role="status">
+            <p data-say="">
                 if cx.state.is_checking() {
                     { translated("Checking …") }
                 } else {

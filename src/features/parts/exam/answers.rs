@@ -6,6 +6,7 @@ use super::{Quiz, State};
 use crate::features::exam;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
+use crate::ui::with_spoken_forms;
 
 pub(super) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let state = cx.state;
@@ -21,7 +22,7 @@ pub(super) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                     <section>
                         <h3>{ translated("Who can win the next election?") }</h3>
                         { for state.named.logs.candidacies().iter().map(|candidacy| votes(candidacy, state)) }
-                        <small>{ translated("A server grants its vote unless its own log is more up-to-date. A log is more up-to-date if it ends in a later term, or ends in the same term and is longer (§5.4.1).") }</small>
+                        <small>{ with_spoken_forms(translated("A server grants its vote unless its own log is more up-to-date. A log is more up-to-date if it ends in a later term, or ends in the same term and is longer (§5.4.1).")) }</small>
                     </section>
                     <section>
                         <h3>{ translated("What can become of each entry?") }</h3>
@@ -42,7 +43,7 @@ fn question(Quiz { kind, puzzle, given }: &Quiz, on: &Callback<Command>) -> Html
     let next = exam::Command::Open(PuzzleKind::ALL[*kind as usize].1.to_owned());
     html! {
         <section class="turn" role="group" aria-label={translated("Your answer")} tabindex="-1">
-            <p role="status">
+            <p data-say="">
                 if let Some(given) = given {
                     <b>{ if *given == puzzle.is_yes { translated("Right. ") } else { translated("Not quite. ") } }</b>
                     { puzzle.entry.map(|entry| puzzle.logs.fate(entry).sentence()) }
@@ -75,7 +76,7 @@ fn occurrence(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let State { verdict, named, .. } = cx.state;
     html! {
         <section>
-            <h3 aria-live="polite">{ verdict.sentence() }</h3>
+            <h3 data-say="">{ verdict.sentence() }</h3>
             if let Verdict::Possible(rounds) = verdict {
                 <ol>for round in rounds { <li>{ named.rename(&round.sentence()) }</li> }</ol>
                 <div class="exam-row">
@@ -98,7 +99,7 @@ fn votes(candidacy: &Candidacy, state: &State) -> Html {
     };
     html! {
         <details>
-            <summary>{ sign }{ state.named.rename(&candidacy.sentence(&state.named.logs)) }</summary>
+            <summary>{ with_spoken_forms(&(sign.to_owned() + &state.named.rename(&candidacy.sentence(&state.named.logs)))) }</summary>
             <ul>for ballot in &candidacy.ballots { <li>{ state.named.rename(&ballot.sentence()) }</li> }</ul>
         </details>
     }

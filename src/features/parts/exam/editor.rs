@@ -40,7 +40,7 @@ pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                 </label>
                 <p class="error" role="alert">{ state.error.as_ref().map(ToString::to_string) }</p>
                 if state.error.is_none() {
-                    for remark in &state.named.remarks { <p role="status">{ remark.clone() }</p> }
+                    for remark in &state.named.remarks { <p data-say="">{ remark.clone() }</p> }
                 }
                 <small>{ translated("Write “S2: ?” for an unknown log and “S2: -” for an empty log. You can also give a server's current term. For example, “S2 term 4: 1 1” means that S2 is in term 4 and has two entries from term 1.") }</small>
                 <div class="exam-row">

@@ -231,7 +231,7 @@ pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
         <div class="curves" ref={node} tabindex="0" role="application" aria-label={translated("Diagram: use the arrow keys to read the points, and press Enter to activate one")}
             {onkeydown} {onpointerleave}>
             { draw(diagram, width.saturating_sub(LEFT + RIGHT).max(100), &chosen, on) }
-            <p class="reading" aria-live="polite">
+            <p class="reading" data-say="">
                 { selected_dot.map_or(translated(diagram.hint), |dot| &dot.label) }
             </p>
         </div>

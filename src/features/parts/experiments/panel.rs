@@ -25,7 +25,7 @@ pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) ->
     let (words, due) = announcement(cx);
     html! {
         <div role="group" class="experiments" aria-label={translated("Experiments")} tabindex="0">
-            <div class="unseen" role="status">{ aloud(words, due) }</div>
+            <div class="unseen" data-say="">{ aloud(words, due) }</div>
             <div class="acts">
                 { menu("question", translatable("Question"), questions.into(), ChooseQuestion(state.question), on) }
                 { cx.view.visible_buttons([Measure, StopMeasuring], on) }

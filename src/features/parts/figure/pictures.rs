@@ -6,6 +6,7 @@ use std::ops::Range;
 use crate::features::logs::still::StillLogs;
 use crate::features::prelude::*;
 use crate::features::stage::still::{StillPlaces, StillStep, still_cluster};
+use crate::ui::spoken;
 use crate::ui::style;
 
 /// The cluster and its logs at one moment.
@@ -17,6 +18,7 @@ struct Captured {
     size: (u32, u32),
     /// The cluster in words.
     roles: String,
+    roles_and_links: String,
     logs: StillLogs,
     /// Whether the logs add anything to the cluster. Beginners see the values at the servers.
     needs_logs: bool,
@@ -55,6 +57,7 @@ impl Still {
             cluster,
             size,
             roles: player::roles(player.world()),
+            roles_and_links: player::roles_and_links(player.world()),
             logs: StillLogs::of(player, is_torn, step.and_then(|step| step.sight)),
             needs_logs: player.has_entry() && (!player.is_for_beginners() || player.shows_logs()),
         }))
@@ -69,12 +72,12 @@ pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
     let sizes = format!("{};--cluster-width:{width};--cluster-height:{height}", tables.sizes);
     let picture = |(Still(still), (table, in_words)): (&Still, (Html, String))| {
         let mut parts = vec![
-            still.roles.clone(),
+            still.roles_and_links.clone(),
             if has_logs { in_words } else { String::new() },
             still.logs.marks_in_words(),
         ];
         parts.retain(|part| !part.is_empty());
-        let label = parts.join(language::gap());
+        let label = spoken(&parts.join(language::gap()));
         html! {
             <div class={classes!("still-picture", is_alone.then_some("only-logs"))} ~style={style(sizes.clone())} role="img" aria-label={label}>
                 <div inert=true>

@@ -110,7 +110,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     { button(incidents::Command::Close, None, on) }
                     <small>{ PRIVACY_NOTE }</small>
                 </div>
-                <div aria-live="polite">{ remedies(&cx.view, insight, &open.remedies, on) }</div>
+                <div data-say="">{ remedies(&cx.view, insight, &open.remedies, on) }</div>
             </div>
             if incident.clock.has_times() {
                 <div key="time" class="incident-time">
@@ -181,7 +181,7 @@ fn proof(open: &OpenIncident) -> Html {
     let lines = episode.map_or(&open.incident.insights[open.insight].lines, |episode| &episode.lines);
     html! {
         <div key="proof" class="incident-proof">
-            <p aria-live="polite">{ title }</p>
+            <p data-say="">{ title }</p>
             <ol tabindex="0" aria-label="Log lines">
                 for quote in lines.iter().filter_map(|line| open.logs.quote(*line)) {
                     <li><span>{ format!("{}:{}", quote.file, quote.number) }</span><code>{ quote.text }</code></li>

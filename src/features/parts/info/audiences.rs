@@ -2,6 +2,7 @@
 
 use player::Audience;
 
+use super::ACCESSIBILITY;
 use crate::features::figure;
 use crate::features::prelude::*;
 use crate::features::shared::art;
@@ -208,7 +209,14 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
                     <ul><li>
                         <a href={page_href("manual/", root, &cx.screen.location.address)}>{ "The manual" }</a>
                         <p>{ "Detailed documentation for everything on this page." }{ handouts }</p>
-                    </li></ul>
+                    </li>
+                    if audience == Audience::Lecturers {
+                        <li>
+                            <a href={page_href(ACCESSIBILITY, root, &cx.screen.location.address)}>{ "Accessibility statement" }</a>
+                            <p>{ "How students use the playground by keyboard and by ear, and which WCAG 2.2 criteria it meets." }</p>
+                        </li>
+                    }
+                    </ul>
                 </section>
             }
         </div>

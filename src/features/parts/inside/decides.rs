@@ -14,6 +14,7 @@ use crate::features::shared::card::InspectorCard;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::rules;
 use crate::ui::source;
+use crate::ui::with_spoken_forms;
 
 pub(super) fn card(cx: &ViewContext, decision: &Decision, on: &Callback<Command>) -> Html {
     let server = decision.server;
@@ -51,7 +52,7 @@ pub(super) fn body(decision: &Decision, player: &Player) -> Html {
             <p class={classes!("ruling", tone)}>{ words }</p>
             <dl class="changes">
                 for change in decision.changes.iter().filter(is_news) {
-                    <div><dt>{ change.variable.name() }</dt><dd>{ change.words() }</dd></div>
+                    <div><dt>{ change.variable.name() }</dt><dd>{ with_spoken_forms(&change.words()) }</dd></div>
                 }
             </dl>
             { rule(decision) }
@@ -123,7 +124,7 @@ fn voters_row(
             (majority == Some(place)).then_some("beyond")
         );
         let name = if voter == server { tr!("me") } else { voter.to_string() };
-        html! { <li {class}><small>{ name }</small>{ " " }<b>{ value }</b></li> }
+        html! { <li {class}><small>{ name }</small>{ " " }<b>{ with_spoken_forms(&value) }</b></li> }
     };
     html! {
         <>

@@ -10,6 +10,7 @@ use crate::features::shared::card::InspectorCard;
 use crate::features::shared::draw::icon;
 use crate::features::shared::pane::answer_first;
 use crate::features::{look, time};
+use crate::ui::with_spoken_forms;
 
 /// One row has room for the switches of a cluster of this size.
 const MAX_IN_A_ROW: usize = 5;
@@ -95,7 +96,7 @@ fn row(word: String, variable: Variable, host: &Host, player: &Player) -> Option
     } else {
         html! { <small>{ variable.name() }</small> }
     };
-    is_shown.then(|| html! { <div><dt>{ word }{ " " }{ note }</dt><dd>{ value.words() }</dd></div> })
+    is_shown.then(|| html! { <div><dt>{ word }{ " " }{ note }</dt><dd>{ with_spoken_forms(&value.words()) }</dd></div> })
 }
 
 /// A candidate knows no leader, so its votes have that row.
@@ -107,5 +108,5 @@ fn votes(host: &Host, player: &Player) -> Option<Html> {
     let granted = candidate.granted().union(ServerSet::from_iter([host.id()]));
     let mut all: Vec<String> = granted.iter().map(|voter| format!("✓{voter}")).collect();
     all.extend(candidate.refused().iter().map(|voter| format!("✕{voter}")));
-    Some(html! { <div><dt>{ name }</dt><dd>{ all.join(" ") }</dd></div> })
+    Some(html! { <div><dt>{ name }</dt><dd>{ with_spoken_forms(&all.join(" ")) }</dd></div> })
 }

@@ -50,7 +50,7 @@ impl Feature for State {
                 <p>{ translated("A server is always in one of three roles. Use the buttons to see how it changes roles.") }</p>
                 <Fitted {picture} />
                 <p class="roles-buttons">{ for buttons }</p>
-                <p class="unseen" aria-live="polite">{ news }</p>
+                <p class="unseen" data-say="">{ news }</p>
             </div>
         }
     }

@@ -14,6 +14,7 @@ use crate::features::shared::draw;
 use crate::features::shared::pane::answer_first;
 use crate::platform::scroll;
 use crate::ui::facts;
+use crate::ui::with_spoken_forms;
 
 use crate::features::shared::rules::{self, RuleLine, Visibility};
 pub use command::Command;
@@ -342,7 +343,7 @@ impl<'a> FigureView<'a> {
                     if !view.numbers.is_empty() {
                         <p class="numbers">
                             for number in view.numbers.iter() {
-                                <span>{ number }{ " " }</span>
+                                <span>{ with_spoken_forms(number) }{ " " }</span>
                             }
                         </p>
                     }

@@ -26,7 +26,7 @@ pub(crate) fn plan(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                     <p>{ state.report.as_ref().map(|report| unbroken(&report.cluster)) }</p>
                 }
                 <progress max="100" value={percent.to_string()} aria-label="Refining the results" />
-                <p class="unseen" role="status">{ (percent == 100 && !is_stale).then_some(headline) }</p>
+                <p class="unseen" data-say="">{ (percent == 100 && !is_stale).then_some(headline) }</p>
             </div>
             { drawn("plan-form", (state.form.clone(), state.error.is_some()), form(state, on)) }
             <div class="plan-answer">

@@ -9,8 +9,8 @@ fn a_card_says_that_the_disk_is_full_and_offers_only_the_opposite() {
     let (mut page, s1) = (page("servers=3"), ServerId::new(1));
     update(&mut page, look::Command::Select(s1));
     for (action, heading, offered) in [
-        (ServerAction::FillDisk, "S1, follower · term 0 · disk full", "Free disk"),
-        (ServerAction::FreeDisk, "S1, follower · term 0", "Fill disk"),
+        (ServerAction::FillDisk, "S1, follower, term 0, disk full", "Free disk"),
+        (ServerAction::FreeDisk, "S1, follower, term 0", "Fill disk"),
     ] {
         update(&mut page, server::Command::Do(action));
         let host = page.player.world().host(s1).unwrap();

@@ -9,6 +9,7 @@ use crate::features::stage;
 use crate::features::stage::geometry::{Layout, Space, rectangle};
 use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::features::stage::servers::offers::{self, Offer};
+use crate::ui::spoken;
 
 /// What a receipt is for.
 pub(super) fn request(receipt: &Receipt) -> String {
@@ -78,11 +79,11 @@ impl YouButton {
 
     pub(crate) fn draw(&self, layout: Layout, on: &Callback<Command>) -> Html {
         if !self.is_own {
-            return html! { <g role="img" aria-label={tr!("A client") + &self.latest} /> };
+            return html! { <g role="img" aria-label={spoken(&(tr!("A client") + &self.latest))} /> };
         }
         let (onclick, onkeydown) = press_handlers(on, stage::Command::Compose.into(), false);
         html! {
-            <g class="you-button" role="button" tabindex="0" data-control="you" aria-label={tr!("You: type a request") + &self.latest} {onclick} {onkeydown}>
+            <g class="you-button" role="button" tabindex="0" data-control="you" aria-label={spoken(&(tr!("You: type a request") + &self.latest))} {onclick} {onkeydown}>
                 { rectangle("hit", offers::target(layout.client(World::VISITOR).area, layout), layout.font_size) }
             </g>
         }

@@ -11,6 +11,7 @@ use crate::features::shared::classes::term_class;
 use crate::features::stage::geometry::Plate;
 use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::ui::point::{Vector, vector};
+use crate::ui::spoken;
 
 /// How far the center of its number is from a message's plate.
 const BADGE_OFFSET: f64 = 9.0;
@@ -105,7 +106,7 @@ pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
     let number = view.number.map(|number| badge(vector(-left, 0.0), number));
     html! {
         // A message is no tab stop, because the focus would be lost when it arrives. The key `m` selects one.
-        <g {class} tabindex="-1" role="button" aria-label={label(view)}
+        <g {class} tabindex="-1" role="button" aria-label={spoken(&label(view))}
             aria-pressed={is_selected.to_string()} data-message={id.0.to_string()}
             data-kind={text::kind(&flight.packet)} {onclick} {onkeydown}>
             <circle class="hit" r="1.6em" />

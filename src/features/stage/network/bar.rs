@@ -88,7 +88,7 @@ fn draw((bar, on): &(Bar, Callback<Command>)) -> Html {
                 }
             </div>
             if let Some(hint) = &bar.hint {
-                <p class="tool-hint" role="status">{ hint }</p>
+                <p class="tool-hint" data-say="">{ hint }</p>
             }
             if let Some(directions) = bar.link {
                 { link_bar(directions, on) }

@@ -260,9 +260,9 @@ fn draw(
         };
     }
     html! {
-        <g class={link.class(view.usage)} role="button" {tabindex} aria-label={label.clone()}
+        <g class={link.class(view.usage)} role="button" {tabindex} aria-label={label.clone()} aria-description={translated("Click to cut or heal it")}
             data-link={format!("{}-{}", low.number(), high.number())} {onclick} {onkeydown}>
-            <title>{ label }{ translated(". Click to cut or heal it") }</title>
+            <title>{ label }{ translated(". ") }{ translated("Click to cut or heal it") }</title>
             { line("wire") }
             { line("line") }
         </g>

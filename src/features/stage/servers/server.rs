@@ -10,6 +10,7 @@ use super::{labels, news, plain};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
+use crate::ui::spoken;
 
 use crate::features::stage::geometry::{BASELINE, Layout, Space, fitted_line, usual_width};
 use crate::features::stage::inputs::{Contents, StageInputs, press_handlers};
@@ -265,7 +266,7 @@ pub(crate) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html 
     let (_, onkeydown) = press_handlers(on, look::Command::OpenMenu(view.id).into(), view.is_selected);
     html! {
         <g class={view.class.clone()} transform={translate(view.position)} tabindex="0"
-            role="button" aria-label={&view.label} aria-pressed={view.is_selected.to_string()}
+            role="button" aria-label={spoken(&view.label)} aria-pressed={view.is_selected.to_string()}
             data-server={view.id.number().to_string()} data-seat={view.seat.to_string()} data-role={view.status.name()}
             data-term={view.term.to_string()} {onclick} {oncontextmenu} {onkeydown}>
             { view.drawing.clone() }

@@ -27,7 +27,7 @@ fn an_entry_shows_where_it_is_stored_whether_it_is_committed_and_when_it_was_add
     };
     let leader = page.player.world().leader().unwrap();
     let card = choose(&mut page, leader, Some(LogIndex(1)));
-    assert_eq!(card[0], format!("Entry 1 on {leader}, term 1 · x←1"));
+    assert_eq!(card[0], format!("Entry 1 on {leader}, term 1, set x to 1"));
     assert_eq!(fact(&card), ["on disk", "S1, S2 and S3"]);
     assert!(card.iter().any(|text| text.contains("committed")), "{card:?}");
     has(&card, &format!("Created by the leader {leader} at "));

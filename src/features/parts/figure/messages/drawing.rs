@@ -7,6 +7,7 @@ use super::{Content, Diagram, Ending, Roles, Row};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::ui::point::{Rect, Vector, draw_arrow, px, vector};
+use crate::ui::spoken;
 
 /// In pixels. The captions stand beside this width.
 const WIDTH: f64 = 500.0;
@@ -47,7 +48,7 @@ impl Diagram {
         let label = if told.is_empty() { tr!("No messages.") } else { told.join(language::gap()) };
         let view = |height: f64| format!("0 0 {} {}", px(WIDTH), px(height));
         html! {
-            <div class="sequence" role="img" aria-label={label}>
+            <div class="sequence" role="img" aria-label={spoken(&label)}>
                 <svg class="names" viewBox={view(HEAD)} width={px(WIDTH)} height={px(HEAD)}>{ self.names(before) }</svg>
                 if !rows.is_empty() {
                     <svg viewBox={view(height)} width={px(WIDTH)} height={px(height)}>

@@ -109,7 +109,7 @@ fn all_steps_have_the_same_columns_and_no_cell_says_anything_false_about_an_entr
             for host in player.world().hosts() {
                 let row = between(picture, &format!("data-log=\"{}\"", host.id().number()), "</tr>")[0];
                 let (mut end, known) = (0, player::Commits::of(&player.run).known_at(host).0);
-                for cell in between(row, "<td", ">").into_iter().filter(|cell| cell.contains("\"cell ")) {
+                for cell in between(row, "<td", "</td>").into_iter().filter(|cell| cell.contains("\"cell ")) {
                     let first = end + 1;
                     end = between(cell, "data-index=\"", "\"")[0].parse().expect("an index");
                     for index in (first..=end).filter(|_| !cell.contains("snapshot")) {

@@ -82,7 +82,7 @@ fn own_fields(own: &OwnQuestion, id: Option<&'static str>, on: &Callback<Edit>) 
             { text_area(id, tr!("Question"), tr!("Question"), own.text.clone(), on.reform(Edit::Question)) }
             <div class="figure-fields">{ for (0..own.fields()).map(answer) }</div>
             { text_area(None, tr!("Why is that right?"), tr!("Why is that right?"), own.reason.clone(), on.reform(Edit::Reason)) }
-            <small role="status">{ own.complete().err().map(|lack| tr!("{}.", translated(lack))) }</small>
+            <small data-say="">{ own.complete().err().map(|lack| tr!("{}.", translated(lack))) }</small>
         </>
     }
 }

@@ -3,6 +3,7 @@
 use lessons::Lesson;
 use player::Verbosity;
 
+use crate::features::parts::info::ACCESSIBILITY;
 use crate::features::prelude::*;
 use crate::features::shared::allowed::Allowed;
 use crate::features::shared::context::Slot;
@@ -73,6 +74,9 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <label class="say">{ translated("Screen reader announces ") }
                 { menu("say", translatable("What a screen reader announces"), levels.into(), help::Command::SetVerbosity(cx.player.caption.verbosity), on) }
             </label>
+            if let Some(root) = cx.screen.root() {
+                <p class="also"><a href={page_href(ACCESSIBILITY, root, &cx.screen.location.address)}>{ translated("Accessibility statement") }</a></p>
+            }
         </dialog>
     }
 }

@@ -47,7 +47,7 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                         placeholder={translated("Search, or ask a question")} {oninput} />
                 </label>
             </div>
-            <p class="unseen" role="status">{ count }</p>
+            <p class="unseen" data-say="">{ count }</p>
             { match (found, page) {
                 (Some(found), _) => results(words, &found, &cx.view, on),
                 (None, LibraryPage::Map) => map::map(&cx.view, cx.state.asks_to_reset, on),
@@ -104,7 +104,7 @@ fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
             </p>
             <ul class="lessons">{ for study::lessons().map(|lesson| entry(lesson, true, cx, on)) }</ul>
             if is_done {
-                <p role="status">
+                <p data-say="">
                     { tr!("You answered {right} of {all} correctly. ") }
                     { tr!("{} of the 45 students scored a lower percentage. ", study::surpassed(right, all)) }
                     { translated("They had an hour and wrote their answers in their own words, so this is only a rough comparison.") }

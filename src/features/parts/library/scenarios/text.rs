@@ -37,7 +37,7 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                 on_input={on.reform(|text| super::Command::Type(text).into())} />
             <p class="text-status">{ status }</p>
             // They are not updated with every key.
-            <p class="unseen" role="status">{ &cx.state.announcement }</p>
+            <p class="unseen" data-say="">{ &cx.state.announcement }</p>
             if !errors.is_empty() {
                 // The text of the open scenario is valid, so an error there comes from running it.
                 <ul class="errors" id="text-errors" aria-label={translated("Errors")}>

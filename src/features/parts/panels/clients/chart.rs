@@ -15,6 +15,7 @@ use super::{State, verdict};
 use crate::features::prelude::*;
 use crate::features::{clients, time};
 use crate::platform::find;
+use crate::ui::spoken;
 use crate::ui::style;
 
 /// The visible part of the history.
@@ -180,7 +181,7 @@ fn bar(chart: &Chart, asked: &Asked, is_last: bool, on: &Callback<Command>) -> H
         <li key={asked.number} class={classes!(class, witness.map(|_| "against"))}
             ~style={style(format!("grid-column: {} / span {width}; --width: {width}", from + 1))}>
             <button type="button" data-operation={asked.number.to_string()} title={description.clone()}
-                aria-label={description} {tabindex} onclick={click(action, on)}>
+                aria-label={spoken(&description)} {tabindex} onclick={click(action, on)}>
                 if let Some(number) = witness {
                     <b class="witness">{ number }</b>
                 }

@@ -9,6 +9,7 @@ use super::state::{Layout, Pixel};
 use crate::features::prelude::*;
 use crate::features::space_time;
 use crate::text::{thousandths, thousandths as px};
+use crate::ui::spoken;
 use crate::ui::{style, use_size, use_stored};
 
 #[derive(PartialEq, Properties)]
@@ -81,7 +82,7 @@ pub(super) fn Diagram(DiagramProps { drawing, from, layout, words, overlay, on }
             <p class="unseen" id="strip-how">
                 { translated("Use the left and right arrow keys to move between messages, and the up and down arrow keys to move between servers. Press Enter for an explanation of a message.") }
             </p>
-            <p class="unseen" aria-live="polite">{ words }</p>
+            <p class="unseen" data-say="">{ spoken(words) }</p>
             <div class="sheet" ~style={style(format!("height:{}px", layout.height().round() as i64))}>
                 if let Some(drawing) = drawing {
                     <div class="reel" ~style={translate_x(layout.x(drawing.from, from))}>

@@ -9,6 +9,7 @@ use crate::features::shared::context::Slot;
 use crate::features::shared::draw::overflow_menu;
 use crate::features::shared::pane::Backdrop;
 use crate::features::{look, space_time};
+use crate::ui::spoken;
 use crate::ui::{Drawn, style};
 
 /// The panel, except what moves with the cursor.
@@ -85,7 +86,7 @@ fn beneath(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             { cx.view.slot(Slot::Causes, on) }
             <ol class="unseen" aria-label={translated("Events in the visible range")} data-show="strip-list">
                 for line in &list {
-                    <li>{ line }</li>
+                    <li>{ spoken(line) }</li>
                 }
                 if list.is_empty() {
                     <li>{ translated("Pause to get a description of the events.") }</li>

@@ -86,7 +86,7 @@ fn link(session: &Result<String, SessionError>, state: &State) -> Html {
         <>
             <label>
                 <span>{ "Link" }</span>
-                <input readonly=true autofocus=true value={link.to_owned()} onfocus={select} />
+                <input readonly=true value={link.to_owned()} onfocus={select} />
             </label>
             <p role="status">{ summary }</p>
             { local_only_warning("This link works", link) }
