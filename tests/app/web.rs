@@ -22,7 +22,7 @@ const MODULES: &[(&str, &str)] = modules! {
     "site": "font-faces.js" "fonts.js" "mark.js" "overlays.js" "navigation.js",
     "element": "facade.js" "screens.js" "setting-names.js" "settings.js" "sight.js" "manners.js" "held-events.js",
     "element": "in-advance.js" "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "printing.js" "saved-sessions.js" "views.js",
-    "element": "printed-steps.js" "silence.js" "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",
+    "element": "printed-steps.js" "announcer.js" "silence.js" "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",
 };
 const NAME: &str = "raft-playground";
 
