@@ -133,7 +133,7 @@ test("with Details on a phone, a screen reader still gets every word of the step
 test("at 400 % zoom, the result of a click is in sight", async () => {
   const viewport = { width: 320, height: 256 };
   const assertInSight = async (page, selector) => {
-    const { y, height } = await page.locator(selector).first().boundingBox();
+    const { y, height } = await look(page, (root, selector) => root.querySelector(selector).getBoundingClientRect().toJSON(), selector);
     assert.ok(0 <= y && y + height <= viewport.height, `${selector} is at ${y} + ${height}`);
   };
   const { page: lesson } = await visit("learn/election-one-vote/", { viewport });

@@ -103,6 +103,7 @@ for (const [how, viewport, adjust] of sampleOf(READERS, 4)) {
     const { page, close } = await visit("", { firstVisit: true });
     await check(page, "first screen");
     await control(page, "let-me-play").click();
+    await page.locator(".actions").waitFor();
     await check(page, "play");
     await inHeader(page, "lessons");
     await page.locator(".river").waitFor();

@@ -14,8 +14,8 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
  */
 /** @typedef {{ width: number, height: number, rows: boolean, html: string }} Shape the cluster of a picture, for a stage of this size */
 
-/** Nothing is announced until the program has replaced the prerendered picture, so the picture needs none of these attributes. */
-const FOR_ANNOUNCER = / data-(say|again|news|usual|spoken)="[^"]*"/g;
+/** Nothing is announced until the program has replaced the prerendered picture, so the picture needs none of these attributes and words. */
+const FOR_ANNOUNCER = / data-(say|again|news|usual)="[^"]*"|(?<= data-spoken=")[^"]+/g;
 
 /** The pages of www/ that fill the template's blocks, by their addresses. */
 export const FOR_TEACHERS = {
