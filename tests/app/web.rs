@@ -33,10 +33,7 @@ async fn the_page_mounts_and_a_leader_appears() {
     page.until("a leader appears", |state| state["leader"].is_u64()).await;
     page.until_drawn("the leader is drawn", r#".server[data-role="leader"]"#).await;
     let told = page.all("h2").into_iter().chain(page.all("p")).filter_map(|element| element.text_content());
-    assert!(
-        told.into_iter().any(|text| text.contains("leads term") || text.contains("won the first election")),
-        "the page says so"
-    );
+    assert!(told.into_iter().any(|text| text.contains("is the leader")), "the page says so");
     page.close().await;
 }
 
