@@ -1,5 +1,6 @@
 //! The few browser features that the page uses, each cleaned up when it is dropped.
 
+pub(crate) mod compression;
 pub(crate) mod figures;
 pub(crate) mod file;
 pub(crate) mod focus;

@@ -1,20 +1,15 @@
-//! Opening files.
+//! The ways to choose files: the browser's dialog, dropping and pasting.
 
-use experiment::SessionError;
-use js_sys::Uint8Array;
-use player::text::short;
-use player::{FileChunk, IncomingLog};
+use player::FileChunk;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Blob, ClipboardEvent, DragEvent, Event, EventTarget, FileList, HtmlInputElement, HtmlTextAreaElement,
+    ClipboardEvent, DragEvent, Event, EventTarget, File, FileList, HtmlInputElement, HtmlTextAreaElement,
 };
 use yew::Callback;
 
-use super::pack;
 use crate::features::{Command, files};
-use crate::platform::{create, document, when_done};
+use crate::platform::{create, document};
 
 /// Lets the visitor choose a file, and opens it.
 pub(crate) fn pick(on: &Callback<Command>) {
@@ -27,7 +22,7 @@ pub(crate) fn pick(on: &Callback<Command>) {
     let (chosen, on) = (input.clone(), on.clone());
     let chosen = Closure::once_into_js(move || {
         chosen.remove();
-        open_all(chosen.files(), &on);
+        open_all(files_in(chosen.files()), &on);
     });
     for end in ["change", "cancel"] {
         // This never fails for an element.
@@ -47,36 +42,19 @@ pub(crate) fn is_dragged(event: &DragEvent) -> bool {
 
 /// Opens dropped files.
 pub(crate) fn open_dropped(event: &DragEvent, on: &Callback<Command>) {
-    open_all(event.data_transfer().and_then(|data| data.files()), on);
+    open_all(files_in(event.data_transfer().and_then(|data| data.files())), on);
 }
 
-/// Opens a file, or several logs together.
-fn open_all(files: Option<FileList>, on: &Callback<Command>) {
-    let files = files.iter().flat_map(|files| (0..files.length()).filter_map(|index| files.get(index)));
-    let files: Vec<web_sys::File> = files.collect();
-    match &files[..] {
-        [] => {}
-        [file] => open(file, on),
-        _ => when_done(on, async move {
-            let (mut read, mut room) = (Vec::new(), IncomingLog::MAX_BYTES);
-            if (room as f64) < files.iter().map(|file| file.size()).sum() {
-                return refuse(format!("together, the files are {}", too_large()));
-            }
-            for file in &files {
-                match read_whole(file, room).await {
-                    Ok(part) => {
-                        room = room.saturating_sub(part.size);
-                        read.push(part);
-                    }
-                    Err(why) => return refuse(why),
-                }
-            }
-            files::Command::OpenFiles(read).into()
-        }),
+/// Hands the files to the part that reads them.
+fn open_all(files: Vec<File>, on: &Callback<Command>) {
+    if !files.is_empty() {
+        on.emit(files::Command::Read(files::ChosenFiles { files, on: on.clone() }).into());
     }
 }
 
-const UNREADABLE: &str = "this browser can't read it. If it is a folder, choose a file in it";
+fn files_in(list: Option<FileList>) -> Vec<File> {
+    list.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.get(index))).collect()
+}
 
 /// Opens a pasted file, or pasted text that isn't meant for a text field.
 pub(crate) fn open_pasted(event: &Event, on: &Callback<Command>) {
@@ -90,71 +68,11 @@ pub(crate) fn open_pasted(event: &Event, on: &Callback<Command>) {
         return;
     };
     if let Some(file) = data.files().and_then(|files| files.get(0)) {
-        open(&file, on);
+        open_all(vec![file], on);
     } else if let Ok(text) = data.get_data("text/plain")
         && !text.is_empty()
     {
         let (name, size, bytes) = ("pasted text".to_owned(), text.len() as u64, text.into_bytes());
         on.emit(Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes })));
     }
-}
-
-/// The size of the parts in which a file is read. Each one takes a moment, and the page stays responsive in between.
-const PART_BYTES: f64 = 4e6;
-
-fn open(file: &web_sys::File, on: &Callback<Command>) {
-    let (file, on) = (file.clone(), on.clone());
-    yew::platform::spawn_local(async move {
-        let (name, size) = (file.name(), file.size());
-        let mut from = 0.0;
-        let is_archive = |head: &[u8]| head.ends_with(b"ustar") || head.starts_with(formats::zip::MAGIC);
-        if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_archive(&head)) {
-            let part = read_whole(&file, IncomingLog::MAX_BYTES).await.map(files::Command::OpenChunk);
-            return on.emit(part.map_or_else(refuse, Command::from));
-        }
-        loop {
-            let Some(bytes) = read(&file, from, PART_BYTES).await else {
-                return on.emit(refuse(UNREADABLE.to_owned()));
-            };
-            let part = FileChunk { name: name.clone(), size: size as u64, from: from as u64, bytes };
-            on.emit(Command::Files(files::Command::OpenChunk(part)));
-            from += PART_BYTES;
-            if size <= from {
-                return;
-            }
-        }
-    });
-}
-
-/// The magic number of gzip.
-const GZIP: [u8; 2] = [0x1f, 0x8b];
-
-/// A whole file, unpacked, if it has at most this many bytes.
-async fn read_whole(file: &web_sys::File, room: u64) -> Result<FileChunk, String> {
-    let name = short(&file.name());
-    if (room as f64) < file.size() {
-        return Err(format!("with {name}, it is {}", too_large()));
-    }
-    let mut bytes = read(file, 0.0, file.size()).await.ok_or(UNREADABLE)?;
-    if bytes.starts_with(&GZIP) {
-        bytes = pack::gunzip(&bytes, room as usize).await.map_err(|error| match error {
-            SessionError::TooLong => format!("with {name} unpacked, it is {}", too_large()),
-            _ => format!("this browser can't unpack {name}: it is damaged, cut off, or has several parts. Unpack it with gunzip"),
-        })?;
-    }
-    Ok(FileChunk { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
-}
-
-fn too_large() -> String {
-    format!("larger than {} MB. Keep the part around the failure", IncomingLog::MAX_BYTES / 1_000_000)
-}
-
-fn refuse(why: String) -> Command {
-    files::Command::OpenFile(Err(why)).into()
-}
-
-async fn read(file: &Blob, from: f64, length: f64) -> Option<Vec<u8>> {
-    let part = file.slice_with_f64_and_f64(from, from + length).ok()?;
-    let bytes = JsFuture::from(part.array_buffer()).await.ok()?;
-    Some(Uint8Array::new(&bytes).to_vec())
 }

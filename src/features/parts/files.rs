@@ -5,6 +5,7 @@ mod command;
 mod fields;
 pub(in crate::features) mod kinds;
 mod progress;
+mod reading;
 
 use ::trace::Names;
 
@@ -15,6 +16,7 @@ use fields::UnmappedLog;
 
 pub use command::Command;
 pub(crate) use progress::transfer;
+pub use reading::ChosenFiles;
 
 const DIALOG: &str = "fields";
 

@@ -3,6 +3,7 @@
 use player::FileChunk;
 
 use super::kinds::{has_decisions, open_file, read_head};
+use super::reading::{self, ChosenFiles};
 use super::{State, progress};
 use crate::features::prelude::*;
 
@@ -10,6 +11,8 @@ commands! {
     "share", "Sharing" {
         /// Open the first part of a file, or continue with the next one.
         OpenChunk(FileChunk) = button("drop-file", "", "Drop a file onto the page to open it").or(FILES);
+        /// Read files, and then open them.
+        Read(ChosenFiles) = one_of(FILES);
         /// Open a file, or report why it could not be read.
         OpenFile(Result<String, String>) = one_of(FILES);
         /// Open files that were dropped together.
@@ -42,6 +45,7 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
+            Command::Read(chosen) => screen.effects.push(read(chosen)),
             Command::OpenChunk(part) => state.open_chunk(&part, player, screen),
             Command::OpenFile(text) => {
                 state.cluster = None;
@@ -49,6 +53,7 @@ impl CommandHandler<State> for Command {
             }
             Command::OnlyProgress(open) => {
                 let texts = match *open {
+                    Command::Read(chosen) => return screen.effects.push(read(chosen)),
                     Command::OpenChunk(part) if 0 < part.from => Vec::new(),
                     Command::OpenChunk(file) => vec![progress::text_of(&file)],
                     Command::OpenFiles(files) => files.iter().map(progress::text_of).collect(),
@@ -75,4 +80,8 @@ impl CommandHandler<State> for Command {
             Command::CloseFields => screen.close_dialog(player),
         }
     }
+}
+
+fn read(chosen: ChosenFiles) -> SideEffect {
+    SideEffect::of_part(move |_, _| reading::open_all(chosen.clone()))
 }
