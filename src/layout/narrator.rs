@@ -10,8 +10,7 @@ use crate::features::prelude::*;
 use crate::features::shared::things_to_try::{next_try, title};
 use crate::features::{time, tries};
 use crate::ui::announcement::{Due, announcement};
-use crate::ui::memo;
-use crate::ui::with_spoken_forms;
+use crate::ui::{memo, with_spoken_forms};
 use crate::words::{Explained, marked};
 
 /// For so long, an outcome stands alone before a suggestion joins it. At the speed *auto*, that is nine seconds.
@@ -44,6 +43,7 @@ pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html)
         return (memo(draw, (headline, detail)), spoken);
     }
     let words = narration(cx);
+    let spoken = announce(player, &words);
     let mut detail = words.gray_line();
     let next = suggestion(cx).filter(|_| language::width(&detail) <= MAX_WIDTH_BESIDE_SUGGESTION);
     if next.is_some() && player.last_action().is_none() {
@@ -64,12 +64,16 @@ pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html)
         true => memo(draw_calm, (words.headline, detail, next.filter(|_| player.is_playing()), on.clone())),
         false => memo(draw, (words.headline, detail)),
     };
-    (drawn, announcements(cx))
+    (drawn, spoken)
+}
+
+/// The announcements for a run whose headline another view draws.
+pub(super) fn announcements(cx: &ViewContext) -> Html {
+    announce(cx.player, &narration(cx))
 }
 
 /// One announcement for the visitor's action, and one for its outcome. The steps in between would only delay the outcome.
-pub(super) fn announcements(cx: &ViewContext) -> Html {
-    let player = cx.player;
+fn announce(player: &Player, Words { headline, detail, .. }: &Words) -> Html {
     if hears_single_events(player) {
         return html! { <>{ single_event(player) }{ action(player) }</> };
     }
@@ -79,11 +83,10 @@ pub(super) fn announcements(cx: &ViewContext) -> Html {
     };
     // The story's clients announce their own outcomes.
     let outcome = (subject.is_none_or(is_outcome) && !player.names().are_given()).then(|| {
-        let Words { headline, detail, .. } = narration(cx);
         let repeats_action = subject.is_some_and(|episode| {
             matches!(episode.kind, Kind::Action { .. }) && episode.author() == Some(Author::Visitor)
         });
-        as_news(player, if repeats_action { "" } else { &headline }, &detail)
+        as_news(player, if repeats_action { "" } else { headline }, detail)
     });
     html! { <>{ action(player) }{ outcome.unwrap_or_default() }</> }
 }

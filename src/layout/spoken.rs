@@ -3,6 +3,7 @@
 use player::{Commits, Verbosity};
 
 use crate::features::prelude::*;
+use crate::features::shared::context::Narrator;
 use crate::ui::announcement::{Due, announcement};
 
 /// The event that the visitor has stepped to, or the latest important one while the cluster plays.
@@ -17,8 +18,12 @@ pub(super) fn hears_single_events(player: &Player) -> bool {
 
 /// The narrator's words about a run that the reader has changed, once it has arrived. A story's clients show its outcomes themselves.
 pub(super) fn narration(cx: &ViewContext) -> Option<(String, String)> {
-    let narrator = cx.narrator?;
-    (cx.player.has_changed_run() && !cx.player.names().are_given()).then(|| (narrator.words)(cx))
+    narrator_of_changes(cx).map(|narrator| (narrator.words)(cx))
+}
+
+/// The narrator, if it tells what happens in this run.
+pub(super) fn narrator_of_changes(cx: &ViewContext) -> Option<Narrator> {
+    cx.narrator.filter(|_| cx.player.has_changed_run() && !cx.player.names().are_given())
 }
 
 /// The [`narration`] as one text, or else only the roles.

@@ -20,7 +20,7 @@ pub(super) fn own_moves(cx: &ViewContext, may_tell_events: bool) -> Html {
 /// Each change in the picture, unless the narrator tells it. A cluster that takes long to reach the next step says so.
 pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
     let player = cx.player;
-    if spoken::narration(cx).is_some() || player.deciding_alone().is_some() {
+    if spoken::narrator_of_changes(cx).is_some() || player.deciding_alone().is_some() {
         return Html::default();
     }
     let world = player.world();

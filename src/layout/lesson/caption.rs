@@ -11,8 +11,7 @@ use crate::features::prelude::*;
 use crate::features::stage::plain;
 use crate::layout::spoken;
 use crate::ui::announcement::{Due, announcement, subject};
-use crate::ui::memo;
-use crate::ui::only_spoken;
+use crate::ui::{memo, only_spoken};
 use crate::words::unmarked;
 
 /// What the caption has.
@@ -110,19 +109,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         }
         _ => earlier::texts(player, Current::Step),
     };
-    let opening = match &words {
-        Words::Question(quiz) => {
-            let has_several = quiz.question.kind == scenario::AnswerKind::Servers;
-            let advice = if has_several {
-                translated("You can select several servers before you answer. ")
-            } else {
-                ""
-            };
-            step::heading(player, phase) + advice + &picture_in_words(cx)
-        }
-        Words::Sentence(text) if *text == said(player) => step::heading(player, phase),
-        _ => String::new(),
-    };
+    let opening = opening(cx, phase, &words);
     let (kind, text, is_new, question) = match words {
         Words::Sentence(text) => ("", sentence(cx, text), is_unread, None),
         Words::Event(text) => ("changing", sentence(cx, text), false, None),
@@ -156,7 +143,18 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     // The step is said again when the reader goes back to it, and so undoes their moves.
     let left_step =
         (!is_new && player.has_changed_run()).then(|| announcement(player, "step", Due::WhenChanged, ""));
-    html! { <div class={classes!("caption", kind)}>{ left_step.unwrap_or_default() }{ own_moves(cx, phase == Phase::Reading && is_between_steps(player) && !is_plain(cx)) }{ context }{ step }{ trace }{ changes_in_picture(cx) }{ task::announcements(player) }</div> }
+    let may_tell_events = phase == Phase::Reading && is_between_steps(player) && !is_plain(cx);
+    html! {
+        <div class={classes!("caption", kind)}>
+            { left_step.unwrap_or_default() }
+            { own_moves(cx, may_tell_events) }
+            { context }
+            { step }
+            { trace }
+            { changes_in_picture(cx) }
+            { task::announcements(player) }
+        </div>
+    }
 }
 
 /// The caption while a beginner tries a question.
@@ -175,11 +173,24 @@ fn sentence(cx: &ViewContext, text: String) -> Html {
     memo(step::sentence, Prose::of(cx, text))
 }
 
-/// What a question is about, for a reader who can't see the picture.
-fn picture_in_words(cx: &ViewContext) -> String {
-    let is_plain = cx.screen.detail(cx.player) == Detail::Values;
-    let words = if is_plain { Some(plain::drawn(cx.player)) } else { desk::in_words(cx.player) };
-    step::as_sentence(&words.unwrap_or_default())
+/// What a screen reader says before the words: the step's number, and what a question is about.
+fn opening(cx: &ViewContext, phase: Phase, words: &Words) -> String {
+    let player = cx.player;
+    match words {
+        Words::Question(quiz) => {
+            let has_several = quiz.question.kind == scenario::AnswerKind::Servers;
+            let advice = if has_several {
+                translated("You can select several servers before you answer. ")
+            } else {
+                ""
+            };
+            let is_plain = cx.screen.detail(player) == Detail::Values;
+            let picture = if is_plain { Some(plain::drawn(player)) } else { desk::in_words(player) };
+            step::heading(player, phase) + advice + &step::as_sentence(&picture.unwrap_or_default())
+        }
+        Words::Sentence(text) if *text == said(player) => step::heading(player, phase),
+        _ => String::new(),
+    }
 }
 
 #[cfg(test)]
