@@ -17,6 +17,7 @@ mod order;
 mod parts;
 #[cfg(test)]
 mod tests;
+mod types;
 
 use std::path::Path;
 use std::{env, fs};

@@ -9,6 +9,7 @@ use wasm_split_cli_support::{Options, transform};
 
 use crate::Result;
 use crate::chunk::{self, Chunk, merge};
+use crate::types::without_unused_types;
 
 /// A smaller chunk is not worth a request. Each part that needs it gets a copy, unless it has variables.
 const MIN_FILE_BYTES: usize = 30_000;
@@ -45,7 +46,7 @@ fn pack(folder: &Path, mut parts: Parts, constants: &Range<i32>) -> Result<Parts
         if alone.len() < MIN_FILE_BYTES {
             copied.insert(name.clone());
         }
-        fs::write(path(name), alone)?;
+        fs::write(path(name), without_unused_types(&alone)?)?;
         chunks.insert(name, chunk);
     }
     for (part, names) in &mut parts {
@@ -55,7 +56,7 @@ fn pack(folder: &Path, mut parts: Parts, constants: &Range<i32>) -> Result<Parts
             |name: &String| *name != own && copied.contains(name) && chunks[name].fits_into(main, constants);
         let mut merged = vec![main];
         merged.extend(names.extract_if(.., |name| is_merged(name)).map(|name| &chunks[&name]));
-        fs::write(path(&own), merge(&merged).finish())?;
+        fs::write(path(&own), without_unused_types(&merge(&merged).finish())?)?;
     }
     Ok(parts)
 }

@@ -4,9 +4,9 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 use wasm_encoder::{
-    CodeSection, ConstExpr, CustomSection, DataSection, ElementSection, Elements, EntityType, ExportKind,
-    ExportSection, Function, FunctionSection, GlobalSection, GlobalType, ImportSection, InstructionSink,
-    MemArg, MemoryType, Module, RefType, TableType, TypeSection, ValType,
+    BlockType, CodeSection, ConstExpr, CustomSection, DataSection, ElementSection, Elements, EntityType,
+    ExportKind, ExportSection, Function, FunctionSection, GlobalSection, GlobalType, ImportSection,
+    InstructionSink, MemArg, MemoryType, Module, RefType, TableType, TypeSection, ValType,
 };
 use wasmparser::{Operator, Parser, Payload};
 
@@ -15,6 +15,7 @@ use crate::compact::compact;
 use crate::function::Functions;
 use crate::imports::{Names, rename, short_names};
 use crate::order::by_similarity;
+use crate::types::without_unused_types;
 
 /// Instantiates each module in turn with one table and one memory. Then it calls the first slots of the table, and the export `main` of
 /// the last module, with the argument 5.
@@ -39,12 +40,17 @@ struct Sample {
     data: Vec<(i32, Vec<u8>)>,
     main: Option<u32>,
     has_stack_pointer: bool,
+    /// The parameters of further types, which have no result and the indexes from 1.
+    other_types: Vec<ValType>,
 }
 
 impl Sample {
     fn bytes(&self) -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function([ValType::I32], [ValType::I32]);
+        for parameter in &self.other_types {
+            types.ty().function([*parameter], []);
+        }
         let mut imports = ImportSection::new();
         let table = TableType {
             element_type: RefType::FUNCREF,
@@ -232,6 +238,28 @@ fn a_call_of_a_shim_goes_through_the_table_but_one_that_only_resembles_a_shim_st
     let functions = vec![adding(1), shim, with_other_argument, doubling(1), doubling(2)];
     let sample = Sample { functions, slots: vec![(0, 0), (1, 3), (2, 4)], ..Sample::default() };
     assert_eq!(count_functions(&compacted(&sample, "6 12 82")), 4);
+}
+
+#[test]
+fn unused_types_are_dropped_and_a_type_that_only_an_instruction_names_stays() {
+    let with_block = function(&[], |code| {
+        code.i64_const(1).block(BlockType::FunctionType(2)).drop().end();
+        code.local_get(0).i32_const(0).call_indirect(0, 0);
+    });
+    let before = Sample {
+        functions: vec![adding(1), with_block],
+        slots: vec![(0, 0), (1, 1)],
+        other_types: vec![ValType::F32, ValType::I64, ValType::F64],
+        ..Sample::default()
+    }
+    .bytes();
+    let after = without_unused_types(&before).unwrap();
+    assert_eq!([run(&[&before]), run(&[&after])], ["6 6"; 2]);
+    let count = Parser::new(0).parse_all(&after).find_map(|payload| match payload.unwrap() {
+        Payload::TypeSection(section) => Some(section.count()),
+        _ => None,
+    });
+    assert_eq!(count, Some(2));
 }
 
 /// Returns the four bytes at an address.
