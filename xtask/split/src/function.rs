@@ -8,6 +8,7 @@ use wasmparser::{FunctionBody, Operator, Parser, Payload, TypeRef};
 
 use crate::Result;
 use crate::locals::Locals;
+use crate::offsets;
 
 /// A function that a module defines.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -70,7 +71,7 @@ impl Functions {
                         ty,
                         parameters: signatures[ty as usize].params().len(),
                         body,
-                        operators,
+                        operators: offsets::fold(operators),
                     });
                 }
                 _ => {}

@@ -13,6 +13,7 @@ mod imports;
 mod layout;
 mod listing;
 mod locals;
+mod offsets;
 mod order;
 mod parts;
 #[cfg(test)]

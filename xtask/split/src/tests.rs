@@ -269,6 +269,37 @@ fn loading(address: u64) -> Function {
     })
 }
 
+/// Copies the byte at the argument plus `added` plus `offset` to the address 2,000 more than that, and returns the copy.
+fn copying(added: i32, offset: u64) -> Function {
+    let at = |offset| MemArg { offset, align: 0, memory_index: 0 };
+    function(&[], |code| {
+        code.local_get(0).i32_const(added).i32_add();
+        code.local_get(0).i32_const(added).i32_add().i32_load8_u(at(offset));
+        code.i32_store8(at(offset + 2_000));
+        code.local_get(0).i32_const(added).i32_add().i32_load8_u(at(offset + 2_000));
+    })
+}
+
+#[test]
+fn a_small_constant_moves_into_the_offset_but_not_one_whose_addition_may_wrap_around() {
+    let additions = |module: &[u8]| operators(module).iter().filter(|it| **it == Operator::I32Add).count();
+    for (added, offset, left) in [(3, 4, 2), (-5, 12, 3), (7, 1_017, 3)] {
+        let data = vec![(5 + added + offset as i32, vec![42])];
+        let sample =
+            Sample { functions: vec![copying(added, offset)], main: Some(0), data, ..Sample::default() };
+        assert_eq!(additions(&compacted(&sample, "42")), left, "{added} + {offset}");
+    }
+
+    let at = MemArg { offset: 0, align: 0, memory_index: 0 };
+    let storing = function(&[], |code| {
+        code.local_get(0).i32_const(8).i32_add().local_get(0).i32_load8_u(at).i32_store8(at);
+        code.i32_const(13).i32_load8_u(at);
+    });
+    let sample =
+        Sample { functions: vec![storing], main: Some(0), data: vec![(5, vec![42])], ..Sample::default() };
+    assert_eq!(additions(&compacted(&sample, "42")), 0);
+}
+
 #[test]
 fn a_load_keeps_its_offset_and_custom_sections_are_dropped() {
     let sample =
