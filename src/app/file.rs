@@ -48,7 +48,7 @@ pub(crate) fn open_dropped(event: &DragEvent, on: &Callback<Command>) {
 /// Hands the files to the part that reads them.
 fn open_all(files: Vec<File>, on: &Callback<Command>) {
     if !files.is_empty() {
-        on.emit(files::Command::Read(files::ChosenFiles { files, on: on.clone() }).into());
+        on.emit(files::Command::read(files, on.clone()).into());
     }
 }
 

@@ -16,7 +16,6 @@ use fields::UnmappedLog;
 
 pub use command::Command;
 pub(crate) use progress::transfer;
-pub use reading::ChosenFiles;
 
 const DIALOG: &str = "fields";
 

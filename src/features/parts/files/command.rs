@@ -34,6 +34,13 @@ commands! {
     }
 }
 
+impl Command {
+    /// Reads the files. `on` then gets the commands that open their contents.
+    pub(crate) fn read(files: Vec<web_sys::File>, on: Callback<crate::features::Command>) -> Command {
+        Command::Read(ChosenFiles { files, on })
+    }
+}
+
 impl CommandHandler<State> for Command {
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
         if matches!(self, Command::OnlyProgress(_) | Command::SaveProgress) {

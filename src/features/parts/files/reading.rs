@@ -15,9 +15,9 @@ use crate::platform::when_done;
 /// Files that haven't been read yet.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ChosenFiles {
-    pub(crate) files: Vec<web_sys::File>,
+    pub(super) files: Vec<web_sys::File>,
     /// Gets the commands that open their contents.
-    pub(crate) on: Callback<Command>,
+    pub(super) on: Callback<Command>,
 }
 
 impl Eq for ChosenFiles {}
