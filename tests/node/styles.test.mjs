@@ -70,3 +70,14 @@ test("no style sheet or script has a selector or a division of lengths that work
     assert.deepEqual(faulty, [], String(pattern));
   }
 });
+
+// Otherwise the browser draws a plate in the page's color behind the text, and the text disappears.
+test("each rule that gives text the color of the page keeps its own background in forced colors", async () => {
+  const sheets = [...(await Promise.all(["playground", "panels", "tools"].map(sourceOf))), await readFile("www/write/view/write.css")];
+  const rules = [...sheets.join("\n").matchAll(/\scolor: var\(--(?:paper|panel)\);[^{}]*/g)].map(([rest]) => rest);
+  assert.ok(rules.length > 20);
+  assert.deepEqual(
+    rules.filter((rest) => !rest.includes("forced-color-adjust: none")),
+    [],
+  );
+});
