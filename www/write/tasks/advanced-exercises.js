@@ -24,9 +24,9 @@ export const EXERCISES = {
       "After each refusal, your leader goes back one entry. A follower that has missed a thousand entries costs a thousand round trips.",
     ),
     task: tr(
-      "Change `hint` and `goBack` so that the leader **jumps back to where a follower's log ends, or to where its conflicting term begins**, but not before that.",
+      "Change `hint` and `goBack` so that the leader **moves nextIndex back to the end of a follower's log, or to the start of the follower's conflicting term**, but no further.",
     ),
-    needs: [NAME.nextIndex, ["matchIndex[peer] + 1", tr("Never set nextIndex below this, because a refusal can arrive late")]],
+    needs: [NAME.nextIndex, ["matchIndex[peer] + 1", tr("Never set nextIndex below this, even if an old refusal arrives late")]],
     figure: quotation(
       "The follower can include the term of the conflicting entry and the first index it stores for that term. With this information, the leader can decrement nextIndex to bypass all of the conflicting entries in that term.",
     ),
@@ -433,7 +433,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
       "Change `propose` and `onApplied` so that **each client gets the result of its own command**. Clients retry if they get no answer.",
     ),
     needs: [
-      ["waiting", tr("A map that stores each request's answer function")],
+      ["waiting", tr("A map from each request to the function that answers it")],
       ["answer(result)", tr("Sends the result to the client")],
     ],
     figure: quotation("If command received from client: append entry to local log, respond after entry applied to state machine."),
@@ -590,7 +590,7 @@ function isReady(read) {
       "Write the three functions so that a server **starts an election only if a majority would vote for it**. Right now, every timeout starts an election.",
     ),
     needs: [
-      ['ask("PreVote", term)', tr("Asks the other servers if they would vote for it in the next term")],
+      ['ask("PreVote", term)', tr("Asks the others if they would vote for this server in the next term")],
       ["votes, startElection()", tr("Count the replies, and then start the election")],
       ["isUpToDate, hearsLeader", tr("They decide whether this server would vote")],
     ],

@@ -9,7 +9,7 @@ export const NAME = {
   state: ["state", tr('"follower", "candidate" or "leader"')],
   votes: ["votes", tr("The set of servers that voted for it in this election, including itself")],
   peers: ["me, peers", tr("This server's id, and the other servers' ids")],
-  isMajority: ["isMajority(n)", tr("Whether this many servers are a majority")],
+  isMajority: ["isMajority(n)", tr("Whether n servers are a majority")],
   log: ["log[i]", tr("The entry at index i, with its term")],
   last: ["lastIndex(), lastTerm()", tr("The index and the term of this server's last entry")],
   previous: ["prevLogIndex, prevLogTerm", tr("The index and the term of the entry before the new ones")],
