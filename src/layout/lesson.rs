@@ -33,7 +33,7 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
     html! {
         <>
-            { text::area(cx, caption::of_trial(cx), turn::group(player, told.unwrap_or_default(), actions), on) }
+            { text::area(cx, caption::of_trial(cx), turn::group(player, true, told.unwrap_or_default(), actions), on) }
             // The place of the desk, so that the way stays the same element and keeps the focus.
             <></>
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }

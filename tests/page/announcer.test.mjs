@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { LESSONS, sampleOf } from "../sweep.mjs";
-import { focusedText, hear, installEars } from "./ears.mjs";
+import { focusedText, hear, installEars, spokenText } from "./ears.mjs";
 import { test } from "./test.mjs";
 import { control, elapse, holds, list, look, newPage, pass, ready, start, state } from "./visit.mjs";
 
@@ -101,6 +101,49 @@ test("a move in a task is announced with its goal and the next one, and never as
   const end = await move(2);
   assert.match(end, /^You did it\./);
   assert.equal(end.split("You now know").length, 2);
+});
+
+test("a question about logs that differ says their terms first", async () => {
+  const { page } = await visit("learn/election-later-term/");
+  await press(page, mainButton(page));
+  assert.match(
+    await focusedText(page),
+    /In the log of S1: entries 1 to 4, term 1\..* S3: entries 1 to 2, term 1; entry 3, term 2\. Which /,
+  );
+});
+
+test("a change in the picture isn't announced if the step's text has the same words", async () => {
+  const { page } = await visit("learn/log-figure-8/");
+  let heard = "";
+  while (!heard.includes("Step 5 of")) heard = (await press(page, mainButton(page))).join(" ");
+  assert.equal(heard.split("S1 has crashed").length, 2, heard);
+  assert.match(heard, /S5 is running again\./);
+});
+
+test("an unavailable button says why when Tab reaches it", async () => {
+  const { page } = await visit("learn/story-1-one-server/");
+  await press(page, mainButton(page));
+  await listen(page, 2);
+  await page.keyboard.press("Tab");
+  assert.deepEqual(await hear(page), []);
+  await page.keyboard.press("Tab");
+  assert.deepEqual(await hear(page), [await page.locator(".moves > :focus").getAttribute("title")]);
+});
+
+test("an empty log and the signs in the table of disks have words", async () => {
+  const { page } = await visit("learn/disk-fsync/");
+  assert.equal(await spokenText(page.locator('[data-log="1"] td').first()), "S1: no entries");
+  while (!(await page.locator(".reason", { hasText: "✕" }).count())) await press(page, mainButton(page));
+  assert.equal(await page.locator(".reason").getByRole("columnheader", { name: "S1" }).count(), 1);
+  const table = await spokenText(page.locator(".reason"));
+  assert.match(table, /lost/);
+  assert.doesNotMatch(table, /[✕–]/);
+});
+
+test("a server in the story says if its latest entry hasn't been carried out", async () => {
+  const { page } = await visit("learn/story-6-raft/");
+  for (let step = 1; step < 3; step += 1) await press(page, mainButton(page));
+  assert.equal(await page.locator('[data-server="2"]').getAttribute("aria-label"), "S2, seat: Ana, in the log, but not carried out yet");
 });
 
 test("a step that takes long says that the cluster is playing, and what changes on the way", async () => {

@@ -21,13 +21,17 @@ export function installEars() {
 /** The announcements since the last call, in a page with `installEars`. */
 export const hear = (page) => page.evaluate(() => window.hear());
 
-/** The text of the element with the focus, with the words that only a screen reader gets. */
-export const focusedText = (page) =>
-  page.evaluate(() => {
+/** The text of an element, with the words that only a screen reader gets. */
+export const spokenText = (locator) =>
+  locator.evaluate((element) => {
     const read = (node) =>
       node.ariaHidden ? "" : (node.dataset?.spoken ?? (node.children ? [...node.childNodes].map(read).join("") : node.textContent));
-    return read(document.querySelector("raft-playground").shadowRoot.activeElement).replace(/\s+/g, " ").trim();
+    return read(element).replace(/\s+/g, " ").trim();
   });
+
+/** The `spokenText` of the element with the focus. */
+export const focusedText = async (page) =>
+  spokenText(await page.evaluateHandle(() => document.querySelector("raft-playground").shadowRoot.activeElement));
 
 /** The role and the name of the element with the focus, as the browser tells them to a screen reader. */
 export async function focused(page) {

@@ -34,6 +34,15 @@ const sentencesOf = (text) =>
     .filter(Boolean)
     .map((sentence) => (/[\p{L}\d)]$/u.test(sentence) ? `${sentence}.` : sentence));
 
+/** @param {string} sentence @param {string[]} others */
+const isAmong = (sentence, others) => others.includes(sentence);
+
+/**
+ * A step's text often contains the news: "S1 has crashed, and S5 has been elected" has "S1 has crashed." without its full stop.
+ * @param {string} sentence @param {string[]} others
+ */
+const isPartOfAny = (sentence, others) => others.some((other) => other.includes(sentence.slice(0, -1)));
+
 export class Announcer {
   /** It must stay in the shadow root. */
   element = document.createElement("div");
@@ -72,10 +81,17 @@ export class Announcer {
       this.#pauseFor(PAUSE_AFTER_USE_MS);
     };
     for (const type of ["click", "keydown"]) this.#root.addEventListener(type, onUse, { capture: true, signal });
+    this.#root.addEventListener("keyup", (event) => this.#explainRefusal(event), { signal });
     signal.addEventListener("abort", () => {
       observer.disconnect();
       this.#isOn = false;
     });
+  }
+
+  /** Says why a button is unavailable when Tab reaches it. As a description, the reason would also be said after a successful click. */
+  #explainRefusal(/** @type {Event} */ event) {
+    const reason = this.#root.querySelector("[aria-disabled=true]:focus")?.getAttribute("title");
+    if (reason && "key" in event && event.key === "Tab") this.#say([reason], "");
   }
 
   #gather() {
@@ -92,7 +108,11 @@ export class Announcer {
     const parent = this.#root.fullscreenElement ?? this.#root;
     if (this.element.parentNode !== parent) return void parent.append(this.element);
     const { sentences, language } = this.#takeDue();
-    if (sentences.length === 0) return;
+    if (sentences.length > 0) this.#say(sentences, language);
+  }
+
+  /** @param {string[]} sentences @param {string} language */
+  #say(sentences, language) {
     const text = sentences.join(" ");
     this.#recent = [sentences, ...this.#recent.slice(0, 1)];
     // A new element is announced even if its text is the same.
@@ -123,17 +143,19 @@ export class Announcer {
     });
     const changed = all.filter(({ subject, version }) => this.#said.get(subject) !== version);
     const mustWait = this.#pause !== 0 && changed.every(({ source, text }) => "news" in source.dataset || !text.trim());
-    /** @type {Set<string>} */
-    const sentences = new Set();
+    /** @type {string[]} */
+    const sentences = [];
     for (const { source, text, subject, version } of changed) {
       const isNoNews = "usual" in source.dataset && !this.#said.has(subject);
       if (mustWait && text.trim() && !isNoNews) continue;
       this.#said.set(subject, version);
       // The screen reader has just read what has got the focus.
+      if (source === newlyFocused) this.#recent.unshift(sentencesOf(text));
       if (isNoNews || source === newlyFocused) continue;
-      const known = source.dataset.say ? this.#recent.flat() : [];
-      for (const sentence of sentencesOf(text)) if (!known.includes(sentence)) sentences.add(sentence);
+      const known = [...(source.dataset.say ? this.#recent.flat() : []), ...sentences];
+      const isKnown = "news" in source.dataset ? isPartOfAny : isAmong;
+      for (const sentence of sentencesOf(text)) if (!isKnown(sentence, known)) sentences.push(sentence);
     }
-    return { sentences: [...sentences], language: changed[0]?.source.closest("[lang]")?.getAttribute("lang") ?? "" };
+    return { sentences, language: changed[0]?.source.closest("[lang]")?.getAttribute("lang") ?? "" };
   }
 }

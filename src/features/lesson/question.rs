@@ -218,7 +218,9 @@ pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     } else {
         translated(CHANGE)
     };
-    html! { <p class="said-reply">{ given(player, quiz) }{ advice }</p> }
+    // A screen reader says that the cluster is playing instead.
+    let hidden = player.is_moving().then_some("true");
+    html! { <p class="said-reply">{ given(player, quiz) }<span aria-hidden={hidden}>{ advice }</span></p> }
 }
 
 /// The right answer and whether the reader gave it, then the reply to theirs, or else the reason for the right one.

@@ -168,7 +168,9 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
     ];
     let id = is(CHOSEN_ID, chosen);
     let Some((cell, (&term, earlier))) = cell.and_then(|cell| Some((cell, cell.terms.split_last()?))) else {
-        return html! { <td key={column.from} class={classes!("none", marks.to_vec())} {id} data-index={index.to_string()}>{ frame }</td> };
+        let is_log_empty = column.from == 1 && known.is_none();
+        let words = is_log_empty.then(|| only_spoken(tr!("{}: {}", row.server, tr!("no entries"))));
+        return html! { <td key={column.from} class={classes!("none", marks.to_vec())} {id} data-index={index.to_string()}>{ frame }{ words }</td> };
     };
     let state = [
         Some(committed_class(cell.committed)),
@@ -191,7 +193,7 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
     let full = full.filter(|_| width_of(columns) <= MAX_UNFOLDED && known.is_none());
     let contents = match cell.committed {
         _ if !row.is_plain => label(cell, column, term),
-        Some(false) => tr!("{}, saved, but not carried out yet", cell.command),
+        Some(false) => tr!("{}, in the log, but not carried out yet", cell.command),
         _ => cell.command.clone(),
     };
     let mut description = tr!("{}: {}", row.server, contents);

@@ -4,6 +4,7 @@ use raft::{Command as Request, Entry, LogIndex};
 use scenario::{Subject, Symbol};
 
 use crate::features::prelude::*;
+use crate::ui::only_spoken;
 
 /// The table.
 #[derive(PartialEq, Eq, Debug)]
@@ -120,19 +121,28 @@ impl Reason {
     }
 
     pub(crate) fn draw(&self) -> Html {
-        let cell = |(place, Fact { words, is_marked, columns }): (usize, &Fact)| match place {
-            0 if !words.is_empty() => html! { <th scope="row">{ words }</th> },
-            _ => {
-                html! { <td class={is_marked.then_some("marked")} colspan={columns.to_string()}>{ words }</td> }
-            }
+        let row = |facts: &Vec<Fact>| {
+            // A row without a heading has the headings of the columns.
+            let role = facts[0].words.is_empty().then_some("columnheader");
+            let cell = |(place, Fact { words, is_marked, columns }): (usize, &Fact)| match place {
+                0 if !words.is_empty() => html! { <th scope="row">{ words }</th> },
+                _ => html! {
+                    <td role={role.filter(|_| 0 < place)} class={is_marked.then_some("marked")} colspan={columns.to_string()}>{ with_meaning(words) }</td>
+                },
+            };
+            html! { <tr>{ for facts.iter().enumerate().map(cell) }</tr> }
         };
-
-        html! {
-            <table class="reason"><tbody>
-                for facts in &self.rows {
-                    <tr>{ for facts.iter().enumerate().map(cell) }</tr>
-                }
-            </tbody></table>
-        }
+        html! { <table class="reason"><tbody>{ for self.rows.iter().map(row) }</tbody></table> }
     }
+}
+
+/// The words of a cell. If they are only a sign, a screen reader gets what it means in this table.
+fn with_meaning(words: &str) -> Html {
+    let meaning = match words {
+        "✕" => tr!("lost"),
+        "–" => tr!("none"),
+        "✓" => tr!("snapshot"),
+        _ => return words.into(),
+    };
+    html! { <><span aria-hidden="true">{ words }</span>{ only_spoken(meaning) }</> }
 }

@@ -95,8 +95,12 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
     // The description doesn't follow the title, because a screen reader would say the refusal right after a click has succeeded.
     // The attribute `disabled` would take the focus away from a button that was just pressed.
     let disabled = refusal.map(|_| "true");
+    // The focus returns to a lesson's main button after every answer, and its description would delay the verdict each time. A space
+    // keeps the title from becoming the description.
+    let is_main_button = matches!(control.id, "next-sentence" | "show-answer");
+    let description = if is_main_button { " " } else { translated(control.about()) };
     html! {
-        <button type="button" data-control={control.id} {title} aria-label={label} aria-description={translated(control.about())}
+        <button type="button" data-control={control.id} {title} aria-label={label} aria-description={description}
             aria-disabled={disabled} onclick={click(command, on)}>
             { icon(control.icon) }{ translated(control.label) }
         </button>

@@ -116,12 +116,20 @@ pub(crate) fn people(player: &Player) -> Html {
 /// Announces what becomes of the requests of the clients with names.
 pub(crate) fn announce_people(player: &Player) -> Html {
     let person = |client: ClientId| {
-        let (outcome, status) = status(player.run.operations().latest(client), player.names(), true);
-        let name = player.names().client(client).unwrap_or_default();
+        let (asked, names) = (player.run.operations().latest(client), player.names());
+        let (outcome, status) = status(asked, names, true);
+        let name = names.client(client).unwrap_or_default();
+        let write = asked.map(|asked| asked.operation).filter(|operation| !operation.is_read());
         let words = match (outcome, harm::of(client, &player.run)) {
             (Outcome::Idle, _) => String::new(),
-            (_, Some(Harm::Lost)) => {
-                tr!("{name} got the answer “{status}”, but the server in charge now has no record of it.")
+            (_, Some(Harm::Lost)) => match player.world().leader() {
+                Some(server) => {
+                    tr!("{name} got the answer “{status}”, but {server} has no record of the request.")
+                }
+                None => tr!("{name} got the answer “{status}”, but the request is lost."),
+            },
+            (Outcome::Served, None) if let Some(request) = write.and_then(|write| names.request(write)) => {
+                tr!("{name}'s request was carried out: {request}.")
             }
             (Outcome::Ticket, None) => tr!("{name} got the answer “{status}”."),
             _ => tr!("{}: {}", name, ui::spoken(&in_words(client, player).1)),

@@ -1,5 +1,6 @@
 //! What a screen reader hears in a lesson besides its text: the reader's own moves, and what changes in the picture.
 
+use raft::Entry;
 use sim::Status;
 
 use crate::features::prelude::*;
@@ -39,7 +40,10 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
         Some(cuts) => say("links", Due::AsNews, &cuts),
         None => say("links", Due::AsReturnToUsual, translated("All links work again.")),
     };
-    let plays_to_step = player.is_moving() && !player.has_changed_run() && player.has_next_step();
+    let plays_to_step = player.is_moving()
+        && player.has_next_step()
+        && !player.has_changed_run()
+        && !player.is_hands_on_task();
     let waiting = if plays_to_step { translated("Playing to the next step.") } else { "" };
     html! {
         <>
@@ -55,5 +59,65 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
                 { stage::announce_people(player) }
             }
         </>
+    }
+}
+
+/// The term of each entry in each log, for a question about them. Servers with equal logs share a sentence. If all logs are equal, no
+/// answer depends on them, and the result is empty.
+pub(super) fn differing_logs(world: &World) -> String {
+    let mut sentences = String::new();
+    let mut described = ServerSet::default();
+    for host in world.hosts() {
+        let log = log_in_words(host);
+        let servers = world.servers_where(&|other| log_in_words(other) == log);
+        if !described.contains(host.id()) && servers != player::servers::all_servers(world) {
+            sentences += &tr!("In the log of {}: {}.", text::servers(servers), log);
+            sentences += language::gap();
+        }
+        described = described.union(servers);
+    }
+    sentences
+}
+
+fn log_in_words(host: &Host) -> String {
+    let log = host.log();
+    let mut parts = Vec::new();
+    if 0 < log.base_index().0 {
+        let term = log.term_at(log.base_index()).unwrap_or_default();
+        parts.push(tr!("snapshot up to entry {}, term {}", log.base_index(), term));
+    }
+    let mut from = log.base_index().next();
+    for Entry { index, term, .. } in log.iter() {
+        let is_last_of_term = log.term_at(index.next()) != Some(*term);
+        if is_last_of_term {
+            parts.push(match from == *index {
+                true => tr!("entry {index}, term {term}"),
+                false => tr!("entries {from} to {index}, term {term}"),
+            });
+            from = index.next();
+        }
+    }
+    if parts.is_empty() { tr!("no entries") } else { parts.join(translated("; ")) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn said_about(statements: &str) -> String {
+        let scenario = scenario::Scenario::parse(&format!("servers 4\nstart\n{statements}")).unwrap();
+        let mut run = Experiment::new(scenario).unwrap();
+        run.run(Time::from_micros(1_000_000), 1_000, |run| run.director().has_ended());
+        differing_logs(run.world())
+    }
+
+    #[test]
+    fn a_question_gives_the_terms_in_logs_that_differ_and_says_nothing_about_equal_logs() {
+        assert_eq!(
+            said_about("state S1 term 4 log 1 1 4\nstate S2 term 2 log 1 2 2 2\nstate S3 term 4 log 1 1 4"),
+            "In the log of S1 and S3: entries 1 to 2, term 1; entry 3, term 4. \
+             In the log of S2: entry 1, term 1; entries 2 to 4, term 2. In the log of S4: no entries. "
+        );
+        assert_eq!(said_about("wait 1ms"), "");
     }
 }

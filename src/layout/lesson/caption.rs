@@ -2,13 +2,14 @@
 
 use player::{Prompt, Quiz, QuizStage};
 
-use super::announcements::{changes_in_picture, own_moves};
+use super::announcements::{changes_in_picture, differing_logs, own_moves};
 use super::earlier::{self, Current, Earlier};
 use super::end::credit;
 use crate::features::lesson::step::{self, Prose, said};
 use crate::features::lesson::{desk, question, task};
 use crate::features::prelude::*;
 use crate::features::stage::plain;
+use crate::layout::frame::shows_logs;
 use crate::layout::spoken;
 use crate::ui::announcement::{Due, announcement, subject};
 use crate::ui::{memo, only_spoken};
@@ -186,7 +187,10 @@ fn opening(cx: &ViewContext, phase: Phase, words: &Words) -> String {
             };
             let is_plain = cx.screen.detail(player) == Detail::Values;
             let picture = if is_plain { Some(plain::drawn(player)) } else { desk::in_words(player) };
-            step::heading(player, phase) + advice + &step::as_sentence(&picture.unwrap_or_default())
+            let knows_terms = !player.is_for_beginners() && player.has_taught_entries();
+            let has_logs = picture.is_none() && knows_terms && shows_logs(cx);
+            let logs = if has_logs { differing_logs(player.world()) } else { String::new() };
+            step::heading(player, phase) + &logs + &step::as_sentence(&picture.unwrap_or_default()) + advice
         }
         Words::Sentence(text) if *text == said(player) => step::heading(player, phase),
         _ => String::new(),

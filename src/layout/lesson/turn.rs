@@ -43,13 +43,16 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
             (html! { <>{ answer(cx, on) }{ step::results(cx, on) }{ end::known(cx, on) }</> }, code(cx, on))
         }
     };
-    group(player, told, rest)
+    let has_turn = !matches!(phase, Phase::Reading | Phase::Detour | Phase::Replaying);
+    group(player, has_turn, told, rest)
 }
 
-/// The announcer says what is `told`.
-pub(super) fn group(player: &Player, told: Html, rest: Html) -> Html {
+/// The announcer says what is `told`. The group has a name only if it is the reader's turn, because a screen reader also reads the
+/// name of an empty group.
+pub(super) fn group(player: &Player, has_turn: bool, told: Html, rest: Html) -> Html {
+    let on_turn = |value: &'static str| has_turn.then_some(value);
     html! {
-        <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
+        <div class="turn" role={on_turn("group")} aria-label={on_turn(translated("Your turn"))} tabindex={on_turn("-1")}>
             <div class="told" data-say={subject(player, "told")}>{ told }</div>
             { rest }
         </div>

@@ -148,7 +148,7 @@ fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
 /// A description of the server for screen readers.
 pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) -> String {
     if inputs.is_plain {
-        return plain::label(host, &plain::stored(host, inputs), inputs.run.world());
+        return plain::label(host, inputs);
     }
     let world = inputs.run.world();
     let (id, numbers) = (host.id(), inputs.highlight.numbers_of(host.id()));

@@ -104,12 +104,18 @@ pub(crate) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
 }
 
 /// A description of the server for screen readers.
-pub(crate) fn label(host: &Host, values: &[StoredValue], world: &World) -> String {
+pub(super) fn label(host: &Host, inputs: StageInputs<'_>) -> String {
+    let world = inputs.run.world();
+    // Beside the logs, the reader can tell an entry that is stored from one that has taken effect.
+    let has_logs = inputs.player.shows(Symbol::Logs) && !inputs.player.hides_commits();
     let describe = |value: &StoredValue| match value.safe {
+        _ if has_logs && host.last_commit_index() < value.index => {
+            tr!("{}, in the log, but not carried out yet", value.text)
+        }
         Some(false) => tr!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
     };
-    let stored: Vec<String> = values.iter().map(describe).collect();
+    let stored: Vec<String> = stored(host, inputs).iter().map(describe).collect();
     let stored = if stored.is_empty() { tr!("nothing stored") } else { stored.join(translated(", ")) };
     let server = host.id();
     match host.status() {
