@@ -1,37 +1,37 @@
-//! Contradictions in states that were set by hand.
+//! Finds contradictions between server states that were set by hand.
 
 use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, World};
 
-/// A contradiction in a cluster's state, which no run of Raft leads to.
+/// A contradiction in a cluster's state that no run of Raft can produce.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Clash {
-    /// "If two logs contain an entry with the same index and term, then the logs are identical in all
-    /// entries up through the given index" (Log Matching, §5.3), and these are not.
+    /// Two logs violate Log Matching: "If two logs contain an entry with the same index and term, then the logs are identical in
+    /// all entries up through the given index" (§5.3).
     Logs {
-        /// The servers with these logs.
+        /// The two servers whose logs contradict each other.
         servers: [ServerId; 2],
         /// The last index at which both logs have an entry of the same term.
         common: LogIndex,
-        /// The term of that entry.
+        /// The term of the entry at `common`.
         term: Term,
-        /// The first index at which their entries differ: `common` or one before it.
+        /// The first index at which the two logs have different entries. It is at most `common`.
         differs: LogIndex,
     },
-    /// "A log entry is committed once the leader that created the entry has replicated it on a majority of
-    /// the servers" (§5.3), and this one is on fewer.
+    /// A server considers an entry committed, but no majority has the entry. "A log entry is committed once the leader that
+    /// created the entry has replicated it on a majority of the servers" (§5.3).
     Commit {
-        /// The server that has committed it.
+        /// The server that considers the entry committed.
         server: ServerId,
         /// The index of the entry.
         index: LogIndex,
-        /// The servers that have it.
+        /// The servers that have the entry in their log or snapshot.
         holders: ServerSet,
     },
 }
 
 impl Clash {
-    /// All contradictions, including the logs of crashed servers.
+    /// Finds all contradictions in the world. The logs of crashed servers are compared too.
     pub fn all(world: &World) -> impl Iterator<Item = Clash> {
         let hosts = world.hosts();
         let pairs =
@@ -59,7 +59,8 @@ impl Clash {
             index < log.base_index() || log.term_at(index) == Some(term)
         };
         let holders: ServerSet = world.hosts().iter().filter(holds).map(Host::id).collect();
-        // Until a configuration is committed, the previous one may have decided.
+        // If the server's latest configuration is not committed yet, a majority of the previous configuration may have committed
+        // the entry. In that case, no contradiction is reported.
         let membership = state.membership();
         let is_decided = LogIndex::ZERO < index
             && state.log().membership_index() <= index

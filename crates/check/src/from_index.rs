@@ -1,4 +1,4 @@
-//! A list of items by log index.
+//! A list whose items are addressed by log index.
 
 use raft::{Chunked, LogIndex};
 
@@ -15,7 +15,7 @@ impl<T: Clone> FromIndex<T> {
         FromIndex { first, items: Chunked::new() }
     }
 
-    /// The index of the first item, existing or next.
+    /// The index of the first item. If the list is empty, this is the index that the next item will get.
     pub(crate) fn first_index(&self) -> LogIndex {
         self.first
     }
@@ -37,7 +37,7 @@ impl<T: Clone> FromIndex<T> {
         self.items.last()
     }
 
-    /// Adds the item for `index`. If it leaves a gap, all items before it are dropped.
+    /// Appends `item` at `index`. If `index` is not the next index, all existing items are dropped first.
     pub(crate) fn push_at(&mut self, index: LogIndex, item: T) {
         if index != self.next_index() {
             *self = FromIndex::new(index);
@@ -59,13 +59,13 @@ impl<T: Clone> FromIndex<T> {
         }
     }
 
-    /// The index of the first item for which `is` is false. All items for which it is true must come first.
+    /// The index of the first item for which the predicate `is` returns false. All matching items must precede all other items.
     pub(crate) fn partition_point(&self, is: impl Fn(&T) -> bool) -> LogIndex {
         LogIndex(self.first.0 + partition_point(&self.items, is) as u64)
     }
 }
 
-/// The number of items for which `is` is true. They must come first.
+/// The number of items for which the predicate `is` returns true. All matching items must precede all other items.
 pub(crate) fn partition_point<T>(items: &Chunked<T>, is: impl Fn(&T) -> bool) -> usize {
     let (mut low, mut high) = (0, items.len());
     while low < high {

@@ -11,32 +11,35 @@ use crate::{Property, Unjudged};
 pub enum Gap {
     /// Client answers about some keys are no longer checked.
     Answers {
-        /// The keys, in order.
+        /// The affected keys, sorted.
         keys: Vec<Key>,
-        /// The reason. It is never [`Unjudged::Broken`], which is a violation.
+        /// Why checking stopped. This is never [`Unjudged::Broken`], because that case is reported as a violation instead of a
+        /// gap.
         why: Unjudged,
     },
-    /// The answer to a read was not checked, because its key had more than
-    /// [`MAX_SEEN`](crate::Linearizability::MAX_SEEN) values while the read was waiting.
+    /// The answer to a read was not checked. The key changed so often while reads were waiting that there were more than
+    /// [`MAX_SEEN`](crate::Linearizability::MAX_SEEN) possible answers to track.
     SlowReads {
-        /// The keys of such reads, in order.
+        /// The keys of the unchecked reads, sorted.
         keys: Vec<Key>,
     },
-    /// Entries were dropped at [`MAX_INDEXES`](crate::Judges::MAX_INDEXES).
+    /// The judges forgot the oldest entries to stay within [`MAX_INDEXES`](crate::Judges::MAX_INDEXES).
     OldEntries,
-    /// The leaders of old terms were dropped at [`MAX_TERMS`](crate::Judges::MAX_TERMS).
+    /// The judges forgot the leaders of the oldest terms to stay within [`MAX_TERMS`](crate::Judges::MAX_TERMS).
     OldTerms,
-    /// A client's old commands were dropped at [`MAX_COMMANDS`](crate::Judges::MAX_COMMANDS).
+    /// The judges forgot a client's oldest commands to stay within [`MAX_COMMANDS`](crate::Judges::MAX_COMMANDS).
     OldCommands,
-    /// A command took effect after a later one of the same client, and was not recorded.
+    /// A command took effect after a later command from the same client. The judges record commands only in increasing order, so
+    /// they did not record the late command.
     LateCommand,
-    /// Entries were used that the judges have no record of, because they were set by hand or every server had compacted them.
+    /// Servers used entries that the judges have no record of, either because the entries were set by hand or because every
+    /// server had already compacted them.
     UnknownEntries,
-    /// A check would have failed if this server had not been excused, because data was removed from its disk by hand.
+    /// A check would have failed, but the judges excused this server because data had been removed from its disk by hand.
     LostData(ServerId),
-    /// The history was dropped, because a state was set by hand or a replay ended.
+    /// The judges forgot the earlier part of the run, because a server's state was set by hand or the replay of a trace ended.
     History,
-    /// A log is being replayed. What it doesn't show is guessed, so only client answers can prove a violation.
+    /// A trace is being replayed. State that the trace doesn't show is guessed, so only client answers can prove a violation.
     Replay,
 }
 

@@ -1,22 +1,23 @@
 //! Checks the safety properties of Raft, and whether client answers are linearizable.
 //!
-//! After every event, pass the world and the event's new records to [`Judges::observe`]. The judges keep
-//! their own copy of every log, built from the disk writes, and look at the disks themselves. They do not
-//! trust any other statement of a server.
+//! A *judge* is the checker for one property, or for a few related properties. There is one file per judge in `judges/`. After
+//! every event, pass the world and the records that the event produced to [`Judges::observe`]. The judges keep their own copy of
+//! every log, built from the disk writes, and inspect the disks directly. They do not trust anything else that a server reports.
 //!
-//! A *judge* is the checker for one property, or a few related ones. There is one file per judge in `judges/`. The cost of
-//! a check and the memory do not grow with the history: old data is dropped and no longer checked
-//! ([`Judges::remembers_from`]). [`Linearizability`] checks each key while operations complete.
+//! Neither the cost of a check nor the memory use grows with the length of the run, because old data is dropped and no longer
+//! checked ([`Judges::remembers_from`]). [`Linearizability`] checks each key incrementally, as operations complete.
 //!
 //! # Invariants
 //!
 //! - Judges never report a false violation, because a false alarm would mislead learners. Memory is bounded, so they skip
 //!   data that they no longer remember.
-//! - No check is skipped silently. Whoever says that nothing is broken must also show [`Judges::gaps`].
-//! - Starting a new cluster doesn't make the judges forget the old one: what this recovery loses must be visible.
-//! - A key isn't checked after a command without a session was sent twice, because the paper guarantees nothing then (§8).
-//! - During the replay of a trace, only violations in client answers are reported until a [`sim::Mistake`] is found, because
-//!   parts of the world are guessed.
+//! - No check is skipped silently. A caller that reports "no violations" must also show [`Judges::gaps`].
+//! - When a new cluster is started to recover from a failure, the judges remember what the old cluster committed. Any committed
+//!   entry that the recovery loses must show up as a violation.
+//! - If a command without a session is sent twice, its key is no longer checked, because the paper allows such a command to be
+//!   executed more than once (§8).
+//! - While a trace is replayed, the parts of the world that the trace doesn't show are guessed. So until the replay finds a
+//!   [`sim::Mistake`], the judges report only violations in client answers, which don't depend on the guesses.
 
 mod clash;
 mod from_index;

@@ -1,8 +1,8 @@
-//! Sorted lists. (Each kind of tree would add 3 KB to the download.)
+//! Helpers that use sorted vectors as maps and sets. Each kind of tree collection would add 3 KB to the download.
 
 use std::collections::BinaryHeap;
 
-/// The value of a key, created on first use.
+/// Returns the value for `key` in a vector that is sorted by key. If the key is missing, inserts the result of `new` first.
 pub(crate) fn entry<K: Ord + Copy, V>(sorted: &mut Vec<(K, V)>, key: K, new: impl FnOnce() -> V) -> &mut V {
     let position = match sorted.binary_search_by_key(&key, |(key, _)| *key) {
         Ok(position) => position,
@@ -14,8 +14,8 @@ pub(crate) fn entry<K: Ord + Copy, V>(sorted: &mut Vec<(K, V)>, key: K, new: imp
     &mut sorted[position].1
 }
 
-/// Sorts a list and removes duplicates. (A heap adds an eighth of the 3 KB that `sort_unstable` adds to the
-/// download.)
+/// Sorts a list and removes duplicates. It uses heapsort to keep the download small: `sort_unstable` would add 3 KB, and the heap
+/// adds an eighth of that.
 pub(crate) fn distinct<T: Ord>(list: &mut Vec<T>) {
     *list = BinaryHeap::from(std::mem::take(list)).into_sorted_vec();
     list.dedup();

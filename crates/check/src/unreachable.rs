@@ -1,47 +1,51 @@
-//! Logs that were set by hand and that no run of Raft leads to.
+//! Detects combinations of logs that were set by hand and that no run of Raft can produce.
 
 use raft::{Command, LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, World};
 
-/// Why no run leads to some logs, although no two of them contradict each other.
+/// The reason why no run of Raft can produce the servers' logs, even though no two of the logs contradict each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unreachable {
-    /// The entries of a term begin in two places. One leader adds all of them to the end of its log (§5.3).
+    /// The entries of a term start at different indexes in two logs. This is impossible, because a single leader creates all
+    /// entries of a term and appends them to the end of its log (§5.3).
     Beginnings {
-        /// The term.
+        /// The term whose entries start at different indexes.
         term: Term,
-        /// Two servers, each with the first entry of this term.
+        /// The two servers, each with the index of its first entry from this term.
         entries: [(ServerId, LogIndex); 2],
     },
-    /// A term has entries, but most servers could not have voted for its leader, because their logs were newer (§5.4.1).
+    /// A term has entries, but its leader could not have been elected. Too many servers had logs that were more up-to-date than
+    /// the leader's log, so no majority could have voted for it (§5.4.1).
     Election {
-        /// The term.
+        /// The term whose leader could not have been elected.
         term: Term,
-        /// Its first entry.
+        /// The index of the first entry from this term.
         first: LogIndex,
-        /// The servers that could have voted for its leader.
+        /// The servers that could have voted for the leader of this term.
         voters: ServerSet,
     },
 }
 
-/// The entries of a term.
+/// What the servers' logs reveal about the entries of one term.
 struct TermEntries<'a> {
     term: Term,
     first: (ServerId, usize),
-    /// The longest log that the leader is known to have had.
+    /// The longest log that the leader of this term is known to have had, as the term of each entry.
     log: &'a [Term],
 }
 
-/// How up-to-date a log is (§5.4.1).
+/// A sort key that orders logs by how up-to-date they are (§5.4.1).
 fn rank(log: &[Term]) -> (Option<&Term>, usize) {
     (log.last(), log.len())
 }
 
 impl Unreachable {
-    /// Finds a reason why no run leads to these logs.
+    /// Finds a reason why no run of Raft can produce the logs in `world`.
     ///
-    /// A search of all runs of small clusters finds the same, except that this accepts some logs if there was a term of
-    /// which no server has entries. It doesn't judge servers with snapshots, flaws or membership changes.
+    /// An exhaustive search of all runs of small clusters gives the same results, with one exception: if there is a term from
+    /// which no server has entries, this function accepts some unreachable logs.
+    ///
+    /// Clusters with snapshots, flaws (deliberate bugs) or membership changes are not checked, and the result is `None`.
     #[must_use]
     pub fn find(world: &World) -> Option<Unreachable> {
         let hosts = world.hosts();
@@ -77,7 +81,9 @@ impl Unreachable {
         let impossible = groups.iter().filter_map(|group| {
             let (term, before) = (group.term, &group.log[..group.first.1]);
             let could_vote = |host: &Host, log: &[Term]| {
-                // Later leaders can have sent it the rest. Of a term without entries, nothing is known.
+                // A server whose log is too up-to-date may still have voted, if the leader of this term or of a later term sent
+                // it the entries after the election. If a term has no entries, its leader's log is unknown, so assume that this
+                // leader could have sent the entries.
                 let mut later = (term.0..=host.term().0).map(Term);
                 let is_from_later = |other: Term| match groups.iter().find(|group| group.term == other) {
                     Some(group) => group.log.starts_with(log),
@@ -101,7 +107,7 @@ mod tests {
 
     use super::*;
 
-    /// What is wrong with these logs, if all servers are in this term.
+    /// Gives each server one of `logs`, puts all servers in `term`, and returns the reason why that state is unreachable, if any.
     fn found(term: u64, logs: &[&[u64]]) -> Option<Unreachable> {
         let mut world =
             World::new(Setup { servers: logs.len() as u8, ..Setup::default() }).expect("it is valid");
@@ -152,7 +158,7 @@ mod tests {
                         continue;
                     }
                 };
-                // Some are impossible, such as restarting a server that runs.
+                // Ignore errors: some random actions are impossible, such as restarting a server that is already running.
                 let _ = world.act(action, &mut Vec::new());
                 assert_eq!(Unreachable::find(&world), None, "seed {seed}, event {}", world.events());
             }

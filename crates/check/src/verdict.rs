@@ -1,4 +1,4 @@
-//! The properties, and verdicts about broken ones.
+//! The properties that Raft guarantees, and the `Verdict` that describes a violation of a property.
 
 use raft::translatable;
 use raft::{Flaw, LogIndex, ServerId, Term, Time};
@@ -41,8 +41,8 @@ pub enum Property {
 }
 
 impl Property {
-    /// All properties: those of Figure 3 in its order, then those they rely on, then those that clients
-    /// see.
+    /// All properties. The five properties of Figure 3 come first, in the paper's order. Next are the internal rules that those
+    /// five rely on, and last are the properties that clients can observe.
     pub const ALL: [Property; 11] = [
         Property::ElectionSafety,
         Property::LeaderAppendOnly,
@@ -57,8 +57,8 @@ impl Property {
         Property::ExactlyOnce,
     ];
 
-    /// Whether breaking it harms a cluster or its clients: the properties of Figure 3 and those that clients see. The others
-    /// are rules that these rely on.
+    /// Whether a violation of this property directly harms the cluster or its clients. This is true for the properties of Figure
+    /// 3 and for the properties that clients can observe. It is false for the internal rules that those properties rely on.
     #[must_use]
     pub const fn is_harm(self) -> bool {
         !matches!(
@@ -67,7 +67,7 @@ impl Property {
         )
     }
 
-    /// The name. Properties of Figure 3 have the paper's names.
+    /// The display name of the property. The properties of Figure 3 have the same names as in the paper.
     #[must_use]
     pub const fn name(self) -> &'static str {
         translatable(match self {
@@ -85,7 +85,7 @@ impl Property {
         })
     }
 
-    /// The id in scenarios.
+    /// The identifier that scenario files use for this property.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
@@ -109,8 +109,8 @@ impl Property {
         Property::ALL.into_iter().find(|property| property.id() == id)
     }
 
-    /// The property that a flaw breaks in the end. Other properties that it relies on may break earlier.
-    /// None if the flaw only harms availability.
+    /// The property that `flaw` (a deliberate bug) eventually breaks. The rules that this property relies on may break earlier.
+    /// Returns `None` if the flaw only harms availability.
     #[must_use]
     pub const fn endangered_by(flaw: Flaw) -> Option<Property> {
         Some(match flaw {
@@ -137,7 +137,7 @@ impl Property {
         })
     }
 
-    /// The section of the paper that explains it.
+    /// The section or figure of the Raft paper that explains this property.
     #[must_use]
     pub const fn section(self) -> &'static str {
         translatable(match self {
@@ -156,18 +156,19 @@ impl Property {
 pub struct Verdict {
     /// The property that is broken.
     pub property: Property,
-    /// When it broke.
+    /// The virtual time of the violation.
     pub at: Time,
-    /// The events that prove it, in order.
+    /// The numbers of the events that prove the violation, in order.
     pub events: Vec<u64>,
-    /// The servers that disagree, or the one that broke the property alone. If it is about a vote or a
-    /// match index, the other server comes last. Empty for client answers.
+    /// The servers that disagree, or the single server that broke the property. If the violation concerns a vote or a match
+    /// index, the candidate or the follower comes last. Empty for a linearizability violation.
     pub servers: Vec<ServerId>,
-    /// The term it is about. For client answers, the latest term.
+    /// The term that the violation concerns. For a linearizability violation, this is the highest term of any server.
     pub term: Term,
-    /// The indexes it is about. If a value went back, its old and new value.
+    /// The log indexes that the violation concerns. If a commit index or a match index decreased, these are its old and new
+    /// values.
     pub indexes: Vec<LogIndex>,
-    /// The impossible client answer.
+    /// For a linearizability violation, the client answer that is impossible. `None` for all other properties.
     pub misplaced: Option<Misplaced>,
 }
 

@@ -1,20 +1,20 @@
-//! Checks that client answers are linearizable (§8), where Raft guarantees it.
+//! Checks that client answers are linearizable (§8), in the cases where Raft guarantees linearizability.
 //!
-//! "As described so far Raft can execute a command multiple times" (§8): if a command was sent twice
-//! without a session, its key is no longer checked. Reads may be sent any number of times.
+//! If a command was sent twice without a session, its key is no longer checked, because "as described so far Raft can execute a
+//! command multiple times" (§8). Reads may be sent any number of times.
 
 use raft::ClientId;
 use sim::{Answer, Key, Operation};
 
 use crate::{Gap, Linearizability, Misplaced, Unjudged};
 
-/// The clients' calls.
+/// Tracks the clients' calls and passes them to the linearizability checker.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Clients {
     history: Linearizability,
-    /// Calls without an answer, including those that were given up.
+    /// The calls that have no answer yet, including calls for which the client has stopped waiting.
     calls: Vec<WatchedCall>,
-    /// Whether logs were set by hand, with commands that no client sent.
+    /// Whether any log was set by hand. Such a log contains commands that no client sent.
     placed: bool,
 }
 
@@ -23,7 +23,7 @@ struct WatchedCall {
     client: ClientId,
     serial: u64,
     operation: Operation,
-    /// The number of requests that may still take effect.
+    /// The number of requests that were sent for this call and may still take effect.
     attempts: u32,
     given_up: bool,
 }
@@ -66,7 +66,7 @@ impl Clients {
         }
     }
 
-    /// A request is sent, for the first time or again.
+    /// Counts a request that a client sends, whether it is the first attempt or a retry.
     pub(super) fn on_request(&mut self, client: ClientId, serial: u64, sessions: bool) {
         let Some(call) = self.call(client, serial) else {
             return;
@@ -78,14 +78,14 @@ impl Clients {
         }
     }
 
-    /// A request was rejected or lost.
+    /// Records that a request was rejected or lost, so it can no longer take effect.
     pub(super) fn on_no_effect(&mut self, client: ClientId, serial: u64) {
         if let Some(call) = self.call(client, serial) {
             call.attempts = call.attempts.saturating_sub(1);
         }
     }
 
-    /// A client gets its answer. Returns the answer if it is impossible.
+    /// Checks the answer that a client receives. Returns the violation if the answer is impossible.
     pub(super) fn on_return(
         &mut self,
         client: ClientId,
@@ -102,7 +102,8 @@ impl Clients {
             Answer::NoSession | Answer::Refused if attempts <= 1 => {
                 self.history.withdraw(client, serial, operation, event)
             }
-            // Other attempts may have taken effect, and without the session, even more than once.
+            // Other attempts of this call may have taken effect. With the session gone, they may even have taken effect more than
+            // once.
             _ => {
                 self.history.give_up(operation.key(), Unjudged::SessionEnded);
                 None
@@ -110,8 +111,9 @@ impl Clients {
         }
     }
 
-    /// A client stops waiting. A read is over, but a command can still take effect, and its requests in
-    /// flight can be duplicated. So it is tracked as long as its key is checked.
+    /// Records that a client has stopped waiting for an answer. An abandoned read can be forgotten. An abandoned command can
+    /// still take effect, and the network can duplicate its requests, so the command is tracked for as long as its key is
+    /// checked.
     pub(super) fn on_give_up(&mut self, client: ClientId, serial: u64, operation: Operation) {
         if let Some(call) = self.call(client, serial) {
             call.given_up = true;
@@ -126,7 +128,7 @@ impl Clients {
         self.calls.retain(|call| !(call.given_up && is_over(call)));
     }
 
-    /// The history no longer applies: keys can have any value.
+    /// Stops checking all keys used so far, because they can have any value after the judges are reset.
     pub(super) fn give_up(&mut self) {
         self.history.give_up_all(Unjudged::StateSet);
         self.placed = true;
@@ -137,7 +139,8 @@ impl Clients {
     }
 }
 
-/// Whether a log that was set by hand could set this key. Such keys are named after an index: `i7`.
+/// Whether a command in a log that was set by hand could write to this key. Such commands use keys that are named after a log
+/// index, such as `i7`.
 fn is_placed(key: Key) -> bool {
     key.name().strip_prefix('i').is_some_and(|index| index.parse::<u64>().is_ok())
 }

@@ -7,7 +7,7 @@ use super::witness::{Now, Sighting, Verdicts};
 use crate::from_index::FromIndex;
 use crate::{Gap, Property};
 
-/// The committed and applied entries.
+/// Remembers the committed and the applied entries, to check Leader Completeness and State Machine Safety.
 #[derive(Clone, Debug)]
 pub(super) struct CommitJudge {
     committed: FromIndex<WitnessedCommit>,
@@ -18,7 +18,7 @@ pub(super) struct CommitJudge {
 #[derive(Clone, Copy, Debug)]
 struct WitnessedCommit {
     term: Term,
-    /// The term of the leader that committed it, which can be later than the entry's term.
+    /// The term of the leader that committed the entry. It can be later than the entry's own term.
     in_term: Term,
     witness: Sighting,
 }
@@ -44,7 +44,7 @@ impl CommitJudge {
         self.applied.forget_before(index);
     }
 
-    /// Leader Completeness for entries that are already committed.
+    /// Checks Leader Completeness for a new leader, which must have every entry that was committed in an earlier term.
     pub(super) fn on_election(
         &mut self,
         term: Term,
@@ -56,7 +56,8 @@ impl CommitJudge {
         self.check(end, now.witness.server, term, now, known_servers, verdicts);
     }
 
-    /// Leader Completeness for entries that are committed while there are leaders of higher terms.
+    /// Records newly committed entries and checks Leader Completeness: any current leader of a term after `in_term` must have
+    /// them.
     pub(super) fn on_commit(
         &mut self,
         index: LogIndex,
@@ -83,8 +84,8 @@ impl CommitJudge {
 
     /// The leader of `term` must have every committed entry before index `end`.
     ///
-    /// Logs that agree on the last entry agree on all before it (Log Matching), so one comparison is
-    /// enough. All entries are compared only to find the first missing one.
+    /// Two logs that agree on an entry also agree on all earlier entries (Log Matching), so comparing the last committed entry is
+    /// enough. The other entries are compared only after a mismatch, to find the first missing entry.
     fn check(
         &self,
         end: LogIndex,
@@ -110,11 +111,11 @@ impl CommitJudge {
         }
     }
 
-    /// State Machine Safety. Returns whether this index is applied for the first time.
+    /// Checks State Machine Safety when a server applies an entry. Returns whether this index is applied for the first time.
     ///
-    /// State machines that applied the same entries are equal if they also executed the same ones. A server
-    /// with different sessions executes different ones (thesis 6.3). So one bit per entry replaces a
-    /// comparison of the states. The verdict names the index twice if only this bit differs.
+    /// A server can apply an entry without executing its command, depending on the server's client sessions (thesis 6.3). Two
+    /// state machines are equal if they applied the same entries and executed the same commands. So comparing the `executed` flag
+    /// of each entry replaces a comparison of the states. If only that flag differs, the verdict lists the index twice.
     pub(super) fn on_apply(
         &mut self,
         entry: &Entry,

@@ -9,12 +9,13 @@ use sim::World;
 use super::witness::{Now, Verdicts};
 use crate::Property;
 
-/// A server sends a message. Its disk must already have everything that the message says.
+/// Checks a message that a server sends. The term, vote and acknowledged entries in the message must already be on the sender's
+/// disk.
 pub(super) fn on_send(message: &Message, now: Now, world: &World, verdicts: &mut Verdicts) {
     let Some(host) = world.host(message.from) else {
         return;
     };
-    // In a later term, earlier votes and acknowledgements no longer matter.
+    // If the sender has since moved to a later term, its earlier votes and acknowledgements no longer matter.
     let Some(running) = host.server().filter(|server| server.state().current_term() == message.term) else {
         return;
     };
@@ -59,7 +60,7 @@ fn acknowledged(body: &Body) -> Option<LogIndex> {
     }
 }
 
-/// Whether a disk has the server's log up to an index.
+/// Whether the disk contents `held` include the server's log up to `index`.
 fn holds(held: &Recovered, index: LogIndex, running: &Server) -> bool {
     if index <= base(held) {
         return true;
@@ -74,7 +75,7 @@ pub(super) fn base(held: &Recovered) -> LogIndex {
     held.snapshot.as_ref().map_or(LogIndex::ZERO, Snapshot::index)
 }
 
-/// The term of the entry at an index on a disk. Entries follow the snapshot without a gap.
+/// The term of the entry at `index` on a disk. The lookup relies on the entries following the snapshot without a gap.
 pub(super) fn term_at(held: &Recovered, index: LogIndex) -> Option<Term> {
     let first = held.entries.first()?.index;
     let entry = held.entries.get(index.0.checked_sub(first.0)? as usize)?;

@@ -8,18 +8,18 @@ use super::witness::{Now, Sighting, Verdicts};
 use crate::sorted::entry;
 use crate::{Gap, Judges, Property};
 
-/// The winners of the elections.
+/// Checks Election Safety by remembering the winner of each election.
 #[derive(Clone, Debug)]
 pub(super) struct ElectionJudge {
     /// The winner of each term, lowest term first.
     leaders: Vec<(Term, Sighting)>,
-    /// Winners of earlier terms are dropped.
+    /// The lowest term that is still checked. The winners of earlier terms have been dropped.
     remembers_from: Term,
 }
 
 impl ElectionJudge {
-    /// Servers that already lead when checking starts. Their terms are known, but not their election
-    /// events.
+    /// Creates a judge that knows the servers that are already leaders. The events in which they were elected are unknown, so the
+    /// current event is recorded instead.
     pub(super) fn of(known_servers: &KnownServers, world: &World) -> ElectionJudge {
         let mut leaders = Vec::new();
         for (server, term) in known_servers.leaders() {
@@ -28,7 +28,7 @@ impl ElectionJudge {
         ElectionJudge { leaders, remembers_from: Term::ZERO }
     }
 
-    /// Whether any server has led.
+    /// Whether this judge knows the leader of at least one term.
     pub(super) fn has_any(&self) -> bool {
         !self.leaders.is_empty()
     }

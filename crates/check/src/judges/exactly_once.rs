@@ -11,14 +11,16 @@ use crate::{Gap, Judges, Property, sorted};
 #[derive(Clone, Default, Debug)]
 pub(super) struct ExactlyOnce(Vec<(ClientId, Executed)>);
 
-/// The indexes at which a client's commands were executed, by command number.
+/// The executed commands of one client, sorted by serial number. Each item holds the serial number, the log index, and the server
+/// and event that first executed the command.
 #[derive(Clone, Default, Debug)]
 struct Executed(Chunked<(u64, LogIndex, Sighting)>);
 
 impl ExactlyOnce {
-    /// A server executes a command. `is_new` means that no server has applied its index before.
+    /// Checks that a command that a server executes was not already executed at another index. `is_new` means that no server has
+    /// applied the entry's index before.
     ///
-    /// A client never reuses a command number, even in a new session. So the property holds across sessions.
+    /// A client never reuses a serial number, even in a new session, so this check also works across sessions.
     pub(super) fn on_execute(&mut self, entry: &Entry, is_new: bool, now: Now, verdicts: &mut Verdicts) {
         let Command::Client(ClientCommand { client, serial, .. }) = entry.command else {
             return;
@@ -42,7 +44,8 @@ impl Executed {
         (*known == serial).then_some((*index, *witness))
     }
 
-    /// A client's command numbers increase. A command that comes after a later one is dropped.
+    /// Records an executed command. The list must stay sorted by serial number, so a command that is executed after a later
+    /// command is not recorded. It is reported as a gap instead.
     fn add(&mut self, serial: u64, index: LogIndex, witness: Sighting, verdicts: &mut Verdicts) {
         if self.0.last().is_some_and(|(last, ..)| serial <= *last) {
             return verdicts.skipped(Gap::LateCommand);

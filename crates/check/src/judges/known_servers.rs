@@ -5,26 +5,26 @@ use sim::{Host, World};
 
 use crate::from_index::FromIndex;
 
-/// The known state of all servers.
+/// The judges' copy of the state of every server.
 #[derive(Clone, Debug)]
 pub(super) struct KnownServers {
     servers: Vec<KnownServer>,
 }
 
-/// The known state of a server.
+/// The judges' copy of one server's log and leadership.
 #[derive(Clone, Debug)]
 pub(super) struct KnownServer {
-    /// The terms of its log after its snapshot. [`Logs`](super::log::Logs) checks that equal terms mean
-    /// equal commands.
+    /// The term of each log entry after the server's snapshot. Commands are not needed here, because [`Logs`](super::log::Logs)
+    /// checks that entries with the same index and term have the same command.
     pub(super) log: FromIndex<Term>,
-    /// The term of the entry before them.
+    /// The term of the entry just before the first entry in `log`.
     base_term: Term,
-    /// The term it leads, if any.
+    /// The term in which this server is the leader, or `None` if it is not a leader.
     pub(super) leads: Option<Term>,
 }
 
 impl KnownServers {
-    /// The current state of the servers.
+    /// Copies the current state of the servers from `world`.
     pub(super) fn of(world: &World) -> KnownServers {
         KnownServers { servers: world.hosts().iter().map(KnownServer::of).collect() }
     }
@@ -89,8 +89,8 @@ impl KnownServer {
         self.log.first_index().previous()
     }
 
-    /// Whether it has an entry with this index and term. Entries in a snapshot are committed, so they
-    /// count.
+    /// Whether the server has an entry with this index and term. An entry that the snapshot covers counts as present, because a
+    /// snapshot contains only committed entries.
     pub(super) fn holds(&self, index: LogIndex, term: Term) -> bool {
         index <= self.base() || self.log.get(index) == Some(&term)
     }
@@ -113,8 +113,8 @@ impl KnownServer {
     }
 }
 
-/// The last index that every server has compacted, so that no server can send or apply it again. A new,
-/// empty server gets a snapshot instead.
+/// The last index that every server has compacted, so that no server can send or apply that entry again. Empty servers are
+/// ignored, because they will receive a snapshot instead of the compacted entries.
 pub(super) fn lowest_base(world: &World) -> LogIndex {
     let base = |host: &Host| {
         let held = host.disk().held();

@@ -6,12 +6,12 @@ use super::witness::{Now, Sighting, Verdicts};
 use crate::from_index::FromIndex;
 use crate::{Gap, Property};
 
-/// Every entry that was ever written.
+/// Remembers the entries that any server has written, including entries that were overwritten later.
 #[derive(Clone, Debug)]
 pub(super) struct Logs {
-    /// The first entry at each index.
+    /// The first entry that any server wrote at each index.
     first: FromIndex<WitnessedEntry>,
-    /// Entries of other terms, by index.
+    /// Entries that were written later at an index in `first`, but with a different term. Sorted by index.
     others: Vec<(LogIndex, WitnessedEntry)>,
 }
 
@@ -19,7 +19,7 @@ pub(super) struct Logs {
 struct WitnessedEntry {
     term: Term,
     command: Command,
-    /// The term of the entry before it.
+    /// The term of the preceding entry in the log.
     previous_term: Term,
     witness: Sighting,
 }
@@ -54,8 +54,8 @@ impl Logs {
         }
     }
 
-    /// Log Matching: all entries with the same index and term have the same command, and the same term in
-    /// the entry before. By induction, the logs are equal up to there.
+    /// Checks Log Matching: all entries with the same index and term must have the same command, and their preceding entries must
+    /// have the same term. By induction, the logs are then identical up to that index.
     pub(super) fn on_append(
         &mut self,
         entry: &Entry,

@@ -6,21 +6,21 @@ use sim::World;
 use super::witness::{Now, Sighting, Verdicts};
 use crate::{Gap, Property};
 
-/// The highest values of all servers.
+/// Checks Monotonicity by remembering the highest term and indexes of each server.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Monotonic {
     servers: Vec<HighestValues>,
 }
 
-/// The highest values of a server since it started.
+/// The highest term and indexes that a server has had since it last started.
 #[derive(Clone, Default, Debug)]
 struct HighestValues {
     term: Stamped<Term>,
     commit_index: Stamped<LogIndex>,
-    /// Its followers, if it is a leader.
+    /// The match index of each follower, if this server is a leader.
     followers: Vec<(ServerId, Stamped<LogIndex>)>,
     leads: bool,
-    /// The highest term in its messages, including those before a restart.
+    /// The highest term in any message that this server has sent, including messages from before a restart.
     sent_term: Stamped<Term>,
 }
 
@@ -32,7 +32,7 @@ struct Stamped<T> {
 }
 
 impl<T: Copy + Ord> Stamped<T> {
-    /// Updates the value. Returns the previous one if it was higher.
+    /// Stores the new value. If the value decreased, returns the previous value and its event.
     fn follow(&mut self, value: T, event: u64) -> Option<Stamped<T>> {
         let before = *self;
         if before.value != value {
@@ -50,7 +50,8 @@ impl Monotonic {
         }
     }
 
-    /// A server that restarts may lose a term that it entered, but not one that it sent.
+    /// Checks the term with which a server starts. A restart may lose a term that the server had only entered, but not a term
+    /// that the server had already sent in a message.
     pub(super) fn on_start(&mut self, term: Term, now: Now, verdicts: &mut Verdicts) {
         let seen = self.seen(now.witness.server);
         let sent_term = seen.sent_term;
@@ -61,7 +62,7 @@ impl Monotonic {
         }
     }
 
-    /// A server has handled an input.
+    /// Checks that a server's term, commit index and match indexes did not decrease while the server handled an input.
     pub(super) fn on_step(&mut self, now: Now, world: &World, verdicts: &mut Verdicts) {
         let Sighting { server, event } = now.witness;
         let Some(running) = world.server(server) else {
@@ -83,7 +84,8 @@ impl Monotonic {
         seen.follow_followers(running, is_same_term, now, verdicts);
     }
 
-    /// A server's disk was wiped, so its earlier messages no longer count. It is now in `term`.
+    /// Forgets a server's earlier values and messages after its disk was changed by hand. `term` is the server's term after the
+    /// change.
     pub(super) fn forgive(&mut self, server: ServerId, term: Term, verdicts: &mut Verdicts) {
         let seen = std::mem::take(self.seen(server));
         if term < seen.sent_term.value {
@@ -113,7 +115,8 @@ impl HighestValues {
         let mut count = 0;
         for (position, (follower, progress)) in leader.followers().enumerate() {
             let match_index = progress.match_index;
-            // Followers are ordered by number. If one is unexpected, the configuration has changed.
+            // Both lists of followers are sorted by server number. A mismatch means that the configuration has changed, or that
+            // this leader's followers are not recorded yet.
             if self.followers.get(position).is_none_or(|(known, _)| *known != follower) {
                 self.insert_follower(position, follower);
             }
@@ -127,7 +130,8 @@ impl HighestValues {
         self.followers.truncate(count);
     }
 
-    /// Puts a follower at this position, and drops removed followers before it.
+    /// Makes `follower` the element at `position`. Followers with lower numbers that are in the way have left the configuration,
+    /// so they are dropped.
     fn insert_follower(&mut self, position: usize, follower: ServerId) {
         while self.followers.get(position).is_some_and(|(known, _)| *known < follower) {
             self.followers.remove(position);

@@ -1,14 +1,14 @@
-//! The state that the judges start from after it was set by hand.
+//! The state that the judges start from after a server's state was set by hand.
 
 use raft::{LogIndex, Term};
 use sim::{Host, HostLog, World};
 
-/// The entries that were set by hand. The judges didn't see how they were written and committed.
+/// A summary of the entries that were set by hand. The judges didn't see how these entries were written and committed.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Preset {
-    /// The highest term of these entries, if there are any.
+    /// The highest term of any entry that was set by hand, or `None` if all logs were empty.
     pub(super) last_term: Option<Term>,
-    /// The highest commit index.
+    /// The highest commit index of any running server at the time of the reset.
     pub(super) commit_index: LogIndex,
 }
 

@@ -9,14 +9,15 @@ use super::known_servers::KnownServers;
 use super::witness::{Now, Verdicts};
 use crate::{Gap, Property};
 
-/// The servers whose disk was wiped by hand, and the term up to which that may matter.
+/// Checks Commit Quorum. It remembers each server whose data was removed by hand, with the highest term from which that server
+/// may have lost entries.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Quorum {
     forgiven: Vec<(ServerId, Term)>,
 }
 
 impl Quorum {
-    /// A leader commits an entry.
+    /// Checks that a quorum of disks holds the entry that a leader has just committed.
     pub(super) fn on_commit(
         &self,
         index: LogIndex,
@@ -30,7 +31,8 @@ impl Quorum {
         let Some(running) = world.server(leader) else {
             return;
         };
-        // As of now: in the same step the leader may have appended the next configuration.
+        // Use the configuration that applied at the moment of the commit. `world` shows the state at the end of the step, and by
+        // then the leader may have appended the next configuration.
         let last = known_servers.server(leader).log.next_index().previous();
         let membership = running.state().log().membership_at(last);
         let holders: ServerSet =
@@ -47,7 +49,7 @@ impl Quorum {
         }
     }
 
-    /// A server may have lost entries of terms up to this one.
+    /// Records that `server` may have lost entries from terms up to and including `term`.
     pub(super) fn forgive(&mut self, server: ServerId, term: Term) {
         self.forgiven.retain(|(known, _)| *known != server);
         self.forgiven.push((server, term));

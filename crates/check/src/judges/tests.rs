@@ -1,4 +1,4 @@
-//! Tests with hand-written events, and with flawed worlds.
+//! Tests the judges with hand-written events, and with simulated clusters that have deliberate bugs (flaws).
 
 use super::*;
 use crate::{Property, Unjudged};
@@ -12,10 +12,10 @@ const S1: ServerId = ServerId::new(1);
 const S2: ServerId = ServerId::new(2);
 const S3: ServerId = ServerId::new(3);
 
-/// A property, the events and the servers that break it, and the indexes.
+/// An expected violation: the property, the events that prove it, the servers involved and the log indexes.
 type Expected<'a> = (Property, &'a [u64], &'a [ServerId], &'a [u64]);
 
-/// A hand-written history, with one event per line.
+/// Builds a hand-written history and passes each event to the judges. Events are numbered from 1.
 struct Story {
     world: World,
     judges: Judges,
@@ -51,7 +51,7 @@ impl Story {
         self.push(EventKind::Wrote { server, write: DiskWrite::Entries(entries.into()) })
     }
 
-    /// A leader commits. (`learns` commits without a leader, and so without a quorum.)
+    /// Adds an event in which a leader commits an entry. Unlike `learns`, this triggers the Commit Quorum check.
     fn commits(self, server: ServerId, index: u64, term: u64) -> Story {
         let (index, term) = (LogIndex(index), Term(term));
         let (holders, membership) = (ServerSet::first(2), Membership::of(ServerSet::first(3)));
@@ -59,7 +59,8 @@ impl Story {
         self.push(EventKind::Explained { server, reason })
     }
 
-    /// The world of a story has not started, so everything is committed in term 0.
+    /// Adds an event in which a server learns that entries are committed. The servers in a story's world have not started, so the
+    /// judges treat the entries as committed in term 0.
     fn learns(self, server: ServerId, index: u64) -> Story {
         let commit_index = LogIndex(index);
         let reason =
@@ -85,7 +86,7 @@ impl Story {
         self.push(EventKind::Applied { server, entry: entry(applied), executed: false })
     }
 
-    /// Continues the story in this world.
+    /// Switches to `world`, so that the judges check all later events against it.
     fn in_world(mut self, world: &World) -> Story {
         self.world = world.clone();
         self
@@ -108,7 +109,7 @@ fn world(config: Config) -> World {
     World::new(Setup { servers: 3, config, ..Setup::default() }).expect("a valid setup")
 }
 
-/// A world in which these servers have this log on their disks, in term 1 and with a vote for S1.
+/// Creates a world in which each of `servers` has `log` on its disk, is in term 1 and has voted for S1.
 fn placed(servers: &[ServerId], log: &[Term]) -> World {
     let mut world = world(Config::default());
     for &server in servers {
@@ -208,7 +209,8 @@ fn a_command_that_only_some_servers_execute_breaks_state_machine_safety() {
 /// Three servers, each with the terms of its log and its commit index.
 type States<'a> = [(ServerId, &'a [u64], u64); 3];
 
-/// The contradictions in states that were set by hand, and the violations once S1 has committed a request.
+/// Sets the servers' states by hand, and then runs the cluster until S1 has committed a request. Returns the contradictions in
+/// the initial states, and the judges that observed the run.
 fn clashes(states: States<'_>) -> (Vec<Clash>, Judges) {
     let mut world = world(Config::default());
     let mut judges = Judges::new(&world);
@@ -226,7 +228,7 @@ fn clashes(states: States<'_>) -> (Vec<Clash>, Judges) {
     act(&mut world, Action::Server(S1, ServerAction::Campaign));
     let (client, operation) = (ClientId(1), Operation::parse("set x 1").expect("it is one"));
     act(&mut world, Action::Cluster(ClusterAction::Request { client, via: None, operation }));
-    // The client gets its answer before the others learn about the commit.
+    // Run 50 more steps after the client gets its answer, because the followers learn about the commit later than the client.
     let mut left = 50;
     while 0 < left {
         let mut record = Vec::new();
@@ -274,7 +276,7 @@ fn a_server_that_forgets_a_term_it_sent_breaks_monotonicity() {
     answered().push(EventKind::Acted(Action::Server(S1, ServerAction::WipeDisk))).starts(S1, 0).check(&[]);
 }
 
-/// Shows the judges an earlier state of the same world last.
+/// Makes terms and indexes decrease by showing the judges a later state of a world first, and an earlier state afterwards.
 #[test]
 fn terms_and_indexes_that_go_back_break_monotonicity() {
     let mut now = world(Config { no_op: true, ..Config::default() });
@@ -376,7 +378,7 @@ fn a_leader_that_replaces_committed_entries_breaks_committed_entries_stay() {
     story.check(&[(Property::CommittedStays, &[1], &[S1, S2], &[1])]);
 }
 
-/// The wiped disk held the entry when it was acknowledged, so the commit is correct.
+/// The server may have acknowledged the entry before its disk was wiped, so the commit is not reported as a violation.
 #[test]
 fn a_wiped_disk_is_not_a_violation() {
     let wiped = Story::new()
@@ -425,7 +427,7 @@ fn an_expired_session_does_not_excuse_a_second_execution() {
     story.check(&[(Property::ExactlyOnce, &[1, 3], &[S1, S1], &[1, 3])]);
 }
 
-/// The events of a client: requests, refusals and answers.
+/// Builds a hand-written history of one client's requests, and of the refusals and answers that the client receives.
 struct Caller {
     story: Story,
     serial: u64,
@@ -522,7 +524,7 @@ fn a_command_without_a_session_has_no_effect_if_it_was_sent_once() {
     let add = Operation::parse("add x 1").expect("an operation");
     let twice = Caller::of(sessions).calls("add x 1").asks(add).answered("add x 1", Answer::NoSession);
     twice.does("get x", Some(1)).check(&[], &[("x", Unjudged::SessionEnded)]);
-    // One of two attempts is refused, and the refusal arrives twice. The other may still take effect.
+    // One of two attempts is refused, and the refusal arrives twice. The other attempt may still take effect.
     let refused = Caller::of(sessions).calls("add x 1").asks(add).refused().refusal(Some(MessageId(1)));
     let answered = refused.asks(add).answered("add x 1", Answer::NoSession);
     answered.does("get x", Some(1)).check(&[], &[("x", Unjudged::SessionEnded)]);

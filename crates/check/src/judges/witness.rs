@@ -1,17 +1,17 @@
-//! Witnesses of violations, and the list of verdicts.
+//! Collects the violations, each with the servers and events that prove it.
 
 use raft::{LogIndex, ServerId, Term, Time};
 
 use crate::{Gap, Judges, Misplaced, Property, Verdict};
 
-/// A server and the event in which it acted.
+/// A piece of evidence for a violation: a server, and the number of the event in which that server acted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Sighting {
     pub(super) server: ServerId,
     pub(super) event: u64,
 }
 
-/// The current event: its time and its server.
+/// The event that is being checked: its time, its number and the server that acts in it.
 #[derive(Clone, Copy)]
 pub(super) struct Now {
     pub(super) at: Time,
@@ -34,21 +34,21 @@ impl Verdicts {
         &self.gaps
     }
 
-    /// A check is skipped, or data is dropped that a later check may need.
+    /// Records that a check was skipped, or that data was dropped that a later check may need.
     pub(super) fn skipped(&mut self, gap: Gap) {
         if !self.gaps.contains(&gap) {
             self.gaps.push(gap);
         }
     }
 
-    /// Drops all verdicts except those about client answers, which don't depend on guessed state. [`Gap::Replay`] stands for
-    /// all gaps in the other checks.
+    /// Drops all verdicts that may depend on state that was guessed during a replay, which leaves only the verdicts about client
+    /// answers. Also clears the recorded gaps, because [`Gap::Replay`] covers all of them.
     pub(super) fn withdraw_guesses(&mut self) {
         self.list.retain(|verdict| verdict.misplaced.is_some());
         self.gaps.clear();
     }
 
-    /// A server breaks a property, as shown by earlier witnesses.
+    /// Records that the server in `now` broke `property`. `against` lists the earlier events that prove the violation.
     pub(super) fn broken(
         &mut self,
         property: Property,
@@ -64,7 +64,7 @@ impl Verdicts {
         self.add(Verdict { property, at: now.at, events, servers, term, indexes, misplaced: None });
     }
 
-    /// A server breaks a property that involves another server.
+    /// Records a violation of `property` that involves both the server in `now` and the server `to`.
     pub(super) fn broken_between(
         &mut self,
         property: Property,
@@ -78,7 +78,7 @@ impl Verdicts {
         self.add(Verdict { property, at: now.at, events, servers, term, indexes, misplaced: None });
     }
 
-    /// A client got an impossible answer.
+    /// Records a linearizability violation: a client got an impossible answer.
     pub(super) fn misplaced(&mut self, misplaced: Misplaced, at: Time, term: Term) {
         let property = Property::Linearizability;
         let mut events = vec![misplaced.called, misplaced.answered];

@@ -1,11 +1,12 @@
-//! Checks random histories with an independent checker, too.
+//! Compares our linearizability checker with the independent checker from `stateright`, on random histories.
 
 use raft::Dice;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
 use super::*;
 
-/// Two keys, for the independent checker, which does not know that keys are independent.
+/// The sequential specification of a store with two keys. The `stateright` checker checks both keys together, because it does not
+/// know that keys are independent.
 #[derive(Clone, Default)]
 struct TwoKeys([Option<i64>; 2]);
 
@@ -41,7 +42,7 @@ struct Both {
     ours: Linearizability,
     theirs: LinearizabilityTester<u32, TwoKeys>,
     keys: TwoKeys,
-    /// The id of a client, which gets a new one after each operation that it gives up.
+    /// The id and the stage of each client. A client gets a new id whenever it gives up on an operation.
     clients: Vec<(u32, Stage)>,
     next_client: u32,
     event: u64,
@@ -62,7 +63,8 @@ impl Both {
         }
     }
 
-    /// A random history in which some answers are changed. It may still be linearizable.
+    /// Runs a random history in which about `wrong_permille` of every 1,000 answers are replaced by random values. Returns
+    /// whether the history is linearizable, which it may be despite the replaced answers.
     fn run(&mut self, steps: u32, wrong_permille: u64) -> bool {
         for _ in 0..steps {
             self.event += 1;
@@ -101,13 +103,14 @@ impl Both {
         broken.is_none()
     }
 
-    /// A client never gets its answer.
+    /// Makes the client at position `turn` give up on its operation, which is never answered. The client continues under a new
+    /// id.
     fn leave(&mut self, turn: usize) {
         self.clients[turn] = (self.next_client, Stage::Idle);
         self.next_client += 1;
     }
 
-    /// Clients call once at a time, so one number will do.
+    /// Each client has at most one open call, so all calls can use the same serial number.
     fn serial(&self) -> u64 {
         1
     }

@@ -1,9 +1,9 @@
-//! Finds a smallest set of client answers that contradict each other.
+//! Finds a minimal set of client answers that contradict each other.
 //!
-//! An operation that is *left out* may have taken effect any number of times between its call and its
-//! answer, whatever the answer was. Leaving one out only adds possibilities. So if the rest is still
-//! contradictory, the operation is not needed. When no operation can be left out any more, the rest is a
-//! smallest contradiction.
+//! The search *leaves out* one operation at a time. It ignores the answer to that operation, and assumes that the operation may
+//! have taken effect any number of times between its call and its answer. Leaving out an operation can only add possible states.
+//! So if the remaining answers still contradict each other, the operation is not needed. When no more operations can be left out,
+//! the remaining operations are a minimal contradiction.
 
 use raft::ClientId;
 use sim::{Answer, Operation};
@@ -15,29 +15,29 @@ use crate::sorted::distinct;
 /// A client's operation and its answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Exchange {
-    /// The client.
+    /// The client that called the operation.
     pub client: ClientId,
-    /// The client's number for the operation.
+    /// The serial number that the client gave to the operation.
     pub serial: u64,
-    /// The operation.
+    /// The operation that the client requested.
     pub operation: Operation,
-    /// The event of the call.
+    /// The number of the event in which the client called the operation.
     pub called: u64,
-    /// The event of the answer, and the answer.
+    /// The number of the event in which the client received the answer, and the answer itself. `None` if there is no answer.
     pub answered: Option<(u64, Answer)>,
 }
 
-/// A smallest contradiction among the operations on one key, as positions in the list, in the order of the
-/// calls. None if the answers are consistent, or if the search would take too long.
+/// Finds a minimal set of operations on one key whose answers contradict each other. Returns their positions in `exchanges`, in
+/// the order of the calls. Returns `None` if the answers are consistent, or if the search would take too long.
 ///
-/// If older operations on the key were dropped, `forgotten_until` is the event of the last answer among them.
-/// Their effects are unknown.
+/// If older operations on the key were dropped from `exchanges`, `forgotten_until` is the event of the last answer among them.
+/// Their effects are unknown, so the key may take any value before that event.
 #[must_use]
 pub fn contradiction(exchanges: &[Exchange], forgotten_until: Option<u64>) -> Option<Vec<usize>> {
     let history = ExchangeHistory { exchanges, turns: turns(exchanges), forgotten_until };
     let recent = by_end(exchanges);
     let mut kept = history.shortest_stretch(&recent)?;
-    // Removes reads first, because a write explains a contradiction better than a read.
+    // Try to leave out reads first, because a write explains a contradiction better than a read does.
     for reads in [true, false] {
         for &index in recent.iter().filter(|index| exchanges[**index].operation.is_read() == reads) {
             let was = std::mem::replace(&mut kept[index], false);
@@ -58,8 +58,8 @@ struct ExchangeHistory<'a> {
     forgotten_until: Option<u64>,
 }
 
-/// A call or an answer: the event, whether it is a call, and the operation. A client can call again in the
-/// event in which it gets an answer.
+/// A call or an answer: the event number, whether it is a call, and the operation's position in `exchanges`. Within one event,
+/// answers sort before calls, because a client can make its next call in the event in which it gets an answer.
 type CallOrAnswer = (u64, bool, usize);
 
 fn turns(exchanges: &[Exchange]) -> Vec<CallOrAnswer> {
@@ -72,7 +72,7 @@ fn turns(exchanges: &[Exchange]) -> Vec<CallOrAnswer> {
     turns
 }
 
-/// The positions of the operations, by the time of their answers.
+/// The positions in `exchanges`, sorted by when each operation was answered. Unanswered operations come last.
 fn by_end(exchanges: &[Exchange]) -> Vec<usize> {
     let end = |exchange: &Exchange| exchange.answered.map_or(u64::MAX, |(event, _)| event);
     let mut ends: Vec<(u64, usize)> =
@@ -81,26 +81,29 @@ fn by_end(exchanges: &[Exchange]) -> Vec<usize> {
     ends.into_iter().map(|(_, index)| index).collect()
 }
 
-/// A possible state at one time.
+/// A state that the key may be in at some point in the history.
 #[derive(Clone, PartialEq, Eq)]
 struct PossibleState {
     value: KeyContent,
-    /// The open operations that have taken effect, sorted. Excludes those left out.
+    /// The sorted positions of the open operations that have already taken effect. Operations that the search has left out are
+    /// not listed.
     done: Vec<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum KeyContent {
-    /// Operations that were left out can have set any value.
+    /// The key may have any value, because of operations that were left out or dropped.
     Any,
     Known(Option<i64>),
 }
 
-/// The maximum number of possible states.
+/// The maximum number of possible states to track. Beyond this limit, the search assumes that the answers don't contradict each
+/// other.
 const MAX_STATES: usize = 1_024;
 
 impl ExchangeHistory<'_> {
-    /// The fewest of the latest operations that contradict each other.
+    /// Finds the shortest suffix of `by_end` whose operations contradict each other. Returns a flag for each operation that says
+    /// whether it is in that suffix, or `None` if no contradiction is found.
     fn shortest_stretch(&self, by_end: &[usize]) -> Option<Vec<bool>> {
         let last = |count: usize| {
             let mut kept = vec![false; by_end.len()];
@@ -118,7 +121,8 @@ impl ExchangeHistory<'_> {
         Some(last(enough))
     }
 
-    /// Whether the kept operations are contradictory, whatever the others did.
+    /// Whether the answers to the operations marked in `kept` contradict each other, no matter what effect the other operations
+    /// had.
     fn contradicts(&self, kept: &[bool]) -> bool {
         let value = if self.forgotten_until.is_some() { KeyContent::Any } else { KeyContent::Known(None) };
         let mut states = vec![PossibleState { value, done: Vec::new() }];
@@ -169,7 +173,8 @@ impl ExchangeHistory<'_> {
         }
     }
 
-    /// The value after an operation, if the operation can take effect now and give its answer.
+    /// The key's value after the operation at `index` takes effect in the given state. Returns `None` if the operation can't take
+    /// effect in that state, or if its result would differ from the answer that the client received.
     fn effect(&self, index: usize, PossibleState { value, done }: &PossibleState) -> Option<KeyContent> {
         let Exchange { operation, answered, .. } = self.exchanges[index];
         if done.contains(&index) || self.has_no_effect(index) {
@@ -204,7 +209,8 @@ impl ExchangeHistory<'_> {
     }
 }
 
-/// The value that an operation that is left out can set. None if it changes nothing.
+/// The value that `operation` may give the key when the search leaves the operation out (ignores its answer). Returns `None` for
+/// a read, which changes nothing.
 fn left_out(operation: Operation) -> Option<KeyContent> {
     match operation {
         Operation::Set { value, .. } | Operation::Swap { value, .. } => Some(KeyContent::Known(Some(value))),
@@ -221,7 +227,8 @@ mod tests {
     use super::super::Linearizability;
     use super::*;
 
-    /// `C1 set x 1 @ 1-2 = none`: called in event 1, answered in event 2. Without an answer: `@ 1`.
+    /// Parses a line such as `C1 set x 1 @ 1-2 = none`, which describes an operation that is called in event 1 and answered with
+    /// `none` in event 2. The line `C1 set x 1 @ 1` is an operation without an answer.
     fn exchange(line: &str) -> Exchange {
         let (client, rest) = line.split_once(' ').expect(line);
         let (operation, rest) = rest.split_once(" @ ").expect(line);
@@ -291,8 +298,8 @@ mod tests {
         assert_eq!(contradiction(&[write, read[0]], Some(5)), None);
     }
 
-    /// A slow but simple version of the check. It tries all orders of the kept operations: each takes effect
-    /// as early as possible, and one that was left out may take effect before it.
+    /// A slow but simple oracle for the contradiction search. It tries all orders of the kept operations. Each kept operation
+    /// takes effect as early as possible, optionally just after an operation that was left out.
     struct Naive<'a> {
         exchanges: &'a [Exchange],
         kept: &'a [usize],
@@ -303,7 +310,8 @@ mod tests {
             self.try_all(&mut self.kept.to_vec(), 0, Some(None))
         }
 
-        /// Tries all orders from an event on. `value` is none if the key can have any value.
+        /// Whether some order of the operations in `left`, starting at event `now`, explains their answers. `value` is `None` if
+        /// the key can have any value.
         fn try_all(&self, left: &mut Vec<usize>, now: u64, value: Option<Option<i64>>) -> bool {
             let is_needed = |index: &usize| match self.exchanges[*index].answered {
                 Some((_, answer)) => answer != Answer::NoSession,
@@ -334,7 +342,7 @@ mod tests {
             called <= at && answered.is_none_or(|(event, _)| at < event)
         }
 
-        /// The possible values, each with the event from which on it is possible.
+        /// The values that the operation `kept` may find in the key, each with the first event at which that value is possible.
         fn sources(
             &self,
             kept: usize,
@@ -384,8 +392,7 @@ mod tests {
         }
     }
 
-    /// A random history that is not linearizable, according to the judge. None if the history is
-    /// linearizable.
+    /// Generates a random history. Returns it if `Linearizability` finds a violation, and `None` if the history is linearizable.
     fn random(seed: u64) -> Option<Vec<Exchange>> {
         let mut dice = Dice::new(seed);
         let (mut judge, mut value) = (Linearizability::default(), None::<i64>);
@@ -415,7 +422,7 @@ mod tests {
                 };
                 let (index, _) = open.swap_remove(turn);
                 if dice.below(8) == 0 {
-                    // It is never answered.
+                    // The client never receives the answer to this operation.
                     if operation.is_read() {
                         judge.abandon(client, 1, operation);
                     }

@@ -1,4 +1,4 @@
-//! The history of one key.
+//! Checks the calls and answers on a single key for linearizability.
 
 use raft::ClientId;
 use sim::{Answer, Operation};
@@ -6,28 +6,30 @@ use sim::{Answer, Operation};
 use super::possibility::{OpenOperation, Possibilities};
 use super::{Linearizability, Misplaced, Unjudged};
 
-/// The history of one key.
+/// The open operations and the possible states of one key.
 #[derive(Clone, Debug)]
 pub(super) struct KeyHistory {
-    /// Why the key is no longer checked, if so.
+    /// Why the key is no longer checked, or `None` if it still is.
     pub(super) unjudged: Option<Unjudged>,
-    /// Whether a read was answered after it had been dropped at [`Linearizability::MAX_SEEN`].
+    /// Whether the answer to a read went unchecked, because the read had been dropped to stay within
+    /// [`Linearizability::MAX_SEEN`].
     pub(super) has_skipped_read: bool,
-    /// Operations that can still take effect. A free slot is reused.
+    /// The operations that can still take effect. An operation's position in this list is its *slot*. Free slots are `None` and
+    /// are reused.
     open: Vec<Option<OpenCall>>,
     pub(super) possibilities: Possibilities,
-    /// The event of the last answer.
+    /// The event in which an operation on this key was last answered.
     last_answer: Option<u64>,
 }
 
-/// An open operation.
+/// An operation that was called but not answered yet.
 #[derive(Clone, Copy, Debug)]
 struct OpenCall {
     client: ClientId,
     serial: u64,
     operation: Operation,
     called: u64,
-    /// The event of the last answer before the call.
+    /// The event of the last answer on this key before this operation was called.
     after: Option<u64>,
 }
 
@@ -64,7 +66,8 @@ impl KeyHistory {
         }
     }
 
-    /// A client gets its answer, which may omit the result.
+    /// Checks the answer that a client received. `answer` is `None` if the client was told that the operation succeeded, but not
+    /// its result.
     pub(super) fn returned(
         &mut self,
         client: ClientId,
@@ -102,7 +105,8 @@ impl KeyHistory {
         }
     }
 
-    /// Completes an operation, after which only the states in `left` are possible.
+    /// Completes an operation. `left` holds the states that are still possible after its answer. If `left` is empty, returns the
+    /// violation and stops checking the key.
     fn complete(
         &mut self,
         slot: u8,
@@ -124,7 +128,7 @@ impl KeyHistory {
         None
     }
 
-    /// Stops tracking the open reads if they can have seen too many values.
+    /// Stops tracking all open reads if any possible state holds more than `MAX_SEEN` possible answers.
     fn give_up_reads(&mut self) {
         if self.possibilities.max_answers() <= Linearizability::MAX_SEEN {
             return;

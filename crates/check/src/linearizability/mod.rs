@@ -1,9 +1,9 @@
 //! Checks linearizability (§8): operations seem to take effect one after the other, each at one moment
 //! between its call and its answer.
 //!
-//! A history is linearizable if and only if the history of each key is, so each key is checked alone. The
-//! method is *just-in-time linearization*: it tracks all possible states of the key, and lets an open
-//! operation take effect only when an answer requires it.
+//! A history is linearizable if and only if the history of each key is linearizable, so each key is checked separately. The
+//! method is *just-in-time linearization*: the checker tracks all possible states of the key, and lets an open operation (one
+//! that has no answer yet) take effect only when an answer requires it.
 //!
 //! After a violation, `contradiction` removes operations until only a small set of contradictory answers is left.
 
@@ -23,70 +23,72 @@ pub use contradiction::{Exchange, contradiction};
 use crate::sorted::entry;
 use history::KeyHistory;
 
-/// Checks the clients' history as it happens.
+/// Checks incrementally that the clients' calls and answers are linearizable.
 ///
-/// It keeps only the possible states, not the answered operations, so its cost does not grow with the
+/// The checker keeps only the possible states of each key, not the answered operations, so its cost does not grow with the
 /// history.
 #[derive(Clone, Default, Debug)]
 pub struct Linearizability {
-    /// By key.
+    /// The history of each key, sorted by key.
     keys: Vec<(Key, KeyHistory)>,
 }
 
 /// A linearizability violation: an answer that no order of the operations explains.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Misplaced {
-    /// The client.
+    /// The client that received the impossible answer.
     pub client: ClientId,
-    /// The client's number for the operation.
+    /// The serial number that the client gave to the operation.
     pub serial: u64,
-    /// The operation.
+    /// The operation that the client requested.
     pub operation: Operation,
-    /// The answer.
+    /// The answer that no order of the operations explains.
     pub answer: Answer,
-    /// The event of the call.
+    /// The number of the event in which the client called the operation.
     pub called: u64,
-    /// The event of the answer.
+    /// The number of the event in which the client received the answer.
     pub answered: u64,
-    /// What contradicts the answer: the event in which the previous operation on the key was answered. None
-    /// if there was none, so that the key can't have had this value yet.
+    /// The event of the earlier answer that this answer contradicts. That is the last answer on the key before the call or, if
+    /// there was none, the last answer since the call. `None` if no other operation on the key was answered, which means that the
+    /// key can't have had the reported value yet.
     pub against: Option<u64>,
 }
 
 /// Why client answers about a key are no longer checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unjudged {
-    /// They were not linearizable.
+    /// The answers for the key were not linearizable.
     Broken,
     /// A command was sent twice without a session: it may take effect twice, which the paper allows (§8).
     SentTwice,
-    /// A session ended, so it is unknown whether a command that was sent twice in it took effect.
+    /// A session ended after a command had been sent twice in that session, so it is unknown whether the command took effect.
     SessionEnded,
     /// A server's state was set by hand.
     StateSet,
-    /// More than [`Linearizability::MAX_OPEN`] operations on it can still take effect.
+    /// More than [`Linearizability::MAX_OPEN`] operations on the key can still take effect.
     TooManyOpen,
-    /// There are more than [`Linearizability::MAX_POSSIBILITIES`] possible states.
+    /// The key has more than [`Linearizability::MAX_POSSIBILITIES`] possible states.
     TooMuchPossible,
 }
 
 impl Linearizability {
-    /// The maximum number of open operations on a key.
+    /// The maximum number of open (unanswered) operations on a key. Beyond this limit, the key is no longer checked.
     pub const MAX_OPEN: usize = 12;
 
-    /// The maximum number of possible states of a key.
+    /// The maximum number of possible states of a key. Beyond this limit, the key is no longer checked.
     pub const MAX_POSSIBILITIES: usize = 4_096;
 
-    /// The maximum number of values that a waiting read may have seen.
+    /// The maximum number of possible answers that are tracked for all open operations on a key together. A waiting read adds a
+    /// possible answer for each value that it may have seen. Beyond this limit, the waiting reads are not checked.
     pub const MAX_SEEN: usize = 200;
 
-    /// A client calls.
+    /// Records that a client called an operation in the event with the number `event`.
     pub fn call(&mut self, client: ClientId, serial: u64, operation: Operation, event: u64) {
         self.history(operation.key()).call(client, serial, operation, event);
     }
 
-    /// A client gets an answer. Returns the answer if it contradicts an earlier one. Then the key is no
-    /// longer checked.
+    /// Records the answer that a client received. If no order of the operations explains the answer, returns the violation and
+    /// stops checking the key.
     pub fn returned(
         &mut self,
         client: ClientId,
@@ -98,7 +100,8 @@ impl Linearizability {
         self.history(operation.key()).returned(client, serial, Some(answer), event)
     }
 
-    /// A client is told that its command took effect, and not what the result was.
+    /// Records that a client was told that its command took effect, without being told the result. Returns the violation if that
+    /// is impossible.
     pub fn accepted(
         &mut self,
         client: ClientId,
@@ -109,8 +112,8 @@ impl Linearizability {
         self.history(operation.key()).returned(client, serial, accepted(operation), event)
     }
 
-    /// A client is told that its operation had no effect and never will. Returns this answer if the
-    /// operation must have had an effect. Then the key is no longer checked.
+    /// Records that a client was told that its operation had no effect and never will. If earlier answers prove that the
+    /// operation did take effect, returns the violation and stops checking the key.
     pub fn withdraw(
         &mut self,
         client: ClientId,
@@ -121,8 +124,8 @@ impl Linearizability {
         self.history(operation.key()).withdraw(client, serial, event)
     }
 
-    /// A client will never get the answer to a read. (A command without an answer stays open, because it
-    /// can still take effect.)
+    /// Forgets a read whose answer the client will never receive. This is only for reads: an unanswered command must stay open,
+    /// because it can still take effect.
     pub fn abandon(&mut self, client: ClientId, serial: u64, read: Operation) {
         self.history(read.key()).abandon(client, serial);
     }
@@ -137,7 +140,8 @@ impl Linearizability {
         self.keys.iter_mut().for_each(|(_, history)| history.give_up(why));
     }
 
-    /// All keys that were used, in order. With each, why it is no longer checked, if so.
+    /// All keys that were used, sorted. Each key comes with the reason why it is no longer checked, or with `None` if it still
+    /// is.
     pub fn keys(&self) -> impl Iterator<Item = (Key, Option<Unjudged>)> {
         self.keys.iter().map(|(key, history)| (*key, history.unjudged))
     }
@@ -157,7 +161,8 @@ impl Linearizability {
     }
 }
 
-/// What an operation returns if it succeeds, as far as that is known.
+/// The result that is implied when a client is only told that `operation` succeeded. A successful swap must have found the
+/// expected value. For other operations the result is unknown, so this returns `None`.
 fn accepted(operation: Operation) -> Option<Option<i64>> {
     if let Operation::Swap { expected, .. } = operation { Some(Some(expected)) } else { None }
 }

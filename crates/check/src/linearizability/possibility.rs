@@ -5,16 +5,16 @@ use sim::Operation;
 use super::Linearizability;
 use crate::sorted::distinct;
 
-/// An open operation, by its slot.
+/// An unanswered operation and its slot, which is its position in the key's list of open operations.
 pub(super) type OpenOperation = (u8, Operation);
 
-/// A possible state.
+/// One state that a key may be in, given the answers so far.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 struct Possibility {
     /// The key's value.
     value: Option<i64>,
-    /// Answers that open operations can have received, sorted by slot. A command with an answer has taken
-    /// effect. A read can have received each value that the key had in the meantime.
+    /// The results that open operations may return, sorted by the operation's slot. A command is listed once it has taken effect
+    /// in this state. A read is listed with each earlier value that the key had while the read was waiting.
     answers: Vec<(u8, Option<i64>)>,
 }
 
@@ -23,7 +23,7 @@ struct Possibility {
 pub(super) struct Possibilities(Vec<Possibility>);
 
 impl Possibilities {
-    /// A key without a value.
+    /// The possible states of a new key: a single state in which the key has no value.
     pub(super) fn initial() -> Possibilities {
         Possibilities(vec![Possibility { value: None, answers: Vec::new() }])
     }
@@ -42,8 +42,8 @@ impl Possibilities {
         self.0.iter().map(|possibility| possibility.answers.len()).max().unwrap_or_default()
     }
 
-    /// The possible states after an open operation gets this answer, or one without a result. None if there are
-    /// too many.
+    /// The states that are still possible after the open operation in `slot` receives `answer`. If `answer` is `None`, the result
+    /// is unknown and any result fits. Returns `None` if there are too many possible states.
     pub(super) fn after_answer(
         &self,
         open: &[OpenOperation],
@@ -52,7 +52,7 @@ impl Possibilities {
     ) -> Option<Possibilities> {
         let fits = |result: Option<i64>| answer.is_none_or(|answer| answer == result);
         let mut answered = Vec::new();
-        // The states of a level differ from the current ones by the same number of commands.
+        // Search breadth-first: each level lets one more open command take effect than the previous level.
         let mut level = Vec::new();
         for possibility in &self.0 {
             if possibility.answers.iter().any(|(other, result)| *other == slot && fits(*result)) {
@@ -70,7 +70,8 @@ impl Possibilities {
                     after.forget(slot);
                     debug_assert_eq!(after.value, value);
                     answered.push(after);
-                    // A read changes nothing: whatever else takes effect can do so later as well.
+                    // A read doesn't change the value, so there is no need to search further from this state: the other open
+                    // commands can still take effect after the read.
                     if operation.is_read() {
                         continue;
                     }
@@ -87,12 +88,13 @@ impl Possibilities {
         Some(Possibilities(answered))
     }
 
-    /// The possible states if a command has not taken effect and never will.
+    /// The states that are still possible if the command in `slot` has not taken effect and never will.
     pub(super) fn without_command(&self, slot: u8) -> Possibilities {
         Possibilities(self.0.iter().filter(|possibility| !possibility.answered(slot)).cloned().collect())
     }
 
-    /// The possible states if a read never gets its answer. It changes nothing, whatever it saw.
+    /// The states that are still possible if the read in `slot` never gets its answer. No state is ruled out, because a read
+    /// doesn't change the key.
     pub(super) fn without_read(&self, slot: u8) -> Possibilities {
         let mut rest = self.clone();
         rest.forget(slot);
@@ -106,7 +108,8 @@ impl Possibilities {
 }
 
 impl Possibility {
-    /// Lets each of the other open commands take effect, if the required answer is possible afterwards.
+    /// For each other open command, adds to `next` the state in which that command takes effect next. Skips a command if
+    /// `operation` could no longer return `answer` afterwards.
     fn advance(
         &self,
         open: &[OpenOperation],
@@ -129,7 +132,8 @@ impl Possibility {
         }
     }
 
-    /// An operation takes effect. Open reads can have seen the value before it.
+    /// The state after `operation` takes effect. If the operation is a command, the previous value becomes a possible answer for
+    /// every open read.
     fn after_effect(&self, open: &[OpenOperation], slot: u8, operation: Operation) -> Possibility {
         let (value, answer) = take_effect(operation, self.value);
         let mut after = Possibility { value, answers: self.answers.clone() };
@@ -162,7 +166,8 @@ impl Possibility {
     }
 }
 
-/// The value after an operation, and its answer. Does not use the state machine that it checks.
+/// Returns the key's value after `operation`, and the operation's result. This is deliberately independent of the real state
+/// machine, whose answers are being checked.
 pub(super) fn take_effect(operation: Operation, value: Option<i64>) -> (Option<i64>, Option<i64>) {
     match operation {
         Operation::Set { value: new, .. } => (Some(new), value),
@@ -175,8 +180,8 @@ pub(super) fn take_effect(operation: Operation, value: Option<i64>) -> (Option<i
     }
 }
 
-/// Whether some of `commands`, in some order, lead from a value to the required one: the value set last, or
-/// the current one, plus any of the open additions.
+/// Whether some of `commands`, in some order, can turn `value` into a value that satisfies `wanted`. Each candidate is the
+/// current value or a value that a command writes, plus any subset of the additions in `commands`.
 fn is_reachable(
     value: Option<i64>,
     commands: &[Operation],

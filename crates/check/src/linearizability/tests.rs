@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// A line of a history: a call or an answer.
+/// Passes a hand-written history to the checker line by line, and collects the violations.
 struct Clients {
     judge: Linearizability,
     open: Vec<(u32, Operation)>,
@@ -11,8 +11,8 @@ struct Clients {
 }
 
 impl Clients {
-    /// `C1 set x 1` is a call, `C1 = 5` an answer, `C1 = none` one without a value, and with `C1 ?` a
-    /// read is given up.
+    /// Runs a history with one event per line. `C1 set x 1` is a call, `C1 = 5` is an answer, and `C1 = none` is an answer
+    /// without a value. `C1 ?` means that the client gives up on its read.
     fn from_lines(story: &[&str]) -> Clients {
         let judge = Linearizability::default();
         let mut clients = Clients { judge, open: Vec::new(), event: 0, broken: Vec::new() };
@@ -43,7 +43,8 @@ impl Clients {
     }
 }
 
-/// The violation: the client, and the events of the call, the answer and what contradicts it.
+/// An expected violation: the client, the event of the call, the event of the answer, and the event of the earlier answer that it
+/// contradicts.
 type Broken = (u32, u64, u64, Option<u64>);
 
 fn check(story: &[&str], expected: Option<Broken>) {
@@ -133,7 +134,7 @@ fn a_command_reported_to_have_no_effect_must_have_none() {
     assert_eq!(clients.broken.len(), 1, "it never takes effect");
 }
 
-/// The read may have seen any value that the key had in the meantime, or none.
+/// A withdrawn read may have seen any value that the key had while the read was waiting, or it may never have run.
 #[test]
 fn a_withdrawn_read_rules_out_no_state() {
     let mut clients = Clients::from_lines(&["C1 get x", "C2 set x 1", "C2 = none", "C3 set x 2", "C3 = 1"]);
@@ -151,7 +152,8 @@ fn keys_are_checked_separately() {
     check(&[&both[..], &["C3 get x", "C3 = 1", "C4 get y", "C4 = 1"]].concat(), Some((4, 7, 8, Some(4))));
 }
 
-/// A key with too many possible states is no longer checked, and has no violations.
+/// Asserts that after `calls` and `answer`, the key `x` is no longer checked for the reason `why`. Even an impossible answer must
+/// then cause no violation.
 fn check_given_up(calls: &[String], answer: &str, why: Unjudged) {
     let calls: Vec<&str> = calls.iter().map(String::as_str).collect();
     let mut clients = Clients::from_lines(&calls);
@@ -174,7 +176,7 @@ fn a_key_with_too_many_possible_states_is_given_up() {
     check_given_up(&calls, "C1 = 6", Unjudged::TooMuchPossible);
 }
 
-/// The maximum number of open commands costs nothing if the answers come in order.
+/// Even with `MAX_OPEN` open commands, the number of possible states doesn't grow if the answers arrive in order.
 #[test]
 fn sequential_answers_leave_one_possible_state() {
     let mut clients = Clients::from_lines(&[]);
