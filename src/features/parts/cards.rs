@@ -1,5 +1,7 @@
-//! The list of events, and the cards of an entry, of a message and of a broken guarantee. This part also finds the reason for the
-//! answer to a question, which shares most of its code with the card of an entry, and the turning point of a replay.
+//! The event list, and the cards for a log entry, a message and a broken guarantee.
+//!
+//! This lazy chunk also contains the code that explains the answer to a question, which is mostly shared with the entry card, and the code
+//! that finds the turning point of a replay.
 
 pub mod entry_card;
 pub mod event_list;

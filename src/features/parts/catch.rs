@@ -1,4 +1,4 @@
-//! Catch the bug: the visitor writes a test that a broken Raft fails.
+//! The *Catch the bug* game, in which the visitor writes a test that passes on correct Raft and fails on a flawed Raft.
 
 mod attempt;
 mod command;
@@ -12,7 +12,7 @@ use crate::features::shared::frame_request::FrameRequest;
 
 pub use command::Command;
 
-/// The open level, and what the visitor's test did.
+/// The state of *Catch the bug*: the open level, and the results of the visitor's tests.
 #[derive(Default)]
 pub struct State {
     open: Open,
@@ -22,11 +22,11 @@ pub struct State {
     is_secret: bool,
     /// The latest attempt at the open level.
     last_attempt: Option<attempt::AttemptResult>,
-    /// The check of the tests for all flaws.
+    /// The progress and results of running the visitor's test suite against every flaw.
     checked: Option<suite::SuiteCheck>,
     /// The student's number for the completion code, as typed.
     number: String,
-    /// Whether the words in the scenarios of the levels have their translations.
+    /// Whether `attempt::translate_scenarios` has been called to register the translations for the levels' scenarios.
     is_translated: bool,
 }
 
@@ -36,9 +36,9 @@ enum Open {
     /// The list of levels.
     #[default]
     Levels,
-    /// One level.
+    /// The level for this flaw.
     Level(Flaw),
-    /// One text with tests for all flaws.
+    /// The editor for a single test suite that covers all flaws.
     All,
 }
 

@@ -1,4 +1,5 @@
-//! Draw your own logs: whether they can occur, who can win, and what can become of each entry.
+//! The *Draw your own logs* page. It tells the visitor whether their logs can occur in Raft, who can win the next election, and what can
+//! happen to each entry.
 
 mod answers;
 mod command;
@@ -11,24 +12,24 @@ use crate::features::prelude::*;
 
 pub use command::{Command, Pen};
 
-/// The visitor's logs, and what we have found out about them.
+/// The logs that the visitor has entered, and the results of analyzing them.
 pub struct State {
-    /// What the field has.
+    /// The contents of the text field.
     text: String,
     error: Option<LogsError>,
-    /// The latest logs that could be read. While the text has an error, they stay in the grid without their answers.
+    /// The most recent valid logs. While the text has an error, the grid still shows these logs, but their analysis is hidden.
     named: NamedLogs,
     verdict: Verdict,
     outlooks: Vec<Outlook>,
     pen: Pen,
-    /// The places of the server and the entry whose cell Tab goes to.
+    /// The grid cell that is the tab stop, as the zero-based indexes of its server and its entry.
     cursor: (usize, usize),
     quiz: Option<Quiz>,
-    /// How many questions were asked.
+    /// The number of practice questions asked so far.
     asked: u64,
 }
 
-/// A question of *Practice* about the logs.
+/// A practice question about the logs.
 struct Quiz {
     kind: PuzzleKind,
     puzzle: Puzzle,
@@ -54,7 +55,7 @@ impl Default for State {
 }
 
 impl State {
-    /// Takes new logs, or keeps the old ones beside an error.
+    /// Stores and analyzes new logs. If `named` is an error, stores the error and keeps the previous logs.
     fn read(&mut self, named: Result<NamedLogs, LogsError>) {
         self.quiz = None;
         self.error = named.as_ref().err().cloned();
@@ -67,18 +68,18 @@ impl State {
         (self.named, self.cursor) = (named, (0, 0));
     }
 
-    /// Takes new logs, and writes them into the field.
+    /// Stores new logs like `read`, and also writes them into the text field.
     fn set(&mut self, named: Result<NamedLogs, LogsError>) {
         self.read(named);
         self.text = self.named.lines();
     }
 
-    /// Changes the logs, and keeps the names.
+    /// Replaces the logs, but keeps the server names.
     fn edit(&mut self, servers: Vec<GivenServer>) {
         self.set(Logs::new(servers).map(|logs| NamedLogs::new(logs, &self.named.names)));
     }
 
-    /// Whether a question waits, so that the answers are hidden.
+    /// Whether a practice question is unanswered, in which case the analysis of the logs is hidden.
     fn is_asking(&self) -> bool {
         self.quiz.as_ref().is_some_and(|quiz| quiz.given.is_none())
     }
@@ -91,7 +92,7 @@ impl Feature for State {
     }
 
     fn sync(&mut self, player: &mut Player, _: &mut Screen) {
-        // A link to this page leads to the editor.
+        // Discard the practice question, so that a link from the lessons back to this page opens the editor.
         if player.scene == Scene::Lessons {
             self.quiz = None;
         }

@@ -22,40 +22,41 @@ use task::{ExplorationStart, Limits, SearchState};
 pub use command::Command;
 
 entry! {
-    /// [`job::work`], for the background worker, which has no panel.
+    /// The entry point through which the background worker, which has no panel, calls [`job::work`].
     pub(crate) fn work() -> fn(&str, &dyn Fn() -> bool) -> String, in experiments { |request, is_late| job::work(request, is_late) }
 }
 
-/// The state of the Experiments panel. It stays when another run starts, so that a visitor can look at one of its runs.
+/// The state of the Experiments panel. It is kept when another run starts, so that the visitor can open one of an
+/// experiment's runs without losing the results.
 #[derive(Default)]
 pub struct State {
-    /// What is measured.
+    /// The experiment that the visitor has chosen to measure.
     pub question: Question,
-    /// The results so far.
+    /// The measurements so far.
     pub survey: Option<Survey>,
-    /// The flaw for the search, if any.
+    /// The flaw to enable while searching random runs for a violation, if any.
     pub flaw: Option<Flaw>,
-    /// How far the search got.
+    /// The progress of the search for a violation in random runs.
     pub search: SearchState,
-    /// The outcome to trace back, as an index into `outcomes`.
+    /// The outcome whose deciding event the visitor wants to find, as an index into the result of `decision::outcomes`.
     pub outcome: usize,
-    /// How likely that outcome was at earlier moments.
+    /// How likely the chosen outcome was at earlier moments of the run.
     pub decision: Option<PastChances>,
     /// The limits of the exhaustive search, if the visitor has chosen them.
     limits: Option<Limits>,
-    /// How far the exhaustive search got, and within which limits.
+    /// The progress of the exhaustive search, and the limits that it ran with.
     explored: Option<(Explored, Limits)>,
     /// Where the exhaustive search began.
     exploration_start: Option<ExplorationStart>,
     /// The background worker's current task.
     task: Option<Job>,
-    /// The task that began last. It may be over.
+    /// The most recently started task, which may have finished.
     latest: Option<Job>,
-    /// The number of requests to the worker. It may still answer one that is no longer wanted.
+    /// The number of requests sent to the worker, which is also the id of the latest request. Answers to earlier requests are ignored.
     requests: u64,
     /// How long the current task has taken.
     spent_ms: u64,
-    /// Random faults, while they keep coming.
+    /// The generator of random faults, while random faults are switched on.
     faults: Option<Trouble>,
 }
 
@@ -98,13 +99,13 @@ impl Feature for State {
         self.faults = None;
     }
 
-    /// Does the next random fault when its time has come. In the past, it waits.
+    /// Injects the next random fault when it is due. No faults are injected while the visitor is viewing an earlier moment of the run.
     fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
         if let Some(faults) =
             self.faults.as_mut().filter(|_| player.time_passes().is_some() && player.run.is_at_end())
             && let Some(action) = faults.next(player.world())
         {
-            // It may be impossible at the moment. Then the next one follows.
+            // The fault may be impossible in the current state. In that case, skip it and wait for the next one.
             let _ = player.run.act(action);
         }
     }

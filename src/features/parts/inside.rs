@@ -1,4 +1,5 @@
-//! The card of a server: what it knows, or how it has just decided. This part also makes the `Sight` for the picture.
+//! The card for the selected server, which shows what the server knows or how it made its latest decision. This module also computes the
+//! `Sight`, which the picture of the cluster uses to show that server's point of view.
 
 mod actions;
 mod command;
@@ -13,27 +14,27 @@ use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, time};
 pub use command::Command;
 
-/// The open card.
+/// The state of the open server card.
 #[derive(Default)]
 pub struct State {
     side: Side,
-    /// When it was opened.
+    /// The moment at which the card was opened.
     opened: Option<Moment>,
-    /// The open decision. Finding it takes a replay, so it is kept.
+    /// The decision that the card shows. It is cached, because finding it requires a replay.
     decision: Option<Decision>,
 }
 
-/// What a card shows, where there is no room for all of it.
+/// Which side of the card is shown when the screen is too small for the whole card.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Side {
-    /// The variables.
+    /// The server's variables.
     #[default]
     Front,
-    /// The links. With many servers, a phone has only those from this one.
+    /// The server's links. In a large cluster, a phone shows only the outgoing links.
     Links,
-    /// The links. With many servers, a phone has only those to this one.
+    /// The server's links. In a large cluster, a phone shows only the incoming links.
     IncomingLinks,
-    /// The sides of a split that it can join.
+    /// The sides of a network partition that the server can join.
     Sides,
 }
 
@@ -51,7 +52,7 @@ impl Feature for State {
             player.sight = Sight::of_figure(player, earlier);
             return;
         };
-        // The moments on the way to the next decision mean nothing.
+        // While seeking to the next decision, don't update the card for the moments in between.
         if player.is_under_way() && player.shows_decision() {
             return;
         }
@@ -60,7 +61,8 @@ impl Feature for State {
         let kept = self.decision.take().filter(|decision| decision.moment == now);
         self.decision =
             if player.shows_decision() { kept.or_else(|| Decision::latest(&player.run)) } else { None };
-        // Among the tools, a server stays selected for long, so the whole picture returns as soon as something happens.
+        // When the tool panels are open, a server can stay selected for a long time. In that layout, the picture returns from the server's
+        // point of view to the whole cluster as soon as something happens.
         let is_wanted =
             screen.has_inspector(player) || self.decision.is_some() || opened == now && !player.is_playing();
         let is_known = !player.waits_for_answer() && !player.has_guests() && player.has_taught_entries();
@@ -81,9 +83,9 @@ impl Feature for State {
     }
 }
 
-/// What it adds to the server's panel among the tools.
+/// Draws what this feature adds to the selected server's panel when the tool panels are open.
 fn in_panel(cx: &ViewContext, host: &Host, decision: Option<&Decision>, on: &Callback<AnyCommand>) -> Html {
-    // Usually the row of playback has them.
+    // These buttons are normally among the playback controls, so only add them here if the playback controls are hidden.
     let steps = (!cx.screen.panels.shows(Panel::Transport))
         .then(|| cx.visible_buttons([time::Command::PreviousDecision, time::Command::NextDecision], on));
     let body = match decision {
@@ -93,7 +95,7 @@ fn in_panel(cx: &ViewContext, host: &Host, decision: Option<&Decision>, on: &Cal
     html! { <div class="inside in-panel">if let Some(steps) = steps { <div class="by-decision">{ steps }</div> }{ body }</div> }
 }
 
-/// The heading of a card. On a phone it covers the headline, and so says that instead.
+/// Draws a card's heading. On a phone, the card covers the page's headline, so the heading shows that headline instead of `title`.
 fn heading(title: String, cx: &ViewContext) -> Html {
     let headline = cx.player.sight.as_ref().map_or_else(|| title.clone(), |sight| sight.headline.clone());
     html! { <h2><span class="in-short">{ title }</span><span class="in-full">{ headline }</span></h2> }

@@ -1,4 +1,4 @@
-//! The panels beside the stage, apart from the logs and *Why*.
+//! The panels beside the stage, which is the picture of the cluster. The logs panel and the *Why* panel are defined elsewhere.
 
 pub mod clients;
 pub mod compare;

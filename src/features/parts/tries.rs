@@ -1,4 +1,5 @@
-//! Things to try in free play. The run ticks them off (`experiment::Feat`); this part has their hints, and *Show me*.
+//! The *Things to try* list in free play. The run itself detects which items are done (`experiment::Feat`). This module provides the hints
+//! and the *Show me* demonstrations.
 
 mod demonstration;
 mod hints;
@@ -15,20 +16,20 @@ commands! {
     "tries", "Things to try" {
         /// Open or close the list.
         Toggle = button("things-to-try", "Things to try", "Show the things to try");
-        /// Open the hint of an experiment.
+        /// Open the hint for this item of the list.
         Choose(Feat) = one_of(&["things-to-try"]);
-        /// Play the recipe of an experiment in another run.
+        /// Demonstrate this item of the list in a separate run.
         Show(Feat) = button("show-try", "Show me", "Show how it is done");
         /// Return to the visitor's own run.
         Return = button("end-try", "Back to my run", "Back to my run").always();
     }
 }
 
-/// What is open of the things to try.
+/// Whether the *Things to try* list or a demonstration is open.
 #[derive(Default)]
 pub struct State {
     is_list_open: bool,
-    /// The recipe that is being shown.
+    /// The *Show me* demonstration that is running.
     demonstration: Option<Demonstration>,
 }
 
@@ -41,7 +42,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Toggle => {
                 player.end_demonstration();
-                // The list has the place of the tools.
+                // The list is shown where the tool panels would be, so hide them.
                 screen.shows_tools = false;
                 state.is_list_open ^= true;
                 screen.focus(Focus::Control(if state.is_list_open { "open-try" } else { "things-to-try" }));

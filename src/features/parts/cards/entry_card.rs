@@ -1,5 +1,4 @@
-//! The card of a selected entry: which servers have it, whether it is committed and why, and when it was
-//! added.
+//! The card for the selected log entry: which servers have the entry, whether it is committed and why, and when it was added.
 
 use experiment::News;
 use player::names::Names;
@@ -14,7 +13,7 @@ use crate::ui::spoken;
 use crate::ui::with_spoken_forms;
 use crate::ui::{CardFact, facts, source};
 
-/// The entry card. It has no state: the player has the selection.
+/// The entry card. It has no state of its own, because the `Player` stores the selection.
 #[derive(Default)]
 pub struct State;
 
@@ -26,7 +25,7 @@ impl Feature for State {
     }
 }
 
-/// The card, if a cell is selected.
+/// Draws the card for the selected cell of the logs. Draws nothing if no cell is selected.
 fn entry(player: &Player, on: &Callback<AnyCommand>) -> Html {
     let Some((host, index)) =
         player.cell.and_then(|cell| Some((player.world().host(cell.server)?, cell.index)))
@@ -77,7 +76,7 @@ fn content(host: &Host, index: LogIndex, names: Names<'_>) -> String {
     }
 }
 
-/// The servers that have an entry, and those that don't.
+/// Lists which servers have an entry on disk, which have it only in memory, and which are missing it.
 fn holders(world: &World, index: LogIndex, term: Term) -> Vec<CardFact> {
     let holders = scenario::holders(world, index, term);
     let missing = all_servers(world).difference(holders.on_disk).difference(holders.in_memory);
@@ -114,7 +113,7 @@ fn commit_reason(player: &Player, server: ServerId, index: LogIndex) -> Html {
     }
 }
 
-/// When the entry was added to this log or created by its leader, if the feed still has it.
+/// Says when `server` received the entry or when the leader created it. Returns `None` if that event is no longer in the run's event feed.
 fn origin(
     run: &Experiment,
     server: ServerId,

@@ -1,7 +1,8 @@
-//! *What happened*: the episodes of the run, or else the list of events with their reasons, newest first.
+//! The *What happened* panel. It lists either the run's episodes (summaries of related events) or the individual events
+//! with their reasons, newest first.
 //!
-//! The list doesn't move while the visitor reads it, because they would lose their place. New items wait behind a button,
-//! or until the visitor clicks on the timeline.
+//! The event list doesn't change while the visitor is reading it, because they would lose their place. New events are held back until the
+//! visitor presses the button that shows them, or clicks on the timeline.
 
 mod episodes;
 
@@ -33,9 +34,9 @@ pub struct State {
 
 commands! {
     "look", "View" {
-        /// Go to the moment of an event, and show its causes and effects. The number is the one in the feed, if known.
+        /// Go to the moment of an event, and show its causes and effects. The second field is the event's number in the feed, if known.
         Explain(Moment, Option<u64>) = NAVIGATION;
-        /// Go to the second moment, and list the events since the first.
+        /// List the events between the two moments, and go to the second moment.
         ListEvents(Moment, Moment) = NAVIGATION;
     }
 }
@@ -68,23 +69,23 @@ impl Feature for State {
     }
 }
 
-/// The content of the list.
+/// The events to show, and the inputs that they were selected with.
 #[derive(PartialEq)]
 struct EventList {
     filter: Filter,
     /// How many times the timeline was clicked or dragged.
     drags: u32,
-    /// The number of the event whose causes are open.
+    /// The number of the event whose causes are being shown.
     explained: Option<u64>,
-    /// The number of the event in the caption, which is highlighted so that both agree.
+    /// The number of the event that the caption is describing. The list highlights this event, so that the list matches the caption.
     headline: Option<u64>,
     items: Vec<EventRow>,
 }
 
-/// An item of the feed, not yet in words.
+/// An item from the run's event feed that hasn't been turned into text yet.
 #[derive(Clone)]
 struct EventRow {
-    /// The run and the branch, within which numbers are unique.
+    /// The run number and the branch. An item's number is only unique within one run and branch.
     run: (u64, BranchId),
     item: Item,
     staleness: Option<Staleness>,
@@ -102,7 +103,7 @@ const MAX_EVENTS: usize = 60;
 /// The maximum number of events that fit on the screen.
 const MAX_VISIBLE: usize = 12;
 
-/// The current content of the list.
+/// Collects the newest events that match the filter.
 fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     let (run, filter) = ((cx.player.runs(), cx.player.run.branch().id()), cx.screen.filter);
     let feed = cx.player.run.feed();
@@ -113,9 +114,10 @@ fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
         remark: feed.remark(item),
     };
     let items = feed.latest(filter.has_routine());
-    // The current step stands above the cluster.
+    // Leave out the current lesson step, which is already shown above the cluster, and the steps that haven't been read yet.
     let is_listed = |item: &Item| has_sentence(item) && !cx.player.is_current_or_unread(item);
-    // A late answer is no use of the rule about terms.
+    // When filtering by rule, leave out stale messages unless their term is old. Ignoring a reply that is merely late
+    // doesn't count as applying the rule about terms.
     let fits_rule = |item: &Item| {
         filter.rule.is_none()
             || cx.player.run.feed().staleness(item).is_none_or(|why| why == Staleness::OldTerm)
@@ -133,18 +135,18 @@ fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     })
 }
 
-/// Whether an item has a sentence. Most lines of a scenario don't.
+/// Whether an item has any text to show. Most lines of a scenario have none.
 fn has_sentence(item: &Item) -> bool {
     !matches!(&item.news, News::Line(_, line) if line.statement.prose().is_none())
 }
 
 impl EventList {
-    /// The `shown` list, if it can stay while the visitor reads it. `None` if the run, the branch or the filter has
-    /// changed, or after a click on the timeline, which asks for another moment.
+    /// Returns the `shown` list if it can stay on the screen, in place of `self`, while the visitor reads it. Returns `None` if the run,
+    /// the branch or the filter has changed, or if the visitor has clicked on the timeline to see another moment.
     fn kept(&self, shown: &Rc<EventList>) -> Option<Rc<EventList>> {
         let run = |list: &EventList| list.items.first().map(|line| line.run);
-        // At the beginning of the same run, nothing has happened yet.
         let is_wanted = (shown.filter, shown.drags) == (self.filter, self.drags);
+        // The new list is empty at the beginning of the run, where nothing has happened yet. Treat that as the same run.
         let is_same = is_wanted && (self.items.is_empty() || run(shown) == run(self));
         (is_same && !shown.items.is_empty()).then(|| Rc::clone(shown))
     }
@@ -153,13 +155,13 @@ impl EventList {
         self.items.first().map_or(0, |row| row.item.number)
     }
 
-    /// The number of items that are newer than this one.
+    /// Counts the items that are newer than the item with this number.
     fn newer_than(&self, number: u64) -> usize {
         self.items.iter().take_while(|row| number < row.item.number).count()
     }
 }
 
-/// The panel.
+/// Draws the *What happened* panel.
 fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     let has_episodes = cx.screen.offers_episodes(cx.player);
     let lists_events = !has_episodes || cx.screen.filter.lists_events;
@@ -186,7 +188,7 @@ fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     }
 }
 
-/// The switch between the episodes and the events.
+/// Draws the checkbox that switches between the list of episodes and the list of all events.
 fn choice_of_list(filter: Filter, on: &Callback<AnyCommand>) -> Html {
     let other = Filter { lists_events: !filter.lists_events, span: None, ..filter };
     html! {
@@ -197,7 +199,6 @@ fn choice_of_list(filter: Filter, on: &Callback<AnyCommand>) -> Html {
     }
 }
 
-/// The filters.
 fn filters(cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
     let (filter, description) = (cx.screen.filter, why::Command::Routine.control());
     let onchange = on.reform(|_| why::Command::Routine.into());
@@ -251,16 +252,16 @@ struct SentencesProps {
     on: Callback<AnyCommand>,
 }
 
-/// The events. New ones are held back while the visitor reads.
+/// The list of events. New events are held back while the visitor is reading the list.
 #[component]
 fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
     let node = use_node_ref();
     let kept = use_stored(|| Rc::clone(listed));
     let redraw = use_force_update();
-    // The event with the focus.
+    // The number of the event that has the focus.
     let focused = use_state(|| 0);
     let dragged = use_stored(|| listed.drags);
-    // Recorded when it is scrolled, because measuring during rendering would be slow.
+    // Whether the list is scrolled down. This is recorded on each scroll event, because measuring it during rendering would be slow.
     let is_down = use_stored(|| false);
     let (scrolled, noted) = (node.clone(), is_down.clone());
     let record_scroll = move || noted.set(is_scrolled_down(&scrolled));
@@ -340,7 +341,7 @@ fn has_pointer_or_focus(list: &Element) -> bool {
     list.matches(":hover").unwrap_or(false) || find::<Element>(list, ":focus-visible").is_some()
 }
 
-/// The panel around the list. On a phone, it scrolls instead of the list.
+/// The panel that contains the list. On a phone, the panel scrolls instead of the list.
 fn panel_of(list: &NodeRef) -> Option<Element> {
     list.cast::<Element>()?.closest(".why").ok()?
 }
@@ -376,19 +377,19 @@ fn move_focus(event: KeyboardEvent) {
 #[derive(PartialEq)]
 struct EntryProps {
     row: EventRow,
-    /// Whether it is later than the current moment.
+    /// Whether the event is later than the current moment.
     is_later: bool,
-    /// Whether its causes are open.
+    /// Whether the event's causes are being shown.
     is_explained: bool,
-    /// Whether it is the one that Tab goes to.
+    /// Whether this row is the list's tab stop.
     is_focused: bool,
-    /// Whether it is in the caption.
+    /// Whether the caption is describing this event.
     is_headline: bool,
     on: Callback<AnyCommand>,
 }
 
-/// An event in words. Only the one that is read has links and explanations, because more would be hard to pass
-/// with the Tab key.
+/// Draws one event. Only a row that is focused, explained or in the caption gets links and explanations of terms, because links in every
+/// row would make the list tedious to tab through.
 fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }: &EntryProps) -> Html {
     let Some(sentence) = text::sentence(&row.item) else {
         return Html::default();
@@ -571,7 +572,7 @@ mod tests {
             older += u32::from(listed.headline.is_some_and(|number| number < listed.newest()));
         }
         assert!(0 < older, "an important event stays in the caption for a while");
-        // Two events of the same moment.
+        // Find two events that happened at the same moment.
         let items = view(&page.view_context().for_feature(), Extent::Whole).items.clone();
         let pair = items.windows(2).find(|pair| pair[0].item.moment() == pair[1].item.moment());
         for line in pair.expect("a vote and its term") {

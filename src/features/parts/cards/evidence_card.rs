@@ -1,4 +1,4 @@
-//! The evidence of a broken guarantee: a sentence and a list of events, numbered as on the stage.
+//! The card with the evidence for a broken guarantee: a headline, and a list of events whose numbers match the markers on the stage.
 
 use check::Property;
 use experiment::{Evidence, Witness};
@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, evidence, look};
 use crate::ui::with_spoken_forms;
 
-/// The evidence card. It has no state: the player has the evidence.
+/// The evidence card. It has no state of its own, because the `Player` stores the evidence.
 #[derive(Default)]
 pub struct State;
 
@@ -24,7 +24,8 @@ commands! {
         /// Replay the run without the flaws.
         WithoutFlaws = button("without-flaws", "Fix and replay", "Replay without the flaw")
             .help("Replay your actions on a new branch, with the flaw switched off").keys(&["Y"]);
-        /// Go to where a guarantee breaks, and show the evidence of the violation at this index, or of the latest one.
+        /// Go to the moment when a guarantee breaks, and show the evidence for the violation with this index (`None`
+        /// for the latest violation).
         Show(Moment, Option<usize>) = one_of(&["broken", "look-into"]);
     }
 }
@@ -53,8 +54,8 @@ impl CommandHandler<State> for Command {
     }
 }
 
-/// The headline: *Election Safety is broken: S1 and S3 were both elected in term 4*. The card stays open at earlier moments,
-/// when the guarantee still holds.
+/// The card's headline, such as *Election Safety is broken: S1 and S3 were both elected in term 4*. The card stays open when the visitor
+/// goes back to before the violation, and the headline then says that the guarantee *will be* broken.
 fn headline(found: &Evidence, now: Moment) -> String {
     let sentence = narrate_verdict(&found.verdict);
     let detail = sentence.detail.trim_end_matches(['.', '。']);
@@ -75,7 +76,7 @@ fn go_to_decisive_moment(found: &Evidence) -> evidence::Command {
     evidence::Command::GoToBreak(found.witnesses.last().map_or(moment_of(&found.verdict), |last| last.moment))
 }
 
-/// The card, if it is open.
+/// Draws the card. Returns `None` if no evidence is open.
 fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
     let found = cx.player.spotlight.evidence()?;
     let now = cx.player.run.moment();
@@ -105,7 +106,7 @@ fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
     })
 }
 
-/// An event in the evidence.
+/// Draws one event of the evidence as a button that goes to that event.
 fn witness(
     Witness { moment, headline, detail, .. }: &Witness,
     now: Moment,
@@ -122,7 +123,7 @@ fn witness(
     }
 }
 
-/// If there are two leaders: the voters of each. Those who voted for both are the problem.
+/// If two leaders were elected, lists who voted for each, and then the servers that caused the problem by voting for both.
 fn majorities(found: &Evidence) -> Html {
     html! {
         if 1 < found.majorities.len() {

@@ -11,7 +11,7 @@ use crate::features::shared::refusal;
 use crate::features::{Command as AnyCommand, message};
 use crate::ui::CardFact;
 
-/// The message card. It has no state: the player has the selection.
+/// The message card. It has no state of its own, because the `Player` stores the selection.
 #[derive(Default)]
 pub struct State;
 

@@ -1,4 +1,4 @@
-//! The visitor's test of the open level, on correct and on broken servers.
+//! Runs the visitor's test for the open level on both correct and broken servers.
 
 use catch::{Attempt, Catch, Level, MOST_EVENTS, Verdict, attempt};
 use experiment::Destination;
@@ -16,14 +16,15 @@ const BOTH: &str = translatable("This is your test, running on both broken and c
 const BROKEN: &str = translatable("broken servers");
 const CORRECT: &str = translatable("correct servers");
 
-/// A run keeps its title, its sentences and the names of its branches in English, because it can be shared.
+/// Registers translations for the title, sentences and branch names of each level's run. The run itself stores them in
+/// English, because it can be shared.
 pub(super) fn translate_scenarios() {
     for line in Level::all().map(|level| level.title).chain([TRY, BOTH, BROKEN, CORRECT]) {
         language::provide_line(line, translated(line));
     }
 }
 
-/// What the latest test did.
+/// The result of the most recent run of the visitor's test.
 pub(super) struct AttemptResult {
     pub(super) verdict: Verdict,
     /// The number of the run that shows the test on correct and on broken servers.
@@ -38,12 +39,12 @@ impl State {
         }
     }
 
-    /// The key of the open text in the `TestRecord`.
+    /// The key under which the test being edited is stored in the `TestRecord`.
     pub(super) fn test_name(&self) -> &'static str {
         self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
     }
 
-    /// The visitor's test.
+    /// The text of the visitor's test, or the initial text if they haven't written one yet.
     pub(super) fn test_text(&self, player: &Player) -> Rc<str> {
         let first = || self.level().map_or_else(|| initial_tests(player), |level| level.start()).into();
         player.progress.tests.text(self.test_name()).unwrap_or_else(first)
@@ -66,7 +67,7 @@ impl State {
         screen.focus(Focus::Panel);
     }
 
-    /// Opens a level, with a broken cluster to try things.
+    /// Opens a level, and starts a cluster with the level's flaw for the visitor to experiment with.
     pub(super) fn open_level(&mut self, flaw: Flaw, player: &mut Player, screen: &mut Screen) {
         self.show(Open::Level(flaw), screen);
         let level = Level::of(flaw);
@@ -75,7 +76,7 @@ impl State {
         player.set_playing(true);
     }
 
-    /// Writes what was done in this run as the beginning of a test.
+    /// Replaces the test with the actions of the current run, without the run's title and flaws, as a starting point for the visitor.
     pub(super) fn take_actions(&mut self, player: &mut Player) {
         if let Ok(mut scenario) = player.run.scenario_here() {
             (scenario.title, scenario.setup.config.flaws) = (None, Default::default());
@@ -95,13 +96,13 @@ impl State {
         self.last_attempt = Some(AttemptResult { verdict, run });
     }
 
-    /// Whether the stage shows the two runs of a test while its panel is open.
+    /// Whether the *Catch the bug* panel is open and the stage is showing the latest test on both correct and broken servers.
     pub(crate) fn shows_both_runs(&self, player: &Player, screen: &Screen) -> bool {
         screen.tab == Tab::Scenario
             && self.last_attempt.as_ref().is_some_and(|last_attempt| last_attempt.run == Some(player.runs()))
     }
 
-    /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
+    /// Whether to hide what is wrong with the servers, because the visitor has chosen expert mode and hasn't caught the bug yet.
     pub(super) fn keeps_secret(&self, player: &Player) -> bool {
         let is_caught = |last_attempt: &AttemptResult| matches!(last_attempt.verdict, Verdict::Caught(_));
         self.is_secret
@@ -110,8 +111,8 @@ impl State {
     }
 }
 
-/// Replaces the run with one that has two branches: the test on broken servers, and on correct ones. Both are at the end of
-/// the test.
+/// Replaces the current run with a run that has two branches: the test on broken servers, and the test on correct servers. Both branches
+/// are played to the end of the test.
 fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Player) -> Option<()> {
     broken.title = Text::new(level.title);
     let caption = Text::new(BOTH)?;

@@ -1,4 +1,4 @@
-//! Catch the bug: the levels, and the visitor's test.
+//! The commands of *Catch the bug*.
 
 use raft::Flaw;
 
@@ -12,19 +12,19 @@ commands! {
         Open(Flaw) = button("catch-level", "", "Open this level");
         /// Go back to the list of levels.
         Leave = button("catch-levels", "All levels", "Show all levels");
-        /// Write one text with tests for all flaws.
+        /// Open the editor for a single test suite that covers all flaws.
         OpenAll = button("catch-all", "One text for all", "Write one test suite that covers all the bugs");
         /// Play the test on correct and on broken servers.
         Play = button("catch-play", "Play on both", "Play your test on both correct and broken servers");
-        /// Check which flaws the text catches.
+        /// Check which flaws the test suite catches.
         Check = button("catch-check", "Check all", "Check which flaws your tests catch");
         /// Turn the visitor's actions in this run into a test.
         TakeActions = button("catch-actions", "Use my actions", "Turn your actions in this run into a test");
-        /// Show the test from another browser or tab.
+        /// Show the version of this test that was written in another browser or tab.
         TakeOther = button("catch-other", "Other version", "Show another version of this test");
         /// Show the next hint.
         Hint = button("catch-hint", "Hint", "Show the next hint");
-        /// Say only that the servers are broken, or also how.
+        /// Hide (`true`) or reveal (`false`) what is wrong with the broken servers.
         KeepSecret(bool) = button("catch-secret", "", "Hide what the broken servers do wrong");
         /// Copy the completion code to the clipboard.
         CopyCode = button("copy-code", "Copy", "Copy the completion code");

@@ -1,4 +1,4 @@
-//! The levels, the visitor's test, and what it did.
+//! Draws the *Catch the bug* panel: the list of levels, the test editor, and the test results.
 
 use catch::{Catch, Fault, Level, Verdict};
 
@@ -10,7 +10,6 @@ use crate::features::shared::draw::{labeled_button, switch};
 use crate::features::shared::editor::{Editor, text_errors};
 use crate::ui::input_value;
 
-/// The *Catch the bug* panel.
 pub(crate) fn catch(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     match cx.state.open {
         Open::Levels => levels(cx, on),
@@ -228,7 +227,7 @@ fn suite_results(
     }
 }
 
-/// The title of a test, or its line if it has none.
+/// The title of a test, or its line number if it has no title.
 fn test_name(title: &str, line: u32) -> String {
     if title.is_empty() { tr!("line {line}") } else { lesson_line(title) }
 }

@@ -1,4 +1,4 @@
-//! Tests for all flaws in one text.
+//! The visitor's test suite: a single text with several tests, which is checked against every flaw.
 
 use catch::{Level, Suite};
 use homework::{Code, Number};
@@ -18,7 +18,7 @@ expect S1 leads
 /// Which flaws the tests catch.
 pub(super) struct SuiteCheck {
     pub(super) suite: Suite,
-    /// The flaws so far, each with the index of the first test that catches it.
+    /// The levels checked so far, each with the index of the first test that catches its flaw, if any.
     pub(super) found: Vec<(Level, Option<usize>)>,
 }
 
@@ -28,7 +28,7 @@ impl State {
         self.checked.as_ref().is_some_and(|checked| checked.found.len() < Level::all().count())
     }
 
-    /// Checks the next flaw. One per frame keeps the page responsive.
+    /// Runs the test suite against the next flaw. Checking only one flaw per frame keeps the page responsive.
     pub(super) fn check_next_flaw(&mut self) {
         let Some(SuiteCheck { suite, found }) = &mut self.checked else { return };
         if let Some(level) = Level::all().nth(found.len()) {
@@ -52,7 +52,7 @@ impl State {
     }
 }
 
-/// The initial text for all flaws: the tests of the solved levels.
+/// The initial text of the test suite: the visitor's tests from the levels that they have solved, or `INITIAL_TEXT` if there are none.
 pub(super) fn initial_tests(player: &Player) -> String {
     let tests = &player.progress.tests;
     let solved = Level::all().filter(|level| 0 < tests.stars(level.flaw.name()));

@@ -1,4 +1,5 @@
-//! The three answers, or the question that hides them.
+//! Draws the analysis of the logs: whether they can occur, who can win, and what can happen to each entry. An
+//! unanswered practice question hides the analysis.
 
 use ::exam::{Candidacy, Chance, Fate, Outlook, PuzzleKind, Verdict};
 
@@ -62,7 +63,7 @@ fn question(Quiz { kind, puzzle, given }: &Quiz, on: &Callback<Command>) -> Html
     }
 }
 
-/// A button that opens a run, unless the host page has locked that.
+/// Draws a button that opens a run, unless the host page has locked the command.
 fn play(
     command: exam::Command,
     words: &'static str,

@@ -1,4 +1,4 @@
-//! Draw your own logs.
+//! The commands of the *Draw your own logs* page.
 
 use ::exam::{Fate, GivenServer, Logs, NamedLogs, Puzzle, PuzzleKind, Verdict};
 use scenario::{Instruction, Scenario, Servers};
@@ -13,33 +13,34 @@ use crate::link::query;
 /// What a tap on a cell does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Pen {
-    /// It gives the cell this term.
+    /// Give the cell this term.
     Term(u64),
-    /// It deletes the entry, and all after it.
+    /// Delete the entry and all later entries.
     Eraser,
-    /// It makes the whole log unknown.
+    /// Mark the server's whole log as unknown.
     Unknown,
 }
 
 commands! {
     "exam", "Draw your own logs" {
-        /// Show the logs in this line of a link, or ask the kind of question that it names.
+        /// Open the `logs` parameter of a link. The value is either the logs to show or the name of a kind of practice question to ask.
         Open(String);
-        /// Change the text.
+        /// Change the contents of the text field.
         Type(String);
         /// Choose what a tap does.
         Pick(Pen);
-        /// Use the pen on the server and the entry at these places, which count from 0.
+        /// Use the pen on a cell, given as the zero-based indexes of its server and its entry.
         Tap(usize, usize);
-        /// Make the cell of this server and entry the one that Tab goes to.
+        /// Make a cell the grid's tab stop. The fields are the zero-based indexes of its server and its entry.
         MoveTo(usize, usize);
         /// Give the cluster this many servers.
         Resize(usize);
         /// Answer the question with yes or no.
         Answer(bool);
-        /// Play the history, or a future of the entries at this place: the one that keeps them, or the other.
+        /// With `None`, play a history that produces the logs. With `Some((index, keeps))`, play a future in which the entries of the
+        /// `Outlook` at `index` are committed (`keeps` is true) or lost.
         Play(Option<(usize, bool)>) = one_of(&["run-text"]);
-        /// Open the logs in free play: those of the editor, or those that the history or future on the stage has led to.
+        /// Continue in free play. Start from the logs in the editor or, if a history or a future is being played, from its current state.
         PlayOn = one_of(&["run-text"]);
         /// Copy a link to the logs.
         CopyLink = button("exam-link", "Copy link", "Copy a link to these logs").always();
@@ -69,7 +70,8 @@ impl State {
         }
     }
 
-    /// The cluster at the end of the history. That also settles the logs and terms that weren't given.
+    /// The cluster after playing the history that produces the logs. The history also fills in any logs and terms that
+    /// the visitor left open.
     fn world_with_logs(&self) -> Option<World> {
         let history = Scenario::parse(&self.script(&Command::Play(None))?).ok()?;
         let mut run = Experiment::new(history).ok()?;
@@ -85,7 +87,8 @@ impl CommandHandler<State> for Command {
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         if *self == Command::PlayOn {
-            // The run begins with a `state` line for each server, and has to open again after a reload.
+            // The new run begins with a `state` line for each server. That statement must be allowed, or the run
+            // couldn't be restored after a reload.
             let state = ServerAction::SetState(Default::default());
             return cx.screen.allowed.missing_for_instruction(&Instruction::Servers(state, Servers::All));
         }
@@ -145,7 +148,7 @@ impl CommandHandler<State> for Command {
                 if let Some(script) = state.script(&self) {
                     player.open_host_text(&script);
                     player.origin = player::Origin::DrawnLogs;
-                    // A future first sets up the logs.
+                    // The script for a future begins by setting up the logs, so skip ahead to its first step.
                     if !player.is_at_step() {
                         screen.then(lesson::Command::Next);
                     }

@@ -1,4 +1,4 @@
-//! The logs as cells to tap, and as a text to paste.
+//! The editor for the logs: a grid of cells to tap, and a text field to paste into.
 
 use ::exam::{Cell, EXAMPLES, Logs, Verdict};
 
@@ -10,7 +10,7 @@ use crate::features::shared::draw::menu;
 use crate::platform::find;
 use crate::ui::input_value;
 
-/// A short log has room for this many entries.
+/// The grid has at least this many columns, even if all logs are shorter.
 const MIN_COLUMNS: usize = 6;
 
 pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -74,7 +74,7 @@ fn pens(state: &State, on: &Callback<Command>) -> Html {
 }
 
 fn grid(state: &State, on: &Callback<Command>) -> Html {
-    // The column with the focus stays when its entries are erased.
+    // Keep the focused column in the grid even after its entries are erased.
     let columns =
         (picture::longest(&state.named.logs).max(state.cursor.1) + 1).clamp(MIN_COLUMNS, Logs::MAX_ENTRIES);
     let proof = match &state.verdict {
@@ -95,7 +95,7 @@ fn grid(state: &State, on: &Callback<Command>) -> Html {
     picture::table(&state.named, columns, &is_marked, &tap, Some((state.cursor, onkeydown)))
 }
 
-/// Gives the focus to the cell that a key leads to.
+/// Moves the focus to another cell when an arrow key, Home or End is pressed.
 fn move_focus(event: &KeyboardEvent, columns: usize) -> Option<exam::Command> {
     if event.alt_key() || event.meta_key() {
         return None;

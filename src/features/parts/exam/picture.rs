@@ -1,4 +1,4 @@
-//! The logs as cells: in the editor, and in a file.
+//! Draws the logs as a grid of cells, both for the editor and for saved pictures.
 
 use ::exam::{Cell, GivenServer, Logs, NamedLogs};
 
@@ -7,7 +7,8 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::platform::picture::save_offprint;
 
-/// The side effect that saves the logs. They may be for an exam, so nothing marks the answer.
+/// The side effect that saves the logs as a picture. The picture may be used in an exam, so no cell is marked in a way
+/// that reveals the answer.
 pub(super) fn save(named: &NamedLogs, form: PictureFormat) -> SideEffect {
     let logs = &named.logs;
     let picture = html! {
@@ -26,8 +27,10 @@ pub(super) fn longest(logs: &Logs) -> usize {
     logs.known().map(|(_, log)| log.len()).max().unwrap_or(0)
 }
 
-/// `is_marked` gets a cell with its term, and `tap` the places of a server and an entry. `keyboard` has the cell that Tab goes
-/// to, and what a key does there.
+/// Draws the logs as a table with a row for each server.
+///
+/// `is_marked` takes a cell and its term, and says whether to highlight the cell. `tap` takes the zero-based indexes of a server and an
+/// entry, and returns that cell's click handler. `keyboard` holds the cell that is the tab stop, and the table's key handler.
 pub(super) fn table(
     NamedLogs { logs, names, .. }: &NamedLogs,
     columns: usize,

@@ -103,7 +103,7 @@ fn play_to_the_end(page: &mut Page, future: Option<(usize, bool)>) {
     }
 }
 
-/// Checks that free play elects a leader by itself, commits a write, and opens again after a reload.
+/// Checks that in free play the cluster elects a leader without help and commits a write, and that the run is restored after a reload.
 fn check_free_play(page: &mut Page) {
     assert!(page.player.is_free_play());
     assert_eq!(page.player.world().setup().config, raft::Config::default());

@@ -13,18 +13,18 @@ commands! {
         Measure = button("measure", "Measure", "Measure").leads_to("experiments").help("Run this experiment on the current cluster");
         /// Stop measuring.
         StopMeasuring = button("stop-measuring", "Stop", "Stop measuring").leads_to("experiments").always();
-        /// Save the diagram.
+        /// Save the diagram of the measurements as SVG.
         SaveCurves = button("save-curves", "Save SVG", "Save the diagram").leads_to("experiments");
-        /// Save all values.
+        /// Save the measured value of every run as CSV.
         SaveValues = button("save-values", "Save CSV", "Save the value of every run").leads_to("experiments");
         /// Search for a violation.
         Search = button("search", "Search", "Search for a violation").leads_to("experiments")
             .help("Run random clusters with random faults until a guarantee breaks");
         /// Stop searching.
         StopSearch = button("stop-search", "Stop", "Stop searching").leads_to("experiments").always();
-        /// Open the run with the violation, at the violation.
+        /// Open the run that the search found, at the moment of its violation.
         WatchFound = button("watch-found", "Watch it", "Watch it").leads_to("experiments").help("Open this run at the moment the guarantee breaks");
-        /// Let random faults keep coming while time passes.
+        /// Start injecting random faults during playback.
         StartFaults = button("trouble", "Random faults", "Random faults").leads_to("experiments")
             .help("Crash servers and break links at random as the run plays");
         /// Stop the random faults.
@@ -34,15 +34,15 @@ commands! {
             .help("Visit every state that can be reached from here, and check each one");
         /// Stop the exhaustive search.
         StopExploring = button("stop-exploring", "Stop", "Stop visiting").leads_to("experiments").always();
-        /// Find out when something was decided.
+        /// Find the event that decided the chosen outcome.
         Decide = button("decide", "Find the moment", "Find out when it was decided").leads_to("experiments")
             .help("Rerun two hundred times from each of several earlier moments");
-        /// Stop tracing back.
+        /// Stop looking for the event that decided the outcome.
         StopDeciding = button("stop-deciding", "Stop", "Stop tracing back").leads_to("experiments").always();
         /// Go to the event that decided the outcome.
         ToDecision = button("to-decision", "Show the event", "Show the event").leads_to("experiments")
             .help("Go to the event that made the difference");
-        /// Open a run: on this curve, at this point, with this seed.
+        /// Open one run of the experiment. The fields are the index of the curve, the index of the point, and the seed.
         OpenTrial(usize, usize, u64) = button("open-trial", "", "Open a run of an experiment");
         /// Choose what to measure.
         ChooseQuestion(Question);
@@ -50,9 +50,9 @@ commands! {
         ChooseFlaw(Option<Flaw>);
         /// Set a limit of the exhaustive search: its index in `Limits`, and its value.
         SetLimit(usize, u8);
-        /// Choose what to trace back, as an index into `outcomes`.
+        /// Choose the outcome whose deciding event to find, as an index into the result of `decision::outcomes`.
         ChooseOutcome(usize);
-        /// The worker has answered the request with this number, after this many milliseconds.
+        /// The worker has answered a request. The fields are the request's number, the answer, and the time taken in milliseconds.
         Answered(u64, String, u64) = IDLE;
     }
 }
@@ -86,7 +86,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
-        // It moves the focus into the evidence.
+        // `WatchFound` moves the focus to the evidence card, so the lazy chunk with the cards must be loaded first.
         Vec::from_iter((*self == Command::WatchFound).then_some(Need::Part(Part::Cards)))
     }
 

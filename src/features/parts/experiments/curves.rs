@@ -1,4 +1,4 @@
-//! The diagram of an experiment.
+//! Draws the results of an experiment as a line chart.
 
 use language::translated_with;
 use trials::{Chance, Point, Survey, Unit};
@@ -10,10 +10,10 @@ use crate::ui::use_width;
 
 /// The largest coordinate. Coordinates are relative, because a diagram has no size of its own.
 const SCALE: u64 = 10_000;
-/// The times at the ends of the axis for times without a leader. It is logarithmic, because they differ so much.
+/// The range of the axis that shows how long the cluster had no leader. The axis is logarithmic, because these times vary so widely.
 const TIME_RANGE_US: [u64; 2] = [50_000, 20_000_000];
 
-/// A diagram.
+/// The data for a line chart, in coordinates from 0 to `SCALE`.
 #[derive(PartialEq, Debug)]
 pub(super) struct Diagram {
     lines: Vec<Polyline>,
@@ -21,13 +21,13 @@ pub(super) struct Diagram {
     x_ticks: Vec<(u64, String)>,
     /// The ticks of the vertical axis: positions and labels.
     y_ticks: Vec<(u64, String)>,
-    /// What the axes show.
+    /// The titles of the horizontal and the vertical axis.
     axis_labels: [String; 2],
-    /// What a click on a point does.
+    /// The text that tells the visitor what clicking a point does.
     hint: &'static str,
 }
 
-/// A curve.
+/// One named curve of the chart.
 #[derive(PartialEq, Debug)]
 struct Polyline {
     name: String,
@@ -35,7 +35,7 @@ struct Polyline {
     dots: Vec<Dot>,
 }
 
-/// A point that shows its value and opens one of its runs.
+/// A point on a curve. Selecting the point shows `label`, and clicking it runs `on_click`.
 #[derive(PartialEq, Debug)]
 struct Dot {
     at: (u64, u64),
@@ -51,7 +51,7 @@ impl Diagram {
         }
     }
 
-    /// How likely an outcome was at earlier moments.
+    /// A chart of how likely an outcome was at earlier moments of the run.
     pub(super) fn of_chances(decision: &PastChances) -> Diagram {
         let known = decision.chances.known();
         let at = |chance: &Chance| chance.moment.at.as_micros();
@@ -80,7 +80,7 @@ impl Diagram {
 
 const OPEN_HINT: &str = translatable("Select a point to read its value. Click it to open one of its runs.");
 
-/// For each time, the share of runs that took no longer (Figure 16).
+/// A chart of cumulative distributions, as in Figure 16: for each time, the share of runs that took at most that long.
 fn distributions(survey: &Survey) -> Diagram {
     const MARKED_QUANTILES: [(u64, &str); 2] = [
         (500, translatable("{curve}: half of the runs within {time}")),
@@ -122,13 +122,13 @@ fn distributions(survey: &Survey) -> Diagram {
     }
 }
 
-/// The average at each point.
+/// A chart of the average result for each value of the parameter that the experiment varies.
 fn averages(survey: &Survey, varies: &str) -> Diagram {
     let question = survey.question();
     let points = || survey.curves().iter().flat_map(|curve| &curve.points);
     let max = match question.unit() {
         Unit::Share => 1_000,
-        // A round number of 20 ms.
+        // Round the largest average up to a multiple of 20 ms.
         Unit::Time => points().filter_map(Point::average).max().unwrap_or(0).div_ceil(20_000).max(1) * 20_000,
     };
     let steps = survey.curves().first().map_or(1, |curve| curve.points.len() as u64 - 1).max(1);
@@ -156,7 +156,7 @@ fn averages(survey: &Survey, varies: &str) -> Diagram {
     }
 }
 
-/// The command that opens the run at this quantile of a point's values.
+/// The command that opens the run whose value is at the quantile `permille` (in thousandths) among the runs of a point.
 fn open(curve: usize, point: usize, of: &Point, permille: u64) -> Command {
     experiments::Command::OpenTrial(curve, point, of.run_at(permille).unwrap_or(1)).into()
 }
@@ -167,10 +167,10 @@ fn time_to_x(us: u64) -> u64 {
     (logarithm(us.max(TIME_RANGE_US[0])) - first) * SCALE / (last - first)
 }
 
-/// The binary logarithm in 1024ths, without the browser's functions for floats.
+/// The base-2 logarithm of `value`, multiplied by 1024. It uses only integers, to avoid the browser's floating-point functions.
 fn logarithm(value: u64) -> u64 {
     let whole = u64::from(value.ilog2());
-    // From 1 to 2, in units of 2⁻³¹.
+    // The mantissa of `value`: a fixed-point number between 1 and 2, in units of 2⁻³¹.
     let mut rest = (value << 31) >> whole;
     let mut parts = 0;
     for _ in 0..10 {
@@ -191,10 +191,10 @@ const HEIGHT: u64 = 210;
 const LEFT: u64 = 52;
 const RIGHT: u64 = 24;
 const TOP: u64 = 22;
-/// The space for the labels below the horizontal axis. The rows of the legend follow.
+/// The height reserved for the labels below the horizontal axis. The rows of the legend come below these labels.
 const BELOW: u64 = 40;
 const ROW: u64 = 18;
-/// The space for a curve's line, before its name.
+/// The width reserved in a legend entry for the line sample, which comes before the curve's name.
 const KEY: u64 = 33;
 
 #[derive(PartialEq, Properties)]
@@ -203,7 +203,7 @@ pub(super) struct CurvesProps {
     pub(super) on: Callback<Command>,
 }
 
-/// The point whose value is shown.
+/// The index of the point whose value is shown below the chart.
 type ChosenPoint = UseStateHandle<Option<usize>>;
 
 /// The diagram. Arrow keys move from point to point, and Enter opens a run.
@@ -264,7 +264,7 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
         let onpointerenter = move |_: PointerEvent| choose.set(index);
         html! {
             <g {class} {onpointerenter} onclick={click(&dot.on_click, on)}>
-                // Larger than what is visible, for fingers.
+                // The touch target, which is larger than the visible dot.
                 <circle class="reach" cx={x.clone()} cy={y.clone()} r="12" />
                 <circle cx={x} cy={y} r="4" />
             </g>
@@ -295,12 +295,12 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
     }
 }
 
-/// The width of a label in a wide font, with a gap to the next one.
+/// The width to reserve for a label, assuming a wide font and including the gap to the next label.
 fn room_for(label: &str) -> u64 {
     7 * language::width(label) as u64 + 8
 }
 
-/// The name of a curve, with a piece of its line.
+/// Draws a legend entry: a short sample of a curve's line, followed by the curve's name.
 fn legend_entry(name: &str, x: u64, y: u64) -> Html {
     html! {
         <>

@@ -1,4 +1,4 @@
-//! When something was decided: how likely the current state was at earlier moments.
+//! Finds the event that decided an outcome, such as who leads, by estimating how likely that outcome was at earlier moments.
 
 use raft::Server;
 use sim::BranchId;
@@ -9,18 +9,18 @@ use crate::features::prelude::*;
 
 /// How likely an outcome was at earlier moments.
 pub struct PastChances {
-    /// The outcome in words.
+    /// A description of the outcome for the visitor, such as "S1 leads".
     pub outcome: String,
     /// The probability of the outcome at each sampled moment.
     pub chances: Chances,
     pub(super) condition: String,
-    /// The scenario that repeats the run up to the outcome.
+    /// The text of a scenario that replays the run up to the outcome.
     pub(super) scenario: String,
-    /// The run, and its branch.
+    /// The number of the run and the branch that these probabilities belong to.
     run_and_branch: (u64, BranchId),
 }
 
-/// What can be traced back from here, in words and as a condition.
+/// The outcomes that hold at the current moment and can be analyzed. Each is a pair of a description and a scenario condition.
 pub(crate) fn outcomes(player: &Player) -> Vec<(String, String)> {
     let world = player.world();
     let mut found = vec![match world.leader() {
@@ -41,7 +41,7 @@ pub(crate) fn outcomes(player: &Player) -> Vec<(String, String)> {
 }
 
 impl State {
-    /// Starts to trace back what holds now, if the beginning of the run is still in memory.
+    /// Starts looking for the event that decided the chosen outcome. This only works if the beginning of the run is still in memory.
     pub(super) fn decide(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(scenario) = run_up_to_here(player) else {
             return;
@@ -58,13 +58,13 @@ impl State {
         self.begin_task(Job::Decide, screen);
     }
 
-    /// What was traced back, if it was on this branch.
+    /// The analysis of an outcome, if it was made for the current run and branch.
     pub(super) fn decision_here(&self, player: &Player) -> Option<&PastChances> {
         let here = (player.runs(), player.run.branch().id());
         self.decision.as_ref().filter(|decision| decision.run_and_branch == here)
     }
 
-    /// The chances at earlier moments of this branch, if they were asked for.
+    /// The probability of the chosen outcome at earlier moments of this branch. Empty if no outcome on this branch has been analyzed.
     pub fn chances(&self, player: &Player) -> &[Chance] {
         self.decision_here(player).map_or(&[], |decision| decision.chances.known())
     }
@@ -77,7 +77,7 @@ impl State {
     pub(super) fn go_to_decision(&mut self, player: &mut Player, screen: &mut Screen) {
         if let Some(moment) = self.decisive_moment(player) {
             screen.enter_tab(Tab::Why);
-            // It is often a heartbeat, which restarts a timer.
+            // The deciding event is often a heartbeat that restarts an election timer, so include routine events in the list.
             screen.filter.routine = true;
             screen.filter.lists_events = true;
             player.go_to_moment(moment);
@@ -85,7 +85,8 @@ impl State {
     }
 }
 
-/// The scenario that repeats this run, or a notice if its beginning is no longer in memory.
+/// The text of a scenario that replays this run. If the beginning of the run is no longer in memory, notifies the
+/// visitor and returns `None`.
 pub(super) fn run_up_to_here(player: &mut Player) -> Option<String> {
     let scenario = player.actions_as_scenario();
     if scenario.is_none() {

@@ -1,8 +1,9 @@
-//! Long work, such as an experiment, done piece by piece.
+//! Runs long computations, such as experiments, in small pieces.
 //!
-//! Requests and answers are text, so any instance of the program can answer one. `app::worker` sends it to a web worker
-//! (`www/element/program/background-worker.js`), or does the work on the page where there can't be a worker. A worker knows only English, so for
-//! another language the page repeats the one run that was found, and describes it itself.
+//! Requests and answers are plain text, so any instance of the WebAssembly module can answer a request. `app::worker` sends each request to
+//! a web worker (`www/element/program/background-worker.js`), or does the work on the page if a worker isn't available.
+//!
+//! The worker only produces English text. For other languages, the page replays the one run that the worker found and describes it again.
 
 use std::cell::Cell;
 
@@ -13,7 +14,7 @@ use scenario::{Condition, Scenario};
 use swarm::{Hunt, Plan, TrialFailure};
 use trials::{Chance, Past, Question, Survey};
 
-/// Works on a request until `is_late` returns true, but for at least one run. Returns the answer as text.
+/// Works on a request until `is_late` returns true, but always completes at least one run. Returns the answer as text.
 pub fn work(request: &str, is_late: impl Fn() -> bool) -> String {
     answer(request, is_late).unwrap_or_default()
 }
@@ -21,7 +22,7 @@ pub fn work(request: &str, is_late: impl Fn() -> bool) -> String {
 fn answer(request: &str, is_late: impl Fn() -> bool) -> Option<String> {
     let (first, rest) = first_line(request);
     match first.split(' ').collect::<Vec<_>>()[..] {
-        // The trials of an experiment with this cluster, beginning with one of them.
+        // Run the trials of an experiment on the cluster described in `rest`, starting with trial number `from`.
         ["measure", name, trials, from] => {
             let cluster = Scenario::parse(rest).ok()?;
             let survey = Survey::starting_from(Question::named(name)?, cluster, trials.parse().ok()?);
@@ -34,40 +35,46 @@ fn answer(request: &str, is_late: impl Fn() -> bool) -> Option<String> {
             }
             Some(values)
         }
-        // How likely the outcome of a run was after this many events.
+        // Estimate how likely the outcome of a run was after the first `events` events.
         ["decide", events] => {
             let (outcome, scenario) = rest.split_once('\n')?;
             let past = Past::new(Scenario::parse(scenario).ok()?, Condition::parse(outcome).ok()?);
             let Chance { moment, permille } = past.chance(events.parse().ok()?);
             Some(format!("{} {} {permille}", moment.events, moment.at.as_micros()))
         }
-        // Everything that can happen from the end of a run, with so many timeouts, requests and crashes.
+        // Search all states that are reachable from the end of a run, with at most this many timeouts, requests and crashes.
         ["explore", timeouts, requests, crashes] => {
             let limits = [timeouts.parse().ok()?, requests.parse().ok()?, crashes.parse().ok()?];
             Some(continue_exploring(request, rest, limits, is_late))
         }
-        // Random runs with a flaw or none, beginning with this seed, until a guarantee breaks.
+        // Try random runs, with the named flaw if there is one, starting with the seed `from`, until a guarantee breaks.
         ["search", name, from] => Some(search(Flaw::named(name), from.parse().ok()?, is_late)),
         _ => None,
     }
 }
 
-/// The first line, and the others.
+/// Splits a text into its first line and the rest.
 pub(super) fn first_line(text: &str) -> (&str, &str) {
     text.split_once('\n').unwrap_or((text, ""))
 }
 
 thread_local! {
-    /// The exhaustive search in progress, with its request. The next piece of work continues it.
+    /// The unfinished exhaustive search and the request that started it. Repeating that request continues the search.
     static CURRENT_SEARCH: Cell<Option<(String, explore::Search)>> = const { Cell::new(None) };
 }
 
-/// An exhaustive search stops at this many states, so that it fits into the memory of a browser.
+/// An exhaustive search stops after this many states, so that it fits into a browser's memory.
 const MAX_STATES: usize = 1_000_000;
 
-/// Continues a search, or begins it: *more 120000 17 2 3* with the numbers of the servers that can be elected, *whole* or
-/// *large* with the same, *broken 812 9 1* with a counterexample in the next lines (its property, its moves
-/// and its story), or *not* with the reason.
+/// Starts or continues an exhaustive search, and returns its progress as text.
+///
+/// The first line looks like `more 120000 17 2 3`: a status, the number of states, the depth, and the numbers of the servers that can be
+/// elected. The status is `more` if the search is unfinished, `whole` if it is complete, and `large` if it has reached `MAX_STATES`.
+///
+/// The status `broken` means that there is a counterexample. The following lines give the violated property, the moves,
+/// and a description of each step.
+///
+/// If the search can't start, the answer is `not` followed by the reason.
 fn continue_exploring(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -> bool) -> String {
     let known = CURRENT_SEARCH.take().filter(|(known, _)| known == request);
     let mut search = match known.map_or_else(|| start_exploring(scenario, limits), |(_, search)| Ok(search)) {
@@ -111,9 +118,9 @@ fn start_exploring(
 /// The progress of an exhaustive search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Explored {
-    /// The number of states so far.
+    /// The number of states visited so far.
     pub states: u64,
-    /// All states up to this many steps away are among them.
+    /// The search has visited every state that is at most this many steps from the start.
     pub depth: u64,
     /// The servers that can be elected.
     pub elected: ServerSet,
@@ -128,11 +135,11 @@ pub struct Explored {
 pub enum ExploreEnd {
     /// Every state was visited, and every property holds.
     Safe,
-    /// There are more states than fit into memory, or it would take too long.
+    /// The search stopped early, because the states don't fit into memory or visiting them would take too long.
     TooMany,
-    /// A property can be broken: its name, and a shortest counterexample.
+    /// A property can be violated. The fields are the name of the property and the steps of a shortest counterexample.
     Broken(String, Vec<String>),
-    /// The search can't begin here.
+    /// The search can't start from this state, for the given reason.
     Impossible(String),
 }
 
@@ -158,7 +165,7 @@ impl Explored {
         Some(Explored { states, depth, elected, end, moves })
     }
 
-    /// Makes the sentences of the result again, in the reader's language.
+    /// Regenerates the result's text in the visitor's language, because the worker only produces English.
     pub(super) fn translate(&mut self, scenario: &str, limits: [u8; 3]) {
         if language::tag() == "en" {
             return;
@@ -176,14 +183,16 @@ impl Explored {
     }
 }
 
-/// The budget of events for shrinking a run, which takes one or two seconds.
+/// The maximum number of events to replay while shrinking a failing run. Replaying this many takes one or two seconds.
 const MAX_REPLAYED_EVENTS: u64 = 1_000_000;
 
-/// Searches random runs for a violation.
+/// Searches random runs for a violation, and returns the result as text.
 ///
-/// Returns *nothing 20 9000 4* with the numbers of runs, of events and of runs that were only partly checked. Or it returns
-/// *found 3 14* with the number of runs, the number of actions in the last one, and in the following lines a scenario with those
-/// that are needed.
+/// If there is no violation, the answer looks like `nothing 20 9000 4`: the number of runs, the number of events, and the number of runs
+/// that were only partly checked.
+///
+/// Otherwise the first line looks like `found 3 14`: the number of runs, and the number of actions in the failing run. The following lines
+/// are a scenario with only the actions that are needed to cause the violation.
 fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
     let mut events = 0;
     let mut partly_checked = 0;
@@ -209,12 +218,13 @@ fn plan(flaw: Option<Flaw>, seed: u64) -> Plan {
     flaw.map_or_else(|| Plan::new(seed), |flaw| Hunt { flaw }.plan_until_harm(seed))
 }
 
-/// How the run with this seed fails. None in English, where the title of its scenario says that.
+/// Replays the run with this seed to get its failure, so that the page can describe the failure in the visitor's language. Returns `None`
+/// for English, because the scenario's title already describes the failure in English.
 pub(super) fn failure_to_translate(flaw: Option<Flaw>, seed: u64) -> Option<TrialFailure> {
     if language::tag() == "en" { None } else { plan(flaw, seed).run().failure }
 }
 
-/// The numbers in an answer.
+/// Parses the whitespace-separated numbers at the start of a worker's answer.
 pub(crate) fn values(answer: &str) -> impl Iterator<Item = u64> {
     answer.split_whitespace().map_while(|value| value.parse().ok())
 }

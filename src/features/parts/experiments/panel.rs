@@ -1,4 +1,4 @@
-//! The Experiments panel: curves of many runs, and the search for a violation.
+//! Draws the Experiments panel: the charts of measurements over many runs, and the searches for violations.
 
 use raft::Flaw;
 use scenario::{Statement, flaw_does};
@@ -15,7 +15,6 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
 use crate::ui::aloud;
 
-/// The Experiments panel.
 pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::*;
     let state = cx.state;
@@ -47,11 +46,11 @@ pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) ->
     }
 }
 
-/// The time between two announcements.
+/// The time between two progress announcements for screen readers.
 const ANNOUNCEMENT_INTERVAL_MS: u64 = 15_000;
 
-/// What a screen reader reads: the start of a task, its progress now and then, and its end. The visible numbers change
-/// several times a second. The text is announced again when the second value changes.
+/// The text for screen readers, and a key. The text is only announced when the key changes: when a task starts, at regular intervals, and
+/// when the task ends. The visible numbers change several times a second, which is too often to announce.
 fn announcement(cx: &FeatureContext<State>) -> (String, (Option<Job>, u64)) {
     let state = cx.state;
     let (prefix, result) = match state.latest {
@@ -65,7 +64,7 @@ fn announcement(cx: &FeatureContext<State>) -> (String, (Option<Job>, u64)) {
     (format!("{prefix}{result}"), (state.task, state.spent_ms / ANNOUNCEMENT_INTERVAL_MS))
 }
 
-/// How far a measurement got, and how long it will probably take; or how many runs there were.
+/// Describes the progress of a measurement and the estimated time left. Once the measurement has stopped, gives the number of runs.
 fn progress(state: &State) -> String {
     let Some(survey) = &state.survey else { return String::new() };
     let (done, all) = (survey.done(), survey.count());
@@ -168,10 +167,10 @@ fn search_summary(cx: &FeatureContext<State>) -> String {
     }
 }
 
-/// The maximum number of listed actions. Few runs need more.
+/// The maximum number of actions to list for a failing run. Few failing runs have more.
 const MAX_LISTED_ACTIONS: usize = 12;
 
-/// The actions in the run that was found.
+/// The lines that list the actions of the failing run that the search found.
 fn action_lines(found: &FoundRun) -> Vec<String> {
     let line = |statement: &Statement| statement.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
     let mut action_lines: Vec<String> = found.actions().take(MAX_LISTED_ACTIONS).map(line).collect();
@@ -180,7 +179,7 @@ fn action_lines(found: &FoundRun) -> Vec<String> {
     action_lines
 }
 
-/// The results as numbers.
+/// Draws the results as a table. The first row holds the column headings.
 fn table(rows: &[Vec<String>]) -> Html {
     let Some((head, rows)) = rows.split_first() else {
         return Html::default();

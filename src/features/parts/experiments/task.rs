@@ -1,4 +1,4 @@
-//! The work of the Experiments panel: measuring in many runs, and the search for a violation.
+//! Starts and stops the background tasks of the Experiments panel, and records the worker's answers.
 
 use player::{Place, Spotlight};
 use raft::{Flaw, Flaws};
@@ -17,10 +17,10 @@ use crate::platform::picture::save_picture;
 
 /// Where an exhaustive search began.
 pub(super) struct ExplorationStart {
-    /// The run, its branch, and the flaws.
+    /// The run number, the branch and the enabled flaws. The result of the search is only shown while all three are unchanged.
     key: (u64, BranchId, Flaws),
     moment: Moment,
-    /// The scenario that repeats the run up to there.
+    /// The text of a scenario that replays the run up to `moment`.
     scenario: String,
     limits: Limits,
 }
@@ -28,44 +28,44 @@ pub(super) struct ExplorationStart {
 /// The maximum numbers of timeouts, requests and crashes in an exhaustive search.
 pub(super) type Limits = [u8; 3];
 
-/// Unless the visitor chooses the limits, they grow as long as there is time. How long each of them takes depends on the
-/// cluster: on the number of servers, and on the messages in flight.
+/// If the visitor hasn't chosen limits, the exhaustive search tries these in order until it runs out of time. How long each search takes
+/// depends on the number of servers and on the messages in flight.
 const DEFAULT_LIMITS: [Limits; 4] = [[1, 0, 0], [1, 1, 0], [1, 1, 1], [2, 1, 1]];
 
-/// An exhaustive search stops after this time, even if states are left.
+/// An exhaustive search stops after this time, even if there are unvisited states.
 const MAX_EXPLORE_MS: u64 = 8_000;
 
-/// The search for a violation.
+/// The progress of the search for a violation in random runs.
 #[derive(Default)]
 pub struct SearchState {
     /// The number of runs so far.
     pub runs: u64,
-    /// The number of their events.
+    /// The total number of events in the runs so far.
     pub events: u64,
     /// The number of runs in which some check was skipped.
     pub partly_checked: u64,
-    /// The run that breaks a guarantee.
+    /// The run that breaks a guarantee, once the search has found one.
     pub found: Option<FoundRun>,
 }
 
 /// A run that breaks a guarantee.
 pub struct FoundRun {
-    /// The scenario, shortened to what is needed.
+    /// The scenario, shrunk to the actions that are needed to break the guarantee.
     pub scenario: Scenario,
-    /// The number of actions before it was shortened.
+    /// The number of actions that the run had before it was shrunk.
     pub actions: u64,
-    /// How it fails, if the reader needs that in another language than the scenario's title has.
+    /// The failure, for describing it in the visitor's language. `None` for English, because the scenario's title describes it in English.
     pub failure: Option<TrialFailure>,
 }
 
 impl FoundRun {
-    /// The actions that are needed.
+    /// The actions that remain in the shrunk scenario.
     pub fn actions(&self) -> impl Iterator<Item = &Statement> {
         let statements = self.scenario.lines.iter().map(|line| &line.statement);
         statements.filter(|statement| matches!(statement, Statement::Do(_)))
     }
 
-    /// When the guarantee breaks: the number of events, and the last line.
+    /// Where the guarantee breaks: the number of events up to that point, and the number of the scenario's last line.
     fn end(&self) -> Option<(u64, u32)> {
         let events = self.scenario.lines.iter().rev().find_map(|line| match line.statement {
             Statement::At { event, .. } => event,
@@ -128,7 +128,7 @@ impl State {
             self.request(screen);
         }
         if self.task.is_some() {
-            // This happens several times a second.
+            // Answers arrive several times a second, so redraw only the panel.
             screen.redraw = Redraw::Panel;
         }
     }
@@ -155,13 +155,13 @@ impl State {
         }
     }
 
-    /// The limits that the visitor has chosen, or those of the latest answer.
+    /// The limits that the visitor has chosen. If there are none, the limits of the latest result, or else the first default limits.
     pub(super) fn limits(&self) -> Limits {
         let answered = || self.explored.as_ref().map(|(_, limits)| *limits);
         self.limits.or_else(answered).unwrap_or(DEFAULT_LIMITS[0])
     }
 
-    /// What the exhaustive search has found on this branch, and where it began.
+    /// The result of the exhaustive search and the moment it started from. `None` if the run, the branch or the flaws have changed since.
     pub(super) fn explored(&self, player: &Player) -> Option<(&Explored, Moment)> {
         let exploration_start = self
             .exploration_start
@@ -182,7 +182,7 @@ impl State {
         }
     }
 
-    /// Requests the next piece of work, or stops the worker.
+    /// Asks the worker for the next piece of work, or stops the worker if nothing is left to do.
     fn request(&mut self, screen: &mut Screen) {
         let Some(job) = self.job() else {
             return screen.effects.push(SideEffect::StopWorker);
@@ -191,13 +191,13 @@ impl State {
         screen.effects.push(SideEffect::Request(self.requests, job));
     }
 
-    /// A run of the experiment: on this curve, at this point, with this seed.
+    /// The scenario for one run of the experiment, given the indexes of its curve and its point, and its seed.
     pub(super) fn trial(&self, curve: usize, point: usize, seed: u64) -> Option<Scenario> {
         let survey = self.survey.as_ref()?;
         Some(survey.trial_of(survey.curves().get(curve)?.points.get(point)?, seed).scenario())
     }
 
-    /// Opens the run that breaks a guarantee, and the evidence.
+    /// Opens the failing run that the search found, and shows the evidence for its violation.
     pub(super) fn watch_found(&self, player: &mut Player, screen: &mut Screen) {
         let Some(found) = &self.search.found else {
             return;
@@ -210,7 +210,7 @@ impl State {
         }
     }
 
-    /// Records an answer, and returns what is left to do.
+    /// Records the worker's answer. Returns the task to continue, or `None` if the task is finished.
     fn record_answer(&mut self, answer: &str) -> Option<Job> {
         match self.task.filter(|_| !answer.is_empty())? {
             Job::Measure => {
@@ -237,7 +237,7 @@ impl State {
                     return Some(Job::Search);
                 }
                 let scenario = Scenario::parse(scenario).ok();
-                // The seeds count from 1.
+                // Seeds start at 1, so the number of runs is also the seed of the failing run.
                 let failure = job::failure_to_translate(self.flaw, self.search.runs);
                 self.search.found = scenario.map(|scenario| FoundRun { scenario, actions: number, failure });
                 None
@@ -245,7 +245,7 @@ impl State {
         }
     }
 
-    /// Records the progress of the exhaustive search. True if there is more to do.
+    /// Records the progress of the exhaustive search. Returns true if the search should continue.
     fn record_exploration(&mut self, mut explored: Explored) -> bool {
         let Some(exploration_start) = &mut self.exploration_start else { return false };
         let limits = exploration_start.limits;
@@ -260,7 +260,7 @@ impl State {
             }
             _ => false,
         };
-        // The answer for smaller limits is better than none for these.
+        // Don't replace a complete result for smaller limits with an incomplete result for larger limits.
         let is_open = matches!(explored.end, None | Some(ExploreEnd::TooMany));
         let has_answer = matches!(self.explored, Some((Explored { end: Some(_), .. }, _)));
         if !is_open || !has_answer {
@@ -303,7 +303,7 @@ fn exploration_key(player: &Player) -> (u64, BranchId, Flaws) {
     (player.runs(), player.run.branch().id(), player.world().setup().flaws())
 }
 
-/// Opens a run of the experiment at its last action.
+/// Opens a run of the experiment, and goes to the run's last action.
 pub(super) fn open_trial(trial: Option<Scenario>, player: &mut Player, screen: &mut Screen) {
     let Some(trial) = trial else { return };
     let last = trial.lines.iter().rfind(|line| matches!(line.statement, Statement::Do(_)));

@@ -1,4 +1,4 @@
-//! The buttons of a server's card. All else that can be done to it is in *Details*.
+//! The buttons on a server's card. All other actions on the server are in *Details*.
 
 use sim::{ServerAction, Status};
 
@@ -17,7 +17,7 @@ struct Action {
     command: Command,
     icon: &'static str,
     label: String,
-    /// Whether a phone goes without it.
+    /// Whether this button is left out on a phone.
     is_spare: bool,
 }
 
@@ -25,7 +25,7 @@ fn action(command: impl Into<Command>, icon: &'static str, label: String) -> Act
     Action { command: command.into(), icon, label, is_spare: false }
 }
 
-/// The actions that aren't locked. A task has those of its solution.
+/// Draws a button for each action that isn't locked. During a lesson's task, draws the actions that the task's solution uses instead.
 pub(super) fn buttons(
     cx: &FeatureContext<State>,
     host: &Host,
@@ -77,7 +77,7 @@ fn on_network(server: ServerId, cx: &ViewContext) -> Option<Action> {
     } else if !cx.player.run.cut_offs().contains(server) {
         Some(action(CutOff(server), icon::PARTITION, tr!("Cut off")))
     } else if cx.is_locked(Reconnect(server)) {
-        // The host page allows only all links of a server at once.
+        // The host page has locked `Reconnect`, so offer the command that heals all of the server's links at once.
         Some(action(server::Command::Reconnect, icon::HEAL, tr!("Heal links")))
     } else {
         Some(action(Reconnect(server), icon::HEAL, tr!("Reconnect")))

@@ -1,4 +1,4 @@
-//! The links of a server, and the sides of its card.
+//! The commands of a server's card, which change the server's links or show another side of the card.
 
 use scenario::Instruction;
 use sim::{Action, LinkAction, Links};
@@ -10,9 +10,9 @@ commands! {
     "server", "Selected server" {
         /// Cut all links of this server.
         CutOff(ServerId) = button("cut-off", "Cut off", "Cut off");
-        /// Undo that, and nothing else.
+        /// Undo `CutOff` for this server. Links that were cut for other reasons stay cut.
         Reconnect(ServerId) = one_of(&["reconnect"]);
-        /// Move this server to this side of a split.
+        /// Move this server to the side of a network partition that contains these servers.
         Join(ServerId, ServerSet) = one_of(&["part"]);
         /// Cut or heal the link from one server to another.
         Switch(ServerId, ServerId) = one_of(&["cut"]);
@@ -48,7 +48,8 @@ impl CommandHandler<State> for Command {
         )
     }
 
-    /// The session has the actions as statements, and must open again under the same locks.
+    /// A saved session stores these actions as scenario statements, and must load again under the same locks. So the command is only
+    /// allowed if those statements are allowed.
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         self.actions(cx.player)
             .iter()

@@ -1,4 +1,5 @@
-//! The card of a decision: the message, what was compared, the verdict, what has changed, and the rule.
+//! The card for a server's decision: the message that it received, the values that it compared, the result, the variables that changed, and
+//! the rule that it followed.
 
 use std::cmp::Reverse;
 
@@ -41,7 +42,8 @@ pub(super) fn body(decision: &Decision, player: &Player) -> Html {
         Verdict::No => Some("refuses"),
         Verdict::NotYet | Verdict::Acts => None,
     };
-    // A leader's own name says nothing that its role doesn't.
+    // Hide a change of `Variable::Leader` if the role changed too, because a new leader's own name only repeats its role. Also hide
+    // that change if the decision has three or more changes.
     let has_new_role = decision.changes.iter().any(|change| change.variable == Variable::Role);
     let is_news =
         |change: &&Change| change.variable != Variable::Leader || !has_new_role && decision.changes.len() < 3;
@@ -108,7 +110,7 @@ fn pair(Pair { theirs, sign, own }: Pair) -> Html {
     html! { <div class="two-sides">{ side(theirs) }<b>{ sign }</b>{ side(own) }</div> }
 }
 
-/// Each voter with its answer or its matchIndex. Those that count come first, and a line marks the majority.
+/// Draws each voter with its vote or its `matchIndex`. The voters that count toward the majority come first, and a line marks the majority.
 fn voters_row(
     mut voters: Vec<(ServerId, String)>,
     comparison: &Comparison,
@@ -134,14 +136,15 @@ fn voters_row(
     }
 }
 
-/// The rule with its place in the paper or the thesis, or else the one that a flaw has switched off.
+/// Draws the rule that the server followed, with its source in the paper or the thesis. If a flaw affected the decision, draws the rule
+/// that the flaw switched off instead.
 fn rule(decision: &Decision) -> Html {
     if let Some(flaw) = decision.flaw() {
         let link = source(Some(Source { section: flaw.section(), rule: flaw.rule().name() }));
         return html! { <p class="by-rule off">{ link }{ " " }<span>{ tr!("This rule is off: {}.", translated(rule_broken_by(flaw))) }</span></p> };
     }
     let ruling = decision.main();
-    // What it compares after a confirmation is the rule for commits.
+    // When a leader counts the copies of an entry after an acknowledgement, it is applying the commit rule.
     let counts_copies =
         ruling.checks.iter().any(|check| matches!(check.comparison, Comparison::Copies { .. }));
     let rule = if counts_copies { Some(raft::Rule::Leaders4) } else { decision.rule_of(ruling) };

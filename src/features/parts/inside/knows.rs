@@ -1,4 +1,4 @@
-//! The card with a server's variables of Figure 2.
+//! The card that shows a server's state variables from Figure 2.
 
 use player::variables::{Value, Variable};
 use raft::Role;
@@ -12,7 +12,7 @@ use crate::features::shared::pane::answer_first;
 use crate::features::{look, time};
 use crate::ui::with_spoken_forms;
 
-/// One row has room for the switches of a cluster of this size.
+/// The largest cluster whose link switches fit into one row.
 const MAX_IN_A_ROW: usize = 5;
 
 pub(super) fn card(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
@@ -37,7 +37,8 @@ pub(super) fn card(cx: &FeatureContext<State>, host: &Host, on: &Callback<Comman
     card.draw()
 }
 
-/// After an action that has left the card open, the way to see its effect. It stays, and so does the focus.
+/// Draws a Play button once the visitor has acted with the card open, so that they can see the effect. During playback the button becomes
+/// Pause instead of disappearing, so it keeps the focus.
 fn play(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
     let has_acted = cx.player.last_action() > cx.state.opened;
     let command = if cx.player.is_playing() { time::Command::Pause } else { time::Command::Play };
@@ -75,7 +76,8 @@ fn variables(host: &Host, player: &Player) -> Html {
     }
 }
 
-/// A variable, unless the reader hasn't met it yet, or a learner's server doesn't report it.
+/// Draws a variable's row. Returns `None` if the lesson hasn't introduced the variable yet, or if the server runs the visitor's own code
+/// and doesn't report the variable.
 fn row(word: String, variable: Variable, host: &Host, player: &Player) -> Option<Html> {
     let is_shown = match variable {
         Variable::Leader | Variable::LastApplied if player.has_guests() => false,
@@ -87,7 +89,7 @@ fn row(word: String, variable: Variable, host: &Host, player: &Player) -> Option
         Variable::CommitIndex => Value::Number(player::Commits::of(&player.run).known_at(host).0),
         _ => variable.of(host)?,
     };
-    // A flaw can keep a value off the disk for good.
+    // Only say "saving" if a disk write is in progress, because a flaw can prevent a value from ever being saved.
     let state = if host.disk().writing() > 0 { translated("saving") } else { translated("not saved") };
     let note = if variable.is_unsaved(host) {
         html! { <small class="unsaved">{ state }</small> }
@@ -99,7 +101,7 @@ fn row(word: String, variable: Variable, host: &Host, player: &Player) -> Option
     is_shown.then(|| html! { <div><dt>{ word }{ " " }{ note }</dt><dd>{ with_spoken_forms(&value.words()) }</dd></div> })
 }
 
-/// A candidate knows no leader, so its votes have that row.
+/// Draws the votes that a candidate has received. They replace the "leader" row, because a candidate doesn't know of any leader.
 fn votes(host: &Host, player: &Player) -> Option<Html> {
     let Role::Candidate(candidate) = host.server().filter(|_| !player.has_guests())?.role() else {
         return None;

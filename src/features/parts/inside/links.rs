@@ -1,4 +1,4 @@
-//! A switch for each link of a server, in each direction, and the sides of a split that it can join.
+//! The network controls on a server's card: a switch for each direction of each link, and buttons to join another side of a partition.
 
 use player::servers::{all_servers, sides};
 
@@ -6,12 +6,13 @@ use super::command::Command::{Join, Switch, Turn};
 use super::{Side, State};
 use crate::features::prelude::*;
 
-/// Whether the card tells of the network. A cut can be the answer to a question, and a task has its own buttons.
+/// Whether the card shows its network controls. They are hidden during a lesson's question, because a cut link could give away the answer.
+/// They are also hidden during a task, which has its own buttons.
 pub(super) fn are_shown(cx: &ViewContext) -> bool {
     cx.player.world().hosts().len() > 1 && !cx.player.waits_for_answer() && cx.controls_of_task().is_none()
 }
 
-/// The part of the card about the network, unless all of it is locked.
+/// Draws the network section of the card. Returns `None` if none of its controls are available.
 pub(super) fn section(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) -> Option<Html> {
     let join = join_button(cx, server, on);
     let switches = switches(&cx.view, server, on);
@@ -35,7 +36,7 @@ pub(super) fn section(cx: &FeatureContext<State>, server: ServerId, on: &Callbac
     })
 }
 
-/// The switches, unless they are locked.
+/// Draws the link switches. Returns `None` if they are hidden or locked.
 pub(super) fn switches(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -> Option<Html> {
     let world = cx.player.world();
     let others = all_servers(world).without(server);
@@ -67,7 +68,7 @@ fn other_sides(cx: &ViewContext, server: ServerId) -> Vec<ServerSet> {
     others
 }
 
-/// *Join …*, while the network is split.
+/// Draws the *Join …* button, if the network is partitioned and the server can join another side.
 pub(super) fn join_button(
     cx: &FeatureContext<State>,
     server: ServerId,

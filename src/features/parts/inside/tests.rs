@@ -15,7 +15,7 @@ const S2: ServerId = ServerId::new(2);
 const S3: ServerId = ServerId::new(3);
 const S4: ServerId = ServerId::new(4);
 
-/// Free play as the site opens it. With the seed 7, S3 leads.
+/// A page in free play, as the site opens it. With seed 7, S3 is the leader.
 fn free_play(query: &str) -> Page {
     let mut page = visit(query);
     page.welcome();
@@ -37,7 +37,7 @@ fn until(page: &mut Page, holds: impl Fn(&Player) -> bool) {
     panic!("it never happens");
 }
 
-/// A tap that takes the hand 1.5 s.
+/// Lets 1.5 s pass, as a slow visitor would, then runs the command and checks that no notice appears.
 fn tap(page: &mut Page, command: impl Into<AnyCommand>) {
     pass(page, 15);
     update(page, command);

@@ -1,4 +1,4 @@
-//! The requests of the clients.
+//! The Clients panel, where the visitor sends requests and sees the history of client operations.
 
 mod chart;
 mod command;
@@ -15,15 +15,15 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// The next request, and the visible part of the history.
+/// The state of the Clients panel: where the next request goes, and which part of the history is visible.
 #[derive(Default)]
 pub struct State {
     /// The receiver of the next request; `None` for the server that the client believes to be the leader.
     via: Option<ServerId>,
     /// The number of the last operation in the chart; `None` for the newest.
     until: Option<u64>,
-    /// The contradiction whose moments the visitor is visiting, with its branch. Before the moment of the
-    /// contradiction the run does not know it.
+    /// The linearizability violation that the visitor is stepping through, and the branch that it is on. It is stored here because the run
+    /// doesn't report a violation while the current moment is earlier than that violation.
     followed: Option<(BranchId, Arc<Contradiction>)>,
 }
 

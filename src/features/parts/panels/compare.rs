@@ -23,7 +23,7 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Time, LazyFeature::Compare).unless(Player::waits_for_answer),
 };
 
-/// The Compare panel. It has no state: the player has the comparison.
+/// The Compare panel. It has no state of its own, because the `Player` stores the comparison.
 #[derive(Default)]
 pub struct State;
 
@@ -45,13 +45,13 @@ fn comparison(player: &Player) -> Option<(&BranchComparison, [String; 2])> {
 fn difference(found: &Comparison, names: &[String; 2], ends: [Time; 2]) -> String {
     let shorter = usize::from(ends[1] < ends[0]);
     let (name, end) = (&names[shorter], text::seconds(ends[shorter]));
-    // An action that differs is no difference between the branches until something follows from it.
+    // If the branches differ only in an action, `found.difference` stays `None` until that action has a consequence.
     match (&found.difference, found.actions_differ) {
         (Some(_), _) => tr!("{}.", found),
         _ if found.gave_up => tr!("The first difference is too far away to find."),
         (_, true) if ends[0] == ends[1] => tr!("Only the actions differ so far."),
         (_, false) if ends[0] == ends[1] => tr!("There is no difference so far."),
-        // Later differences only exist because one of the branches continues.
+        // The branches end at different times. Compare only up to the earlier end, because after that only one branch has events.
         (_, true) => tr!("{name} ends at {end} s. Only the actions differ up to that time."),
         (_, false) => tr!("{name} ends at {end} s. There is no difference up to that time."),
     }
@@ -69,7 +69,7 @@ fn describe_host(host: Option<&Host>) -> String {
     }
 }
 
-/// The comparison: first the current branch, then the other one.
+/// Draws the comparison, with the current branch first. If no branches are being compared, explains how to create a branch.
 fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let player = cx.player;
     let Some((compare, names)) = comparison(player) else {
@@ -89,7 +89,7 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let ids: ServerSet = worlds.iter().flat_map(|world| world.hosts()).map(Host::id).collect();
     let versus = ids.iter().map(|server| (server, worlds.map(|world| describe_host(world.host(server)))));
     let differ: Vec<_> = versus.filter(|(_, sides)| sides[0] != sides[1]).collect();
-    // When each has this state, if that isn't now.
+    // If a branch is at an earlier time than the current one, its column heading says which time it shows.
     let times = worlds.map(|world| match world.now() < player.world().now() {
         true => tr!(" at {} s", text::seconds(world.now())),
         false => String::new(),
@@ -134,7 +134,7 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
 
 /// The events on a branch since the split.
 fn events_since_split<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> Html {
-    // The reader may not have come to a step of the lesson yet.
+    // Leave out the scenario's own lines, because they could reveal a lesson step that the reader hasn't reached yet.
     let events = items.filter(|item| !matches!(item.news, News::Line(..)));
     let lines = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
     let lines: Vec<_> = lines.take(MAX_LINES).collect();

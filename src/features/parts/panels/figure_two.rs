@@ -1,4 +1,5 @@
-//! The Figure 2 panel: the rules of the paper, with the values of a server. Lines light up when they fire.
+//! The Figure 2 panel: the rules from the Raft paper, next to the variables of one server. A rule's line is highlighted when the rule
+//! fires, that is, when the server applies it.
 
 mod command;
 
@@ -35,7 +36,7 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
 /// What the visitor has chosen in the Figure 2 panel.
 #[derive(Default)]
 pub struct State {
-    /// The name of the section that stays open. Without one, the section whose rule has fired last is open.
+    /// The name of the section that the visitor has pinned open. If `None`, the section of the most recently fired rule is open.
     section: Option<&'static str>,
 }
 
@@ -57,39 +58,40 @@ struct Section {
 }
 
 impl Section {
-    /// When one of its lines has fired last.
+    /// The most recent time at which any line in this section fired.
     fn fired(&self) -> Option<Fired> {
         self.lines.iter().filter_map(|line| line.fired).max()
     }
 
-    /// Whether it has the line that the visitor has gone back to.
+    /// Whether this section contains the line that the visitor chose, and that line has just fired.
     fn has_chosen_line(&self) -> bool {
         self.lines.iter().any(|line| line.is_chosen && line.fired.is_some_and(Fired::is_now))
     }
 }
 
-/// A line as it is now.
+/// One line of the figure, with what is needed to draw it at the current moment.
 #[derive(PartialEq, Debug)]
 struct LineView {
     line: &'static RuleLine,
-    /// Its number in its group, or the name of its rule.
+    /// The line's number within its section, or the name of its rule.
     label: String,
     fired: Option<Fired>,
-    /// What the server compared just now.
+    /// The values that the server compared when it applied this rule in the latest step, and the result.
     numbers: Vec<String>,
-    /// The flaws that break it.
+    /// The enabled flaws that break this line's rule.
     flaws: Vec<Flaw>,
-    /// Whether the visitor has chosen it. Then it has its quotation, and *What happened* lists only this rule.
+    /// Whether the visitor has chosen this line. A chosen line shows its quotation, and the *What happened* panel lists
+    /// only the events for its rule.
     is_chosen: bool,
 }
 
-/// When a line last fired. Later ones are greater.
+/// When a line last fired. A more recent firing compares as greater.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Fired {
     Before(Time),
-    /// A moment ago, during playback.
+    /// The line fired during playback, recently enough to still be highlighted.
     Lately(Time),
-    /// In the latest step, in this order.
+    /// The line fired in the latest step. The number is its position among the lines that fired in that step, counting from 1.
     InStep(usize),
 }
 
@@ -99,7 +101,7 @@ impl Fired {
     }
 }
 
-/// The Figure 2 panel: the sections, of which one is open, and the state of the server.
+/// Draws the panel: the sections of rules, one of which is open, and the state of the server.
 fn figure_two(
     cx: &ViewContext,
     chosen: Option<&'static str>,
@@ -121,7 +123,7 @@ fn figure_two(
     }
 }
 
-/// The name of the open section. Before any rule has fired, it is that of the followers, because every server starts as one.
+/// The name of the section to open. Before any rule has fired, the default is *Followers*, because every server starts as a follower.
 fn open_section(sections: &[Section], chosen: Option<&'static str>) -> &'static str {
     let fired = sections.iter().filter(|section| section.fired().is_some());
     let latest = || fired.max_by_key(|section| (section.has_chosen_line(), section.fired()));
@@ -130,14 +132,14 @@ fn open_section(sections: &[Section], chosen: Option<&'static str>) -> &'static 
 
 #[derive(PartialEq, Properties)]
 struct RulesProps {
-    /// The latest step. None during playback, when lines must not move.
+    /// The number of the latest step. `None` during playback, when the list must not scroll.
     step: Option<u64>,
     server: Option<ServerId>,
     rule: Option<Rule>,
     children: Html,
 }
 
-/// The list of sections. While paused, it scrolls to the lines that have just fired.
+/// The list of sections. While playback is paused, the list scrolls to the lines that have just fired.
 #[component]
 fn Rules(RulesProps { step, server, rule, children }: &RulesProps) -> Html {
     let node = use_node_ref();
@@ -151,7 +153,8 @@ fn Rules(RulesProps { step, server, rule, children }: &RulesProps) -> Html {
     html! { <div ref={node} class="rule-sections">{ children.clone() }</div> }
 }
 
-/// The selected server, or the one of the chosen line, or the one that has just decided, or the leader, or S1.
+/// The server to show. In order of preference: the selected server, the server for which the visitor chose a line, the server that has just
+/// made a decision, the leader, and S1.
 fn server(cx: &ViewContext) -> ServerId {
     let player = cx.player;
     let world = cx.player.world();
@@ -164,14 +167,14 @@ fn server(cx: &ViewContext) -> ServerId {
 /// The inputs for drawing the lines of the figure.
 struct FigureView<'a> {
     cx: &'a ViewContext<'a>,
-    /// The server whose values are shown. None while a question waits for its answer, which the run must not give away.
+    /// The server whose values are shown. `None` while a lesson's question is unanswered, because the values could give away the answer.
     server: Option<ServerId>,
     /// The rules that the server followed in the latest step, in order, with the numbers that it compared.
     now: Vec<(Rule, Vec<String>)>,
-    /// During playback, lines that fired since this time are highlighted. A single step is too short to see.
+    /// During playback, lines that have fired since this time are highlighted. Highlighting only the latest step would be too brief to see.
     since: Option<Time>,
-    /// Whether choosing a line goes to the moment when it last fired.
-    is_open: bool,
+    /// Whether the visitor may click a line to go to the moment when it last fired. False if that command is locked.
+    can_choose: bool,
     has_why: bool,
 }
 
@@ -189,12 +192,12 @@ impl<'a> FigureView<'a> {
             server,
             now: stepped.map_or_else(Vec::new, |server| latest_step(cx.player, server)),
             since: cx.player.is_playing().then(|| world.now() - glow),
-            is_open: !cx.is_locked(choose),
+            can_choose: !cx.is_locked(choose),
             has_why: cx.availability(look::Command::Open(Tab::Why)) == Availability::Enabled,
         }
     }
 
-    /// The state of the server; only its names while a question waits.
+    /// The server's variables. While a lesson's question is unanswered, they have names but no values.
     fn values(&self) -> state::Groups {
         let id = server(self.cx);
         self.cx.player.world().host(id).map_or_else(Default::default, |host| match self.server {
@@ -221,7 +224,7 @@ impl<'a> FigureView<'a> {
         }
     }
 
-    /// The sections that have a line that matters in this run.
+    /// The sections to show. A section is left out if none of its lines is relevant to this run.
     fn sections(&self) -> Vec<Section> {
         let mut sections = Vec::new();
         for part in [rules::LEFT, rules::RIGHT, rules::MORE].into_iter().flatten() {
@@ -325,7 +328,7 @@ impl<'a> FigureView<'a> {
             <li {class}>
                 <b>{ &view.label }</b>
                 <div>
-                    if let (Some(rule), Some(server), Some(fired), true) = (view.line.rule, self.server, view.fired, self.is_open) {
+                    if let (Some(rule), Some(server), Some(fired), true) = (view.line.rule, self.server, view.fired, self.can_choose) {
                         <button type="button" data-rule={rule.name()} title={tr!("{}: go to the last time it fired", translated(rule.section()))}
                             onclick={click(Command::ChooseRule(server, rule), on)}>
                             { words }
@@ -348,7 +351,7 @@ impl<'a> FigureView<'a> {
                         </p>
                     }
                     if view.is_chosen && self.has_why {
-                        // The focus moves along, because this button goes away.
+                        // This button disappears when the tab changes, so use `OpenByKey`, which also moves the focus.
                         <button type="button" class="all" onclick={click(look::Command::OpenByKey(Tab::Why), on)}>
                             { translated("List every time") }
                         </button>
@@ -359,7 +362,7 @@ impl<'a> FigureView<'a> {
     }
 }
 
-/// The rules that a server followed in the latest step, in order, each with its numbers.
+/// The rules that `server` followed in the latest step, in order. Each rule comes with the texts for `LineView::numbers`.
 fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
     let decision = Decision::latest(&player.run).filter(|decision| decision.server == server);
     let mut rules: Vec<(Rule, Vec<String>)> = Vec::new();
@@ -368,7 +371,8 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
             Some((_, known)) => known.extend(numbers),
             None => rules.push((rule, numbers)),
         };
-        // One rule starts an election, and another one says how.
+        // A decision can involve two rules: for example, one rule starts an election and another says how to hold it. Show the comparisons
+        // under the first rule and the result under the second.
         let Some(first) = decision.as_ref().and_then(|decision| decision.rule_of(ruling)) else { continue };
         let last = ruling.reason.rules().nth(1).unwrap_or(first);
         add(first, ruling.deciding_checks().iter().map(|check| check.comparison.numbers()).collect());

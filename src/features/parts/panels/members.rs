@@ -1,4 +1,4 @@
-//! The members and the timers of the cluster.
+//! The Members panel, where the visitor changes the cluster's membership and its election timers.
 
 mod command;
 mod panel;
@@ -27,7 +27,7 @@ impl Feature for State {
 }
 
 impl State {
-    /// The chosen voters; by default the current ones.
+    /// The voters that the visitor has chosen, or the current voters if the visitor hasn't chosen any.
     pub(in crate::features) fn chosen_voters(&self, player: &Player) -> ServerSet {
         self.voters.unwrap_or_else(|| membership(player.world()).voters)
     }

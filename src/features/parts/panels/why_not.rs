@@ -1,4 +1,4 @@
-//! The question about what has not happened.
+//! The *Why not?* panel, which explains why something hasn't happened, such as why a server isn't the leader.
 
 mod command;
 mod panel;
@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// The *Why not?* panel. It has no state: the player keeps the question, because links contain it.
+/// The *Why not?* panel. It has no state of its own. The `Player` stores the question, because shared links include it.
 #[derive(Default)]
 pub struct State;
 

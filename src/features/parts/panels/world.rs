@@ -1,4 +1,4 @@
-//! The network, the disks, the clocks and the load, and Raft's options.
+//! The World panel: settings for the network, disks, clocks and automatic requests, and Raft's options and flaws.
 
 mod axis;
 mod command;
@@ -21,7 +21,7 @@ use crate::platform::scroll;
 
 pub use command::Command;
 
-/// What the settings apply to, and what is being typed.
+/// The state of the World panel: which links and disk its settings apply to, and the value that the visitor is typing.
 #[derive(Default)]
 pub struct State {
     /// The links that the settings apply to.
@@ -29,7 +29,7 @@ pub struct State {
     /// The disk that the setting applies to; `None` for all disks.
     disk: Option<ServerId>,
     typed: Typed,
-    /// Whether a flaw was on in this run, so that its section stays open when it is switched off.
+    /// Whether any flaw has been enabled in this run. This keeps the Flaws section open after the last flaw is switched off.
     has_seen_flaws: bool,
 }
 
@@ -66,7 +66,7 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Actions, LazyFeature::World),
 };
 
-/// The panel: the presets and the five settings that people change most. All else is folded.
+/// Draws the panel. The presets and the five most commonly changed settings are always visible, and the rest is in collapsible sections.
 fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) -> Html {
     let all = LinkSelection::All;
     let common = [
@@ -93,7 +93,7 @@ fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) ->
                 { summary(translated("Raft's options"), Some(options::count(setup))) }
                 { options::options(&cx.view, on) }
             </details>
-            // The stamp of a modified Raft leads to its switch.
+            // The badge that marks Raft as modified leads to a flaw's switch, so this section must be open if a flaw is on.
             <details class="fold" open={cx.state.has_seen_flaws}>
                 { summary(translated("Flaws (deliberate bugs)"), cx.player.shows.flaws.then(|| setup.flaws().iter().count())) }
                 { flaws::flaws(&cx.view, on) }

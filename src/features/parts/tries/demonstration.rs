@@ -1,4 +1,4 @@
-//! *Show me*: presses the buttons of a recipe, slowly enough to follow.
+//! The *Show me* demonstration, which presses the buttons of a recipe slowly enough for the visitor to follow.
 
 use sim::ServerAction;
 
@@ -16,7 +16,7 @@ pub(super) struct Demonstration {
     second: Option<ServerId>,
     waited_us: u64,
     has_paused: bool,
-    /// The button that was pressed last.
+    /// The label of the button that was pressed most recently.
     pub(super) pressed: String,
 }
 
@@ -30,12 +30,12 @@ impl Demonstration {
         self.steps.is_empty()
     }
 
-    /// Whether it has pressed *Pause*, and goes on although time stands still.
+    /// Whether the demonstration has pressed *Pause*. It must keep running while the simulation is paused.
     pub(super) fn has_paused(&self) -> bool {
         self.has_paused
     }
 
-    /// What stands above the pressed button.
+    /// The text to show above the label of the pressed button.
     pub(super) fn caption(&self) -> &'static str {
         translated(if self.pressed.is_empty() {
             "This is a demo. Your run is unchanged."
@@ -46,7 +46,7 @@ impl Demonstration {
         })
     }
 
-    /// The commands that are due after this much more wall-clock time.
+    /// Advances the demonstration by `elapsed_us` of wall-clock time, and returns the commands that are due.
     pub(super) fn advance(&mut self, elapsed_us: u64, player: &Player) -> Vec<Command> {
         let world = player.world();
         if self.second.is_none() && has_new_leader(player) {

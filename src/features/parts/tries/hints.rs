@@ -1,4 +1,4 @@
-//! The help for each thing to try.
+//! The hint, the related lesson and the related rule for each item of *Things to try*.
 
 use experiment::Feat;
 use lessons::Lesson;
@@ -35,7 +35,7 @@ pub(super) fn hint(feat: Feat) -> &'static str {
     })
 }
 
-/// The lesson that explains it.
+/// The lesson that explains `feat`.
 pub(super) fn lesson(feat: Feat) -> Option<&'static Lesson> {
     Lesson::named(match feat {
         Feat::Commit => "log-replication",
@@ -53,7 +53,7 @@ pub(super) fn lesson(feat: Feat) -> Option<&'static Lesson> {
     })
 }
 
-/// The rule that prevents it, with the flaw that switches that rule off.
+/// If a Raft rule prevents `feat`, returns the rule's label and the flaw that switches the rule off.
 pub(super) fn rule(feat: Feat) -> Option<(&'static str, Flaw)> {
     match feat {
         Feat::LostWrite => Some((translatable("Rule: commit only on a majority"), Flaw::CommitWithoutQuorum)),

@@ -1,4 +1,5 @@
-//! How each experiment is done with the visible buttons, from a healthy cluster of five that has x = 7.
+//! The recipe for each item of *Things to try*: the sequence of visible buttons that achieves it. Each recipe starts from a healthy cluster
+//! of five servers in which x = 7.
 
 use experiment::{Fate, Feat};
 use raft::{Flaw, LogIndex};
@@ -6,10 +7,10 @@ use sim::Status;
 
 use crate::features::prelude::*;
 
-/// A server, by its part in the recipe.
+/// Identifies a server by its role in the recipe.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Who {
-    /// The first leader, or the server that comes so many places after it in the ring.
+    /// The server that is this many positions after the first leader in the ring. `First(0)` is the first leader itself.
     First(u8),
     /// The second leader.
     Second,
@@ -32,10 +33,10 @@ pub(super) enum Step {
     Crash(Who),
     Restart(Who),
     CutOff(Who),
-    /// *Time out* on its card, until its term is the highest.
+    /// Press *Time out* on the server's card until the server has the highest term.
     Campaign(Who),
     Until(fn(&Player) -> bool),
-    /// Pauses as soon as this is true, which is not for long.
+    /// Press *Pause* as soon as the condition holds, because it only holds briefly.
     PauseWhen(fn(&Player) -> bool),
 }
 
@@ -76,7 +77,7 @@ pub(super) fn recipe(feat: Feat) -> &'static [Step] {
     }
 }
 
-/// Whether the leader is of a later term than the first entry.
+/// Whether the current leader's term is later than the term of its first log entry.
 pub(super) fn has_new_leader(player: &Player) -> bool {
     let leader = player.world().leader().and_then(|leader| player.world().host(leader));
     leader.is_some_and(|leader| leader.log().term_at(LogIndex(1)) < Some(leader.term()))

@@ -1,4 +1,4 @@
-//! The twelve things to try and the eight exercises of two worksheets, by the commands of the visible buttons.
+//! Tests the twelve things to try and the eight exercises from two worksheets, using only the commands of visible buttons.
 
 use experiment::{Fate, Feat};
 use raft::{Flaw, LogIndex};
@@ -13,7 +13,7 @@ use crate::features::tests::{update, visit};
 use crate::features::{Page, cluster, evidence_card, figure, lesson, stage, time, tries};
 
 const FRAME_US: u64 = 100_000;
-/// Three minutes.
+/// Three minutes of frames.
 const MAX_FRAMES: usize = 1_800;
 
 fn free_play(seed: u64) -> Page {

@@ -1,4 +1,4 @@
-//! The episodes in *Details*, where the open one also has its cause and its numbers.
+//! The list of episodes in *Details*. An episode summarizes related events. The expanded episode also shows its cause and its statistics.
 
 use player::account::{Account, Episode, MessageCounts};
 
@@ -52,7 +52,7 @@ fn facts(cx: &ViewContext, episode: &Episode, account: &Account, on: &Callback<C
     }
 }
 
-/// The messages by kind and by server.
+/// Draws the message counts, by kind and by server.
 fn counts(counts: MessageCounts, run: &Experiment) -> Html {
     html! {
         if counts.total() > 0 {
@@ -77,7 +77,7 @@ mod tests {
     use crate::features::shared::options::Options;
     use crate::features::{Page, time};
 
-    /// A page whose visitor has crashed the first leader, at the moment at which the second has won.
+    /// A page on which the visitor has crashed the first leader, and the second leader has just been elected.
     fn after_crash() -> Page {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
         let elect = |page: &mut Page| {

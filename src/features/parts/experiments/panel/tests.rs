@@ -12,7 +12,7 @@ fn act(page: &mut Page, action: impl Into<crate::features::Command>) {
     act_within(page, action, 10);
 }
 
-/// Runs a command, with a worker that takes this many milliseconds for each piece of work.
+/// Runs a command, with a fake worker that reports `ms` milliseconds for each piece of work.
 fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: u64) {
     let mut effects = Vec::new();
     page.update(action, &mut effects);
@@ -142,7 +142,7 @@ fn everything_that_can_happen_from_here_is_visited() {
     assert!(story.iter().any(|line| line.contains("crashes and restarts")), "{story:?}");
 }
 
-/// A cluster in free play, after some events.
+/// A page in free play whose cluster has processed this many events.
 fn after(servers: u8, events: u32) -> Page {
     let load = Some(raft::Duration::from_millis(250));
     let mut page = Page::new(&Options { servers, load, ..Options::default() }, 1, Vec::new());

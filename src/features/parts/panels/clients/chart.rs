@@ -1,6 +1,6 @@
-//! The history of the clients as bars, with a lane for each client and time from left to right.
+//! Draws the history of client operations as bars, with a lane for each client and time running from left to right.
 //!
-//! Only the order matters, not the duration: an answer takes milliseconds, and a retry seconds. So each
+//! The chart shows the order of events but not their durations, because an answer takes milliseconds while a retry takes seconds. Each
 //! event has a column, and all columns have the same width.
 
 use std::collections::BTreeMap;
@@ -18,9 +18,9 @@ use crate::platform::find;
 use crate::ui::spoken;
 use crate::ui::style;
 
-/// The visible part of the history.
+/// The part of the history of client operations that is visible in the chart.
 pub(super) struct Chart<'a> {
-    /// When something happened. Each moment has a column.
+    /// The sorted moments of all requests, retries, effects and answers. Each moment has a column.
     moments: Vec<Moment>,
     /// The operations of each client, in the order of its requests.
     lanes: BTreeMap<ClientId, Vec<&'a Asked>>,
@@ -30,7 +30,7 @@ pub(super) struct Chart<'a> {
 /// The minimum distance between two labels of the axis, in columns.
 const LABEL_SPACING: usize = 5;
 
-/// The current chart.
+/// Arranges the visible operations in lanes and columns.
 pub(super) fn view<'a>(cx: &'a FeatureContext<State>) -> Chart<'a> {
     let mut shown = cx.state.shown_operations(cx.player);
     shown.sort_by_key(|asked| asked.number);
@@ -49,13 +49,13 @@ impl<'a> Chart<'a> {
         self.moments.partition_point(|known| *known < moment)
     }
 
-    /// The columns of the request and the answer. An operation without an answer ends now.
+    /// The columns at which an operation's bar begins and ends. If the operation is still waiting, its bar extends to the "now" column.
     fn span(&self, asked: &Asked) -> (usize, usize) {
         let until = asked.end.map_or(self.moments.len(), |(moment, _)| self.column(moment));
         (self.column(asked.called), until)
     }
 
-    /// The number of an operation among the contradicting ones, if it is one.
+    /// If the operation is part of a linearizability violation, returns its position in that violation (counting from 1) and the violation.
     fn witness(&self, asked: &Asked) -> Option<(usize, &'a Arc<Contradiction>)> {
         self.contradictions.iter().find_map(|contradiction| {
             let mut witnesses = contradiction.operations.iter();
@@ -64,7 +64,7 @@ impl<'a> Chart<'a> {
     }
 }
 
-/// The moments that need a column.
+/// The moments of an operation that each need a column: its request, its retries, its effects and its end.
 fn moments(asked: &Asked) -> impl Iterator<Item = Moment> {
     let end = asked.end.map(|(moment, _)| moment);
     let effects = asked.effects.iter().map(|effect| effect.moment);
@@ -75,7 +75,7 @@ fn retries(asked: &Asked) -> impl Iterator<Item = Moment> {
     asked.attempts.iter().skip(1).map(|attempt| attempt.moment)
 }
 
-/// The operation, with its answer if that is a value: *x←3*, *x=2*, *x+5=7*.
+/// The text on an operation's bar. It includes the result if the operation returned a value: *x←3*, *x=2*, *x+5=7*.
 fn label(asked: &Asked) -> String {
     let asks = text::operation(asked.operation);
     match asked.end {
@@ -116,7 +116,6 @@ fn description(asked: &Asked, witness: Option<usize>) -> String {
     text::capitalize(&description)
 }
 
-/// The chart.
 pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let chart = view(cx);
     let columns = chart.moments.len();
@@ -156,7 +155,7 @@ pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     }
 }
 
-/// An operation, from the request to the answer.
+/// Draws one operation as a bar that extends from the request to the answer.
 fn bar(chart: &Chart, asked: &Asked, is_last: bool, on: &Callback<Command>) -> Html {
     let class = match asked.end {
         None => "open",
@@ -197,7 +196,7 @@ fn bar(chart: &Chart, asked: &Asked, is_last: bool, on: &Callback<Command>) -> H
     }
 }
 
-/// The arrow keys move between operations.
+/// Moves the focus to the previous or next operation in a lane when the left or right arrow key is pressed.
 fn focus_neighbor(event: KeyboardEvent) {
     let item = event.target_dyn_into::<HtmlElement>().and_then(|button| button.parent_element());
     let neighbor = item.and_then(|item| match &*event.key() {
@@ -212,7 +211,7 @@ fn focus_neighbor(event: KeyboardEvent) {
     }
 }
 
-/// The short name of a client: *C3*, or *load*.
+/// The short name of a client, such as *C3*. The client that sends the automatic requests is called *load*.
 pub(super) fn short_name(client: ClientId) -> String {
     if client == World::LOAD { tr!("load") } else { format!("C{}", client.0) }
 }

@@ -1,4 +1,4 @@
-//! The requests of the clients.
+//! The commands of the Clients panel.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ commands! {
         Via(Option<ServerId>);
         /// Choose the client that sends requests.
         As(ClientId);
-        /// Go to a moment of a contradiction.
+        /// Go to a moment that is involved in a linearizability violation, and keep showing that violation.
         Follow(Arc<Contradiction>, Moment) = NAVIGATION;
     }
 }

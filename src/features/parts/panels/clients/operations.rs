@@ -1,4 +1,4 @@
-//! The requests in the chart, and the contradictions among them.
+//! Selects the operations that the chart shows, and the linearizability violations (`Contradiction`s) to mark among them.
 
 use std::sync::Arc;
 
@@ -11,21 +11,22 @@ use crate::features::prelude::*;
 pub(crate) const MAX_SHOWN: usize = 36;
 
 impl State {
-    /// The operations in the chart.
+    /// The operations that the chart shows, newest first.
     pub(super) fn shown_operations<'a>(&'a self, player: &'a Player) -> Vec<&'a Arc<Asked>> {
         let until = self.until.unwrap_or(u64::MAX);
         let all = player.run.operations().iter().rev();
         all.filter(|asked| asked.number <= until).take(MAX_SHOWN).collect()
     }
 
-    /// The last operation before the ones in the chart.
+    /// The value for `until` that pages back to the operations before those in the chart. `None` if there are no older operations.
     pub(super) fn earlier_operation(&self, player: &Player) -> Option<u64> {
         let first = self.shown_operations(player).iter().map(|asked| asked.number).min()?;
         let mut all = player.run.operations().iter();
         all.any(|asked| asked.number < first).then(|| first - 1)
     }
 
-    /// The contradictions so far, and the one whose moments the visitor is visiting.
+    /// The linearizability violations up to the current moment. If the visitor is stepping through a later violation on this branch, that
+    /// violation is included too.
     pub(super) fn contradictions<'a>(&'a self, player: &'a Player) -> Vec<&'a Arc<Contradiction>> {
         let here = player.run.operations().contradictions();
         let is_ahead = |contradiction: &Contradiction| {

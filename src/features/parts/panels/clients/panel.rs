@@ -11,7 +11,6 @@ use crate::features::shared::draw::menu;
 use crate::features::shared::request;
 use crate::features::{clients, cluster, server};
 
-/// The Clients panel.
 pub(super) fn clients(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="clients" aria-label={translated("Clients")} tabindex="0">
@@ -30,7 +29,7 @@ pub(super) fn clients(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     }
 }
 
-/// The client, the receiver and the operation of the next request.
+/// Draws the form for the next request, where the visitor chooses the client, the receiving server and the operation.
 fn ask(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use clients::Command::{As, Ask, Via};
     use server::Command::TypeRequest;
@@ -41,7 +40,7 @@ fn ask(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let receivers = [(tr!("the leader"), Via(None).into())].into_iter().chain(servers);
     let words: Vec<&str> = request.split_whitespace().collect();
     let (key, value) = (words.get(1).unwrap_or(&"x"), words.get(2).unwrap_or(&"1"));
-    // The request with another verb.
+    // Builds the command that changes the verb of the typed request and keeps its key.
     let with = |verb: &str| match verb {
         "get" => TypeRequest(format!("get {key}")),
         "cas" => {
@@ -86,7 +85,7 @@ fn table(all: &[Client], on: &Callback<Command>) -> Html {
     }
 }
 
-/// What a client waits for.
+/// Draws a client's table row: its pending operation, the server that it is asking, its session and the length of its queue.
 fn row(client: &Client, on: &Callback<Command>) -> Html {
     let (server, call) = (client.asks(), client.call());
     let asks = match call.map(|call| call.attempts) {

@@ -1,4 +1,4 @@
-//! Whether the answers of the clients are linearizable, and if not, why.
+//! Tells the visitor whether the answers that the clients received are linearizable, and if not, why.
 
 use std::sync::Arc;
 
@@ -31,7 +31,8 @@ pub(super) fn verdict(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     }
 }
 
-/// The all-clear for the `judged` keys. It counts the operations only if all of them were checked.
+/// The message to show while there is no violation. `judged` is the number of keys that are still being checked. The message gives the
+/// number of operations only if all operations were checked.
 fn so_far(operations: u64, judged: usize, has_gaps: bool) -> String {
     let keys = match judged {
         1 => tr!("1 key"),

@@ -1,4 +1,4 @@
-//! Choosing the branch to compare with.
+//! The commands that choose which branch to compare with the current one.
 
 use sim::BranchId;
 
@@ -10,7 +10,7 @@ commands! {
         /// Compare a branch with the current one.
         Compare(BranchId) = button("compare", "Compare", "Compare").icon(icon::COMPARE)
             .help("Compare it with the current branch").leads_to("compare");
-        /// Start or stop comparing with the latest other branch.
+        /// Compare the current branch with the newest other branch. If a comparison is already open, stop comparing.
         CompareLast = button("compare-last", "Compare", "Compare branches").icon(icon::COMPARE).keys(&["b"]).leads_to("compare");
         /// Stop comparing.
         CompareNone = button("compare-none", "", "Stop comparing").icon(icon::CLOSE);

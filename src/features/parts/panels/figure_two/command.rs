@@ -1,4 +1,4 @@
-//! The rules of Figure 2.
+//! The commands of the Figure 2 panel.
 
 use experiment::Firing;
 use raft::Rule;
@@ -9,9 +9,9 @@ use crate::features::shared::filter::Filter;
 
 commands! {
     "look", "View" {
-        /// Go to the moment when a server last followed a rule, and list only such events.
+        /// Go to the moment when this server last followed this rule, and filter the event list by that server and rule.
         ChooseRule(ServerId, Rule) = NAVIGATION;
-        /// Keep the section with this name open. If it already is, follow the rules that fire again.
+        /// Pin the section with this name open. If it is already pinned, unpin it, so that the panel opens the section of the latest rule.
         ChooseSection(&'static str);
     }
 }

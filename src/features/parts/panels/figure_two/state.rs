@@ -5,13 +5,13 @@ use player::variables::{Change, Value, Variable};
 use crate::features::prelude::*;
 use crate::ui::CardFact;
 
-/// The parts of the state, with their names.
+/// The variables on disk and the variables in memory, each group with its heading.
 pub(super) type Groups = [(&'static str, Vec<CardFact>); 2];
 
-/// The value of a variable that the server does not have now.
+/// The placeholder for a variable that the server doesn't currently have.
 const NONE: &str = "–";
 
-/// The state of a server. What the latest step has changed is shown as *3 → 4*.
+/// The variables of a server. A value that changed in the latest step is shown as *3 → 4*.
 pub(super) fn groups(host: &Host, before: Option<&Host>) -> Groups {
     let fact = |name, variable| {
         let (value, changed) = value(variable, host, before);
@@ -29,7 +29,7 @@ pub(super) fn groups(host: &Host, before: Option<&Host>) -> Groups {
     ]
 }
 
-/// The value of a variable in words, and whether the latest step has changed it.
+/// The value of a variable as text, and whether the latest step changed it.
 fn value(variable: Variable, host: &Host, before: Option<&Host>) -> (String, bool) {
     match before.and_then(|before| Change::of(variable, before, host)) {
         Some(change) => (change.words(), true),
@@ -37,7 +37,7 @@ fn value(variable: Variable, host: &Host, before: Option<&Host>) -> (String, boo
     }
 }
 
-/// The table of what a leader knows about each follower.
+/// Draws the table of a leader's `nextIndex` and `matchIndex` for each follower. Returns `None` if there are no followers to list.
 pub(super) fn followers(host: &Host, before: Option<&Host>) -> Option<Html> {
     let cell = |variable| {
         let (value, changed) = value(variable, host, before);

@@ -30,7 +30,7 @@ fn value(page: &Page, name: &str) -> (String, bool) {
     facts.find(|fact| fact.name == name).map(|fact| (fact.value, fact.changed)).unwrap()
 }
 
-/// Steps until a server votes for another one, and selects it. Returns the voter and the candidate.
+/// Steps until one server votes for another, and selects the voter. Returns the voter and the candidate.
 fn vote(page: &mut Page) -> (ServerId, ServerId) {
     loop {
         update(page, Command::Time(time::Command::NextEvent));
@@ -143,7 +143,7 @@ fn the_panel_stays_at_the_server_of_the_chosen_line() {
     }
     let leader = page.player.world().leader();
     assert_eq!(FigureView::new(&page.view_context()).server, leader);
-    // At that moment there was no leader.
+    // Go back to the leader's election timeout, when the cluster had no leader yet.
     update(&mut page, super::Command::ChooseRule(leader.unwrap(), Rule::Followers2).into());
     assert_eq!((page.player.world().leader(), FigureView::new(&page.view_context()).server), (None, leader));
 }

@@ -1,4 +1,4 @@
-//! Replacing all voters at once.
+//! The commands that replace all voters at once, using joint consensus (§6).
 
 use raft::Change;
 use sim::{Action, ClusterAction};

@@ -1,4 +1,4 @@
-//! The Cluster panel: the members, and the controls for the whole cluster.
+//! Draws the Members panel: the table of servers, and the controls that affect the whole cluster.
 
 use player::servers::membership;
 use raft::{LogIndex, Membership};
@@ -8,7 +8,6 @@ use super::State;
 use crate::features::prelude::*;
 use crate::features::{cluster, members};
 
-/// The Cluster panel.
 pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use cluster::Command::{LineUpTimers, SpreadTimers};
     let world = cx.player.world();
@@ -28,7 +27,7 @@ pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                     </tr>
                 </thead>
                 <tbody>
-                    // Adding a server is the main thing to do here, so those rows come first.
+                    // Adding a server is the main task in this panel, so the servers that can be added come first.
                     for server in newcomers(cx).chain(world.hosts().iter().map(Host::id)) {
                         { member(cx, server, on) }
                     }
@@ -55,21 +54,22 @@ pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     }
 }
 
-/// A rule for future messages in words.
+/// Describes a rule that intercepts future messages, for display in the panel.
 fn rule(player: &Player, pattern: MessagePattern, how: sim::Interception) -> Option<String> {
     let action = sim::Action::Cluster(sim::ClusterAction::Intercept(pattern, how));
     let event = Event { at: player.world().now(), step: 0, kind: EventKind::Acted(action) };
     scenario::narrate(&event).map(|sentence| sentence.headline)
 }
 
-/// The servers that can be added: the next one, and if that or later ones are chosen, one more.
+/// The servers that don't exist yet but get a row so that they can be added. The list runs to one past the highest existing or chosen
+/// server, but never past `Setup::MAX_SERVERS`.
 fn newcomers(cx: &FeatureContext<State>) -> impl Iterator<Item = ServerId> {
     let there = cx.player.world().hosts().len() as u8;
     let chosen = cx.state.chosen_voters(cx.player).iter().last().map_or(0, ServerId::number);
     (there + 1..=there.max(chosen) + 1).filter(|number| *number <= Setup::MAX_SERVERS).map(ServerId::new)
 }
 
-/// A server with its role in the current configuration, or the next one that can be added.
+/// Draws a server's table row, with its role in the current configuration and buttons to change that role. The server may not exist yet.
 fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) -> Html {
     use cluster::Command::*;
     let (membership, host) = (membership(cx.player.world()), cx.player.world().host(server));
@@ -107,7 +107,7 @@ fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) 
     }
 }
 
-/// The configuration that a server uses, its entry, and whether the server knows that it is committed.
+/// Describes the configuration that a server uses, which log entry it comes from, and whether the server knows that the entry is committed.
 fn uses(host: &Host) -> String {
     let members = text::configuration(host.membership());
     let Some(server) = host.server() else {

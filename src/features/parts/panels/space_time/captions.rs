@@ -1,4 +1,5 @@
-//! The words in the diagram. Each fan of arrows gets one caption, and so does each election and commit, unless it would overlap another.
+//! Places the captions in the space–time diagram. Each `Fan` of arrows, each election and each commit gets one caption, unless that caption
+//! would overlap another.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMarkKind, What};
 use sim::Endpoint;
@@ -7,20 +8,21 @@ use super::state::Layout;
 use crate::features::prelude::*;
 use crate::ui::point::{Vector, vector};
 
-/// With more arrows than this, no caption could be told from its neighbors' arrows.
+/// With more arrows than this, no captions are drawn, because it would be unclear which arrows a caption belongs to.
 const MAX_ARROWS: usize = 240;
-/// The width of a letter, the height of a line, and the distance from an arrow or a lane, in pixels.
+/// `LETTER` is the width of a letter, `LINE` is the height of a line of text, and `MARGIN` is the gap between a caption and an arrow or a
+/// lane. All are in pixels.
 pub(super) const LETTER: f64 = 6.8;
 const LINE: f64 = 14.0;
 const MARGIN: f64 = 6.0;
-/// Messages belong to one fan if each is sent this soon after the one before. That is less than the usual time between heartbeats.
+/// The longest time between two consecutive messages of the same `Fan`. It is shorter than the usual heartbeat interval.
 const MAX_GAP: Duration = Duration::from_millis(20);
 
 #[derive(Debug)]
 pub(super) struct Caption {
     pub(super) words: String,
     pub(super) center: Vector,
-    /// Its look in the style sheet.
+    /// The CSS class of the caption.
     pub(super) class: &'static str,
     half_width: f64,
 }
@@ -39,7 +41,7 @@ impl Caption {
     }
 }
 
-/// The messages of one kind that one server sends at about the same time, or the replies that it gets to them.
+/// A group of arrows that share a caption: messages of one kind that one server sends at about the same time, or the replies to them.
 struct Fan {
     kind: Kind,
     /// The sender of the requests, or the receiver of the replies.
@@ -85,7 +87,7 @@ fn kind_of(message: &Passage) -> Kind {
     }
 }
 
-/// `messages` are in the order of sending.
+/// Groups messages into fans. `messages` must be in the order in which they were sent.
 fn fans(messages: &[&Passage], layout: Layout, diagram: &SpaceTime, from: Time) -> Vec<Fan> {
     let mut fans: Vec<Fan> = Vec::new();
     for message in messages {
@@ -106,7 +108,7 @@ fn fans(messages: &[&Passage], layout: Layout, diagram: &SpaceTime, from: Time) 
     fans
 }
 
-/// Where an arrow passes a height, if it does.
+/// The x coordinate at which an arrow crosses the height `y`, or `None` if it doesn't cross that height.
 fn x_at([start, end]: [Vector; 2], y: f64) -> Option<f64> {
     let part = (y - start.y) / (end.y - start.y);
     (0.0..=1.0).contains(&part).then_some(start.x + (end.x - start.x) * part)
@@ -117,7 +119,7 @@ fn caption(words: &str, class: &'static str, center: impl Fn(f64) -> Vector) -> 
     Caption { words: words.to_owned(), center: center(half_width), class, half_width }
 }
 
-/// The places between two lanes: before a fan of requests, or after a fan of replies.
+/// The candidate positions for a fan's caption, halfway between two lanes: to the left of requests, or to the right of replies.
 fn places_beside(fan: &Fan, layout: Layout) -> Vec<Caption> {
     let beside = |lane: usize| {
         let y = layout.y(lane) + layout.pitch() / 2.0;
@@ -134,7 +136,7 @@ fn places_beside(fan: &Fan, layout: Layout) -> Vec<Caption> {
     (0..layout.lanes() - 1).filter_map(beside).collect()
 }
 
-/// The places below and above the symbols of elections and commits.
+/// For each election and commit symbol, the two candidate positions for its caption: below the symbol and above it.
 fn places_of_marks(layout: Layout, diagram: &SpaceTime, from: Time) -> impl Iterator<Item = Vec<Caption>> {
     diagram.marks().filter(move |mark| from <= mark.moment.at).filter_map(move |mark| {
         let (server, words, class) = match mark.kind {
@@ -150,7 +152,8 @@ fn places_of_marks(layout: Layout, diagram: &SpaceTime, from: Time) -> impl Iter
     })
 }
 
-/// The captions of a drawing that begins at `from`. None crosses one of the `edges`. Heartbeats get the room that is left.
+/// Places the captions for a drawing that begins at the time `from`. No caption crosses any of the x coordinates in `edges`. Captions for
+/// heartbeats are placed last, so they only get the space that is left.
 pub(super) fn captions(
     messages: &[&Passage],
     layout: Layout,

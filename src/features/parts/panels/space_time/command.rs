@@ -1,4 +1,4 @@
-//! The space–time diagram.
+//! The commands of the space–time diagram.
 
 use super::State;
 use super::state::Pixel;
@@ -17,7 +17,7 @@ commands! {
         ZoomOut = button("strip-zoom-out", "", "Zoom out").icon(icon::ZOOM_OUT).keys(&["{"]).inside();
         /// Zoom in.
         ZoomIn = button("strip-zoom-in", "", "Zoom in").icon(icon::ZOOM_IN).keys(&["}"]).inside();
-        /// Follow the cursor again.
+        /// Resume scrolling with the cursor, which is the line that marks the current time.
         ToCursor = button("strip-to-cursor", "", "Follow the cursor").icon(icon::END).help("Follow the cursor again");
         /// Show or hide heartbeats.
         Heartbeats = button("strip-heartbeats", "Heartbeats", "Heartbeats")
@@ -26,19 +26,19 @@ commands! {
         Save = button("strip-save", "Save SVG", "Save SVG").help("Save the diagram as SVG");
         /// Open the card of the message whose arrival is being explained.
         ShowFields = button("strip-fields", "Fields", "Show the fields of this message");
-        /// The diagram has this size now.
+        /// Report the diagram's new width and height, in pixels.
         Measure(u32, u32) = IDLE;
-        /// Scroll to this time, while the visitor drags.
+        /// Scroll so that the visible part begins at this time. Sent while the visitor drags the diagram.
         BeginAt(Time) = IDLE;
         /// The visitor has stopped dragging.
         EndDrag = IDLE;
-        /// The pointer is here, in pixels, or has left.
+        /// The pointer has moved to this position, or has left the diagram (`None`).
         Hover(Option<Pixel>) = IDLE;
-        /// The visitor clicked here: explain the message, or go to the time.
+        /// The visitor clicked at this position. Explain the message there, or go to that time if there is no message.
         Press(Pixel) = NAVIGATION;
-        /// Select the next message in the order of sending, or the previous one.
+        /// Select the message that was sent next (`true`) or previously (`false`).
         SelectNext(bool);
-        /// Select the message closest in time that was sent from the next lane, or from the previous one.
+        /// Select the message closest in time that was sent from a lane below (`true`) or above (`false`).
         SelectInNextLane(bool);
         /// Explain the selected message.
         Explain = NAVIGATION;
@@ -65,7 +65,7 @@ impl CommandHandler<State> for Command {
         let (from, quarter) = (state.from, state.span_fraction(4));
         screen.redraw = match self {
             Command::Press(_) | Command::Explain | Command::ShowFields => Redraw::All,
-            // Until the visitor stops, only the drawing follows.
+            // While the visitor drags or hovers, update only the drawing rather than the whole panel.
             Command::BeginAt(_) | Command::Hover(_) => Redraw::Played(0),
             _ => Redraw::Panel,
         };

@@ -15,17 +15,17 @@ use crate::ui::{style, use_size, use_stored};
 #[derive(PartialEq, Properties)]
 pub(super) struct DiagramProps {
     pub(super) drawing: Option<Rc<Plot>>,
-    /// The start of the visible part.
+    /// The time at the left edge of the visible part.
     pub(super) from: Time,
     pub(super) layout: Layout,
-    /// The message under the pointer, in words.
+    /// A description of the message under the pointer.
     pub(super) words: AttrValue,
-    /// What is drawn above the static part.
+    /// The content to draw on top of the static drawing.
     pub(super) overlay: Html,
     pub(super) on: Callback<Command>,
 }
 
-/// Where the pointer went down, and whether it has moved since.
+/// A pointer press that is in progress: where it began, the scroll position at that time, and whether it has become a drag.
 #[derive(Clone, Copy)]
 struct Press {
     x: i32,
@@ -33,10 +33,10 @@ struct Press {
     has_moved: bool,
 }
 
-/// A pointer that has moved less than this counts as a click.
+/// A press counts as a click rather than a drag if the pointer moves at most this many pixels horizontally.
 const DRAG_THRESHOLD: i32 = 4;
 
-/// The diagram.
+/// Draws the diagram, and handles pointer and keyboard input on it.
 #[component]
 pub(super) fn Diagram(DiagramProps { drawing, from, layout, words, overlay, on }: &DiagramProps) -> Html {
     use space_time::Command::{BeginAt, EndDrag, Hover, Measure};
@@ -104,14 +104,15 @@ fn translate_x(x: f64) -> JsValue {
     style(format!("transform:translateX({}px)", thousandths(x)))
 }
 
-/// What lies ahead of the cursor and of the end, the cursor, messages in flight, and the selected message.
+/// Draws the parts that move with the cursor: the areas after the cursor and after the end of the run, the cursor itself, the messages in
+/// flight, and the highlights for the selection.
 pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
     let (state, now) = (&cx.state, cx.player.world().now());
     let layout = state.layout(cx.player.world());
     let [x, end] = [now, cx.player.run.end().at.max(now)].map(|at| layout.x(at, state.from));
     let (width, height) = (f64::from(layout.width), px(layout.height()));
-    // The time stays visible at the edges. Without `clamp`, whose panic message would need all code for
-    // printing floats.
+    // Keep the cursor's time label visible near the edges. Avoid `clamp`, because its panic message would pull the
+    // float formatting code into the binary.
     let label = x.min(width - 30.0).max(30.0);
     let half_lane = layout.pitch() / 2.0 - 1.0;
     let [traveled, remaining] = in_flight(cx);
@@ -146,7 +147,7 @@ pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
     }
 }
 
-/// What a key does while the diagram has the focus.
+/// The command for a key that is pressed while the diagram has the focus.
 fn command_for_key(key: &str) -> Option<space_time::Command> {
     Some(match key {
         "ArrowRight" => space_time::Command::SelectNext(true),

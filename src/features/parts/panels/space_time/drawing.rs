@@ -1,5 +1,5 @@
-//! The static part of the diagram: lanes, arrows and marks. All arrows of a kind share one path, however
-//! many messages there are.
+//! Draws the static part of the diagram: lanes, arrows and marks. All arrows of one kind share a single SVG path,
+//! however many messages there are.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMarkKind, Stretch, What};
 use player::account::words::of_action;
@@ -22,24 +22,24 @@ pub(crate) struct Plot {
     pub(super) from: Time,
     pub(super) until: Time,
     pub(super) layout: Layout,
-    /// The version of the events that it was drawn from.
+    /// The `SpaceTime::version` that this plot was drawn from.
     pub(super) version: u64,
-    /// What it leaves out, if anything.
+    /// A note that tells the visitor what the plot leaves out. Empty if nothing is left out.
     pub(super) note: String,
     pub(super) picture: Drawn,
 }
 
 /// The arrows of all messages.
 struct Arrows {
-    /// A path for each kind.
+    /// One SVG path for each class in `ARROW_CLASSES`.
     paths: [String; ARROW_CLASSES.len()],
-    /// The number of messages, and the number of arrows.
+    /// The number of messages, and the number of arrows that are left after merging.
     counts: [usize; 2],
-    /// Arrows between the same two servers that are closer than this are merged.
+    /// Arrows of the same kind between the same two servers are merged if they are closer than this many pixels.
     gap: f64,
 }
 
-/// A period in which a server did not change.
+/// A bar on a server's lane, covering a period in which the server's status and term did not change.
 struct LaneBar {
     x: f64,
     width: f64,
@@ -47,7 +47,7 @@ struct LaneBar {
     stretch: Stretch,
 }
 
-/// A symbol on a lane.
+/// A symbol on a server's lane that marks an election, a win, a commit or a change of status.
 struct Symbol {
     x: f64,
     lane: usize,
@@ -57,42 +57,42 @@ struct Symbol {
     term: Term,
 }
 
-/// An action or a violation.
+/// A vertical line across all lanes that marks an action or a violation.
 struct LaneMark {
     x: f64,
-    /// A label, if there is room for it.
+    /// The label of the line. Empty if there is no room for it.
     words: String,
     class: &'static str,
 }
 
-/// The kinds of arrows in the style sheet. The last two are crosses for lost messages, and messages that are
-/// still in flight at the end of the diagram.
+/// The CSS classes for the kinds of arrows. `lost` is for lost messages, which end in a cross. `under-way` is for messages that are still
+/// in flight at the end of the diagram.
 const ARROW_CLASSES: [&str; 7] = ["routine", "entries", "answers", "votes", "clients", "lost", "under-way"];
 const LOST: usize = 5;
 const UNDER_WAY: usize = 6;
-/// The kinds of symbols in the style sheet, the most important one last.
+/// The CSS classes for the kinds of symbols, from the least important to the most important.
 const SYMBOL_CLASSES: [&str; 4] = ["commit", "election", "leads", "status"];
 
-/// More arrows than this cannot be told apart.
+/// If there are more arrows than this, similar arrows are merged, because they couldn't be told apart.
 const MAX_ARROWS: usize = 1_200;
-/// With more arrows than this, they have no heads.
+/// If there are more arrows than this, they are drawn without arrowheads.
 const MAX_HEADS: usize = 600;
-/// The length of a head, and half its width.
+/// The length of an arrowhead and half of its width, in pixels.
 const HEAD: Option<(f64, f64)> = Some((7.0, 3.2));
 /// Symbols that are closer than this would overlap.
 const SYMBOL_WIDTH: f64 = 25.0;
 /// Labels of actions that are closer than this would overlap.
 const LABEL_WIDTH: f64 = 160.0;
-/// The width of a time on the axis.
+/// The width of a time label on the axis, in pixels.
 const TIME_WIDTH: f64 = 56.0;
 
-/// The current drawing.
+/// Draws the static part of the diagram for the time range that `State::drawing` returns.
 pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let (from, until) = cx.state.drawing();
     let layout = cx.state.layout(cx.player.world());
     let (width, height) = (px(layout.x(until, from)), px(layout.height()));
     let cursor = (!cx.player.is_playing()).then(|| layout.x(cx.player.world().now(), from));
-    // While the drawing stands still, its labels avoid the edges of the visible part, and the cursor's label.
+    // While playback is paused, the drawing doesn't scroll, so its labels can avoid the edges of the visible part and the cursor's label.
     let mut edges = vec![0.0];
     if cursor.is_some() {
         edges.extend([cx.state.from, cx.state.until()].map(|at| layout.x(at, from)));
@@ -107,10 +107,10 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let bars = bars(layout, diagram, from, until);
     let (lane_marks, symbols) = marks(layout, diagram, &cx.player.run, &bars, from, until);
     let messages: Vec<&Passage> = cx.state.messages_between(from, until).collect();
-    // The numbered arrows of a chain of causes have their words in a list.
+    // While a chain of causes is open, its arrows are numbered and explained in a list, so captions aren't needed.
     let has_chain = cx.player.spotlight.story().is_some();
     let captions = if has_chain { Vec::new() } else { captions(&messages, layout, diagram, from, &edges) };
-    // On the page, names and cursor are separate elements. A saved picture includes them here.
+    // On the page, the lane names and the cursor are separate elements. They are repeated in this SVG so that a saved picture has them.
     let picture = html! {
         <svg class="drawing" aria-hidden="true" aria-label={translated("Space–time diagram")} width={width.clone()} height={height.clone()}>
             <defs>
@@ -177,7 +177,7 @@ fn arrows(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Arrows {
     Arrows { paths, counts, gap }
 }
 
-/// The lines for actions and violations, and the symbols.
+/// Computes the vertical lines for actions and violations, and the symbols on the lanes.
 fn marks(
     layout: Layout,
     diagram: &SpaceTime,
@@ -208,7 +208,7 @@ fn marks(
     (lane_marks, without_overlaps(symbols))
 }
 
-/// The label stands to the right of its line, unless an edge would cut it there.
+/// Draws an action's label to the right of its line, or to the left if one of the `edges` would cut the label off.
 fn action_label(x: f64, words: String, edges: &[f64]) -> Html {
     let width = LETTER * language::width(&words) as f64;
     let is_cut = edges.iter().any(|edge| x < *edge && *edge < x + width);
@@ -223,7 +223,8 @@ fn label_of(action: &Action) -> String {
     }
 }
 
-/// Adds a line for an action. Its label is left out if it would overlap another one; the list has it.
+/// Adds a vertical line for an action or a violation. The label is omitted if it would overlap the previous label. The event list still
+/// describes the action.
 fn add_mark(lane_marks: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static str) {
     const MAX_LABEL_CHARS: usize = 26;
     let last = lane_marks.iter().rfind(|lane_mark| !lane_mark.words.is_empty());
@@ -242,7 +243,7 @@ fn add_mark(lane_marks: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static
     lane_marks.push(LaneMark { x, words, class });
 }
 
-/// Removes messages of the same kind between the same two servers if they are closer than a gap.
+/// Drops each message that is less than `gap` pixels after the last kept message with the same kind, sender and receiver.
 fn thinned<'a>(messages: &[&'a Passage], layout: Layout, from: Time, gap: f64) -> Vec<&'a Passage> {
     let lanes = layout.lanes();
     let mut last = vec![f64::MIN; ARROW_CLASSES.len() * lanes * lanes];
@@ -271,14 +272,14 @@ fn class_index(message: &Passage) -> usize {
     }
 }
 
-/// A symbol where a server has crashed, restarted, paused or resumed.
+/// The symbol to draw between two consecutive bars if the server crashed, restarted, paused or resumed there.
 fn status(pair: &[LaneBar]) -> Option<Symbol> {
     let [before, bar] = pair else { return None };
     let (symbol, _) = change(&before.stretch, &bar.stretch).filter(|_| before.lane == bar.lane)?;
     Some(Symbol { x: bar.x, lane: bar.lane, class: "status", words: symbol.to_owned(), term: Term::ZERO })
 }
 
-/// Keeps the most important of overlapping symbols, and the latest of equals.
+/// Where symbols overlap, keeps only the most important one. Among equally important symbols, keeps the latest.
 fn without_overlaps(symbols: Vec<Symbol>) -> Vec<Symbol> {
     let weight = |symbol: &Symbol| SYMBOL_CLASSES.iter().position(|class| *class == symbol.class);
     let mut kept: Vec<Symbol> = Vec::new();
@@ -304,7 +305,7 @@ fn bars(layout: Layout, diagram: &SpaceTime, from: Time, until: Time) -> Vec<Lan
             let end = stretches.get(index + 1).map_or(until, |next| next.since).min(until);
             let x = layout.x(stretch.since.max(from), from);
             let width = layout.x(end, from) - x;
-            // A period that is too short to see is left out, and the next one starts in its place.
+            // Skip a period that is too short to see, unless it is the last one in its lane.
             if 0.4 <= width || index + 1 == stretches.len() {
                 bars.push(LaneBar { x, width, lane, stretch: *stretch });
             }
@@ -317,7 +318,7 @@ fn draw_bar(layout: Layout, LaneBar { x, width, lane, stretch }: &LaneBar) -> Ht
     draw_stretch(*x..x + width, layout.y(*lane), stretch)
 }
 
-/// A part of a lane.
+/// Draws one period of a server's lane. `part` is the range of x coordinates that the period covers.
 pub(super) fn draw_stretch(part: std::ops::Range<f64>, y: f64, stretch: &Stretch) -> Html {
     let half = if stretch.status == Status::Leader { 6.5 } else { 3.5 };
     let x = px(part.start);
@@ -353,7 +354,7 @@ fn draw_symbol(layout: Layout, Symbol { x, lane, class, words, term }: &Symbol) 
     }
 }
 
-/// Round times that are far enough apart for their labels.
+/// The x coordinates and labels of the ticks on the time axis. The ticks are at round times, far enough apart for the labels to fit.
 fn times(layout: Layout, from: Time, until: Time) -> Vec<(f64, String)> {
     const MIN_SPACING: f64 = 70.0;
     let spacing_us = layout.time(Time::ZERO, MIN_SPACING).as_micros();
@@ -365,7 +366,7 @@ fn times(layout: Layout, from: Time, until: Time) -> Vec<(f64, String)> {
     (first..=last).map(|number| (layout.x(at(number), from), text::seconds(at(number)) + " s")).collect()
 }
 
-/// The arrows of the causes and effects, with the numbers of the list below the diagram.
+/// Draws the arrows for the open chain of causes and effects, numbered as in the list below the diagram.
 fn chain(player: &Player, layout: Layout, diagram: &SpaceTime, from: Time) -> Html {
     let Some(story) = player.spotlight.story() else {
         return Html::default();
@@ -375,7 +376,7 @@ fn chain(player: &Player, layout: Layout, diagram: &SpaceTime, from: Time) -> Ht
     let numbered = story.causes.iter().zip(1..).chain(consequences.iter().zip(here + 2..));
     let arrows = numbered.filter_map(|(step, number)| {
         let [a, b] = layout.arrow(diagram.message(step.message?)?, from, diagram);
-        // Not in the middle, where the arrows of a broadcast cross.
+        // Put the number slightly off the middle of the arrow, because the arrows of a broadcast cross in the middle.
         let at = a.towards(b, 0.42);
         Some(html! {
             <g class="told">
@@ -388,14 +389,14 @@ fn chain(player: &Player, layout: Layout, diagram: &SpaceTime, from: Time) -> Ht
     arrows.collect()
 }
 
-/// The path of a single arrow.
+/// The SVG path of a single arrow.
 pub(super) fn arrow(line: [Vector; 2]) -> String {
     let mut path = String::new();
     draw_arrow(&mut path, line, HEAD);
     path
 }
 
-/// Messages in flight at the cursor: the part of the way behind them, and the part ahead.
+/// Two SVG paths for the messages that are in flight at the cursor: the distance already traveled, and the distance remaining.
 pub(super) fn in_flight(cx: &FeatureContext<State>) -> [String; 2] {
     let (mut traveled, mut remaining) = (String::new(), String::new());
     let (layout, from, now) = (cx.state.layout(cx.player.world()), cx.state.from, cx.player.world().now());
@@ -407,7 +408,7 @@ pub(super) fn in_flight(cx: &FeatureContext<State>) -> [String; 2] {
             continue;
         }
         let [y0, y1] = [flight.packet.from(), flight.packet.to()].map(|end| layout.y(layout.lane(end)));
-        // A held message stays where it was.
+        // A held message stays at the position where it was put on hold.
         let x_here = flight.held.map_or(x_now, x).min(x1);
         let part = if x1 <= x0 { 1.0 } else { ((x_here - x0) / (x1 - x0)).clamp(0.0, 1.0) };
         let here = Vector { x: x_here, y: y0 + (y1 - y0) * part };
@@ -437,7 +438,7 @@ mod tests {
         page.update(action, &mut Vec::new());
     }
 
-    /// A cluster after this many seconds, with the diagram open.
+    /// A page with the diagram open, after the cluster has run for this many seconds.
     fn page(seconds: u64) -> Page {
         let mut page = Page::new(&Options { servers: 5, ..Options::default() }, 1, Vec::new());
         update(&mut page, Command::Look(look::Command::Open(Tab::SpaceTime)));
@@ -449,7 +450,7 @@ mod tests {
         page
     }
 
-    /// Waits for all events of the visible part.
+    /// Runs frames until the diagram has collected all events in its visible part.
     fn wait_for_events(page: &mut Page) {
         while page.state::<State>().is_busy() {
             update(page, Command::Time(time::Command::Pass(0)));

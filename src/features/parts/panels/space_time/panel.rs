@@ -1,4 +1,4 @@
-//! The space–time diagram: a lane for each server, with time from left to right.
+//! Assembles the space–time panel from the diagram, the lane names and the controls.
 
 use super::diagram::{Diagram, overlay};
 use super::drawing::{Plot, drawing};
@@ -12,7 +12,7 @@ use crate::features::{look, space_time};
 use crate::ui::spoken;
 use crate::ui::{Drawn, style};
 
-/// The panel, except what moves with the cursor.
+/// The cached parts of the panel: everything that doesn't move with the cursor.
 pub(crate) struct SpaceTimeView {
     drawing: Option<Rc<Plot>>,
     controls: Drawn,
@@ -20,7 +20,7 @@ pub(crate) struct SpaceTimeView {
     beneath: Drawn,
 }
 
-/// The current drawing.
+/// Renders the parts of the panel that don't move with the cursor.
 pub(crate) fn view(cx: &FeatureContext<State>, on: &Callback<Command>) -> SpaceTimeView {
     SpaceTimeView {
         drawing: cx.state.diagram().map(|diagram| Rc::new(drawing(cx, diagram))),
@@ -30,7 +30,7 @@ pub(crate) fn view(cx: &FeatureContext<State>, on: &Callback<Command>) -> SpaceT
     }
 }
 
-/// The row below the diagram.
+/// Draws the row of controls below the diagram.
 fn controls(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use space_time::Command::{Earlier, Heartbeats, Later, Save, ShowFields, ToCursor, ZoomIn, ZoomOut};
     let description = Heartbeats.control();
@@ -57,7 +57,7 @@ fn controls(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The names of the lanes, which are buttons that select the servers.
+/// Draws the name of each lane. A server's name is a button that selects the server.
 fn names(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let layout = cx.state.layout(cx.player.world());
     let at = |lane: usize| style(format!("top:{}px", (layout.y(lane) - 14.0).round() as i64));
@@ -78,7 +78,7 @@ fn names(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The causes and effects, and a description of the visible part for screen readers.
+/// Draws what is below the diagram: the list of causes and effects, and a description of the visible events for screen readers.
 fn beneath(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let list = if cx.player.is_playing() { Vec::new() } else { words::list(cx) };
     html! {

@@ -9,14 +9,14 @@ use crate::features::shared::pane::Drawing;
 use crate::features::{look, why};
 use crate::ui::point::Vector;
 
-/// The state of the space–time diagram.
+/// The visible time range of the space–time diagram, its display settings, and the events that it has collected.
 pub struct State {
-    /// The start of the visible part.
+    /// The time at the left edge of the visible part.
     pub from: Time,
     /// The length of the visible part, as an index into [`SPANS_MS`].
     zoom: usize,
-    /// Whether the visitor has scrolled away from the cursor. The diagram follows it otherwise, and again after a jump to
-    /// another moment.
+    /// Whether the visitor has scrolled the diagram by hand, which stops it from following the cursor (the current time). A jump to another
+    /// moment resets this flag.
     pub(super) is_pinned: bool,
     /// Whether heartbeats and their replies are hidden.
     pub hides_routine: bool,
@@ -24,9 +24,9 @@ pub struct State {
     pub(super) size: (u32, u32),
     /// The message under the pointer.
     pub pointed: Option<MessageId>,
-    /// Whether events in the visible part are still missing.
+    /// Whether some events in the visible part have yet to be replayed and added to `diagram`.
     is_behind: bool,
-    /// The events in the diagram, while it is open.
+    /// The events that the diagram shows. `None` while the panel is closed.
     diagram: Option<Box<SpaceTime>>,
 }
 
@@ -34,17 +34,17 @@ pub struct State {
 const SPANS_MS: [u64; 11] = [10, 20, 50, 120, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000];
 /// The initial zoom level, at which a round trip takes a tenth of the width.
 const INITIAL_ZOOM: usize = 3;
-/// The maximum number of events to replay per frame. Missing ones follow with the next frames.
+/// The maximum number of events to replay per frame. Any remaining events are replayed in later frames.
 const MAX_STEPS: u64 = 600;
-/// How close the pointer must be to an arrow, in pixels.
+/// The maximum distance, in pixels, at which the pointer counts as being on an arrow.
 const HIT_DISTANCE: f64 = 8.0;
 
 /// A position in the diagram, in pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pixel {
-    /// From the left edge of the visible part.
+    /// The distance from the left edge of the visible part.
     pub x: i32,
-    /// From the top.
+    /// The distance from the top edge of the diagram.
     pub y: i32,
 }
 
@@ -86,7 +86,7 @@ impl Feature for State {
         cx.screen.is_open(Tab::SpaceTime).then(|| FrameRequest::TimeWindow([self.from, self.until()]))
     }
 
-    /// Follows the cursor, and collects the events of the visible part.
+    /// Scrolls to keep the cursor in view, and collects the events in the visible part.
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if !screen.is_open(Tab::SpaceTime) {
             (self.diagram, self.is_behind) = (None, false);
@@ -118,17 +118,17 @@ impl State {
         Duration::from_micros(self.span().as_micros() / parts)
     }
 
-    /// The end of the visible part.
+    /// The time at the right edge of the visible part.
     pub fn until(&self) -> Time {
         self.from + self.span()
     }
 
-    /// Whether it can zoom in, and whether it can zoom out.
+    /// Whether the diagram can zoom in further, and whether it can zoom out further.
     pub fn can_zoom(&self) -> (bool, bool) {
         (0 < self.zoom, self.zoom + 1 < SPANS_MS.len())
     }
 
-    /// The part that is drawn: the visible part with a margin, so that short scrolls need no new drawing.
+    /// The time range to draw: the visible part plus a margin, so that scrolling a short distance doesn't require a new drawing.
     pub fn drawing(&self) -> (Time, Time) {
         let half = self.span().as_micros() / 2;
         let first = self.from.as_micros() / half;
@@ -136,7 +136,7 @@ impl State {
         (at(first.saturating_sub(1)), at(first + 4))
     }
 
-    /// The layout for a world.
+    /// The layout for the diagram's current size and zoom, with a lane for each server in `world`.
     pub(crate) fn layout(&self, world: &World) -> Layout {
         let (width, height) = self.size;
         Layout { width, height, span: self.span(), servers: world.hosts().len() }
@@ -152,7 +152,8 @@ impl State {
         }
     }
 
-    /// Zooms in with -1, and out with 1. The cursor keeps its position, or else the middle.
+    /// Zooms in if `by` is -1, and out if it is 1. The cursor stays at the same position on the screen. If the cursor isn't visible, the
+    /// middle of the diagram stays in place instead.
     pub(super) fn zoom(&mut self, by: isize, player: &Player) {
         let now = player.world().now();
         let anchor =
@@ -163,7 +164,7 @@ impl State {
     }
 }
 
-/// The layout, in pixels.
+/// Converts times and lanes to pixel coordinates in the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Layout {
     /// The width of the visible part.
@@ -174,7 +175,7 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// The height of the axis.
+    /// The height of the time axis above the lanes.
     pub(crate) const TOP: f64 = 34.0;
     const MIN_PITCH: f64 = 24.0;
     const MAX_PITCH: f64 = 64.0;
@@ -190,17 +191,17 @@ impl Layout {
         (all / self.lanes() as f64).clamp(Layout::MIN_PITCH, Layout::MAX_PITCH)
     }
 
-    /// The minimum height.
+    /// The height that the diagram needs when its lanes are as close together as allowed.
     pub(crate) fn min_height(self) -> f64 {
         Layout::TOP + self.lanes() as f64 * Layout::MIN_PITCH
     }
 
-    /// The height with all lanes.
+    /// The total height of the time axis and all lanes.
     pub(crate) fn height(self) -> f64 {
         Layout::TOP + self.lanes() as f64 * self.pitch()
     }
 
-    /// The middle of a lane.
+    /// The y coordinate of the middle of a lane.
     pub(crate) fn y(self, lane: usize) -> f64 {
         Layout::TOP + (lane as f64 + 0.5) * self.pitch()
     }
@@ -213,19 +214,19 @@ impl Layout {
         }
     }
 
-    /// The distance between two times, in pixels.
+    /// The x coordinate of the time `at`, in pixels, if the time `from` is at x = 0.
     pub(crate) fn x(self, at: Time, from: Time) -> f64 {
         let us = at.as_micros() as f64 - from.as_micros() as f64;
         us * f64::from(self.width) / self.span.as_micros() as f64
     }
 
-    /// The time at this distance from another one, in pixels.
+    /// The time at the coordinate `x`, if the time `from` is at x = 0. This is the inverse of `Layout::x`.
     pub(crate) fn time(self, from: Time, x: f64) -> Time {
         let us = x * self.span.as_micros() as f64 / f64::from(self.width.max(1));
         Time::from_micros((from.as_micros() as f64 + us).max(0.0) as u64)
     }
 
-    /// The arrow of a message, from its sending to its arrival, its loss or its planned arrival.
+    /// The start and end points of a message's arrow. The arrow ends where the message arrived, was lost, or is due to arrive.
     pub(crate) fn arrow(self, message: &Passage, from: Time, diagram: &SpaceTime) -> [Vector; 2] {
         let [y0, y1] = [message.from, message.to].map(|end| self.y(self.lane(end)));
         let start = Vector { x: self.x(message.sent, from), y: y0 };
@@ -233,12 +234,12 @@ impl Layout {
             Some(end) => end.moment.at,
             None => message.due.max(diagram.until().at),
         };
-        // A message for a paused server waits at its receiver.
+        // If the receiver is paused, the arrow ends when the message reaches the receiver and starts to wait there.
         let at = diagram.waits_since(message).unwrap_or(at);
         let x = self.x(at, from);
         let end = match message.end.and_then(|end| end.lost) {
             None => Vector { x, y: y1 },
-            // A message that was never sent ends next to its sender.
+            // If the message was lost as soon as it was sent, draw a short stub next to the sender.
             Some(_) if at <= message.sent => Vector { x: x + 9.0, y: y0 + (y1 - y0).signum() * 12.0 },
             Some(_) => {
                 let way = message.due.max(at).since(message.sent).as_micros() as f64;
@@ -252,7 +253,7 @@ impl Layout {
 }
 
 impl State {
-    /// Explains the message at a position, or goes to the time there.
+    /// Handles a click: explains the message at `pixel`, or goes to the time at `pixel` if there is no message there.
     pub(super) fn press(&self, pixel: Pixel, player: &mut Player, screen: &mut Screen) {
         let time = self.layout(player.world()).time(self.from, pixel.x.into());
         match self.message_at(pixel, player) {
@@ -261,12 +262,12 @@ impl State {
         }
     }
 
-    /// The events in the diagram, while it is open.
+    /// The events that the diagram shows. `None` while the panel is closed.
     pub(super) fn diagram(&self) -> Option<&SpaceTime> {
         self.diagram.as_deref()
     }
 
-    /// A message, if the diagram has it.
+    /// Looks up a message among the events that the diagram has collected.
     pub(super) fn message(&self, id: Option<MessageId>) -> Option<&Passage> {
         self.diagram()?.message(id?)
     }
@@ -307,7 +308,8 @@ impl State {
         nearest.filter(|(distance, _)| *distance <= HIT_DISTANCE).map(|(_, id)| id)
     }
 
-    /// Selects a message in flight. For any other message, goes to its end and explains it.
+    /// If the message is in flight, selects it. If it has arrived or was lost, goes to that moment and explains it. Otherwise, goes to the
+    /// time when it was sent.
     pub(super) fn explain(&self, id: Option<MessageId>, player: &mut Player, screen: &mut Screen) {
         match self.message(id) {
             Some(&Passage { id, .. }) if player.world().flight(id).is_some() => {
@@ -328,7 +330,7 @@ impl State {
             .map(|message| message.id)
     }
 
-    /// Only a message in flight has a card, so this goes back by one event.
+    /// Opens the card of the message that is being explained. Only messages in flight have a card, so this first steps back by one event.
     pub(super) fn show_fields(&self, player: &mut Player, screen: &mut Screen) {
         if let Some(id) = self.explained(player) {
             player.previous_event();
@@ -337,7 +339,7 @@ impl State {
         }
     }
 
-    /// The message after the selected one in the order of sending, or the one before it.
+    /// The message that was sent after the selected one, or before it if `forward` is false.
     pub(super) fn next_sent(&self, forward: bool) -> Option<&Passage> {
         match self.message(self.pointed) {
             Some(here) if forward => self.messages().find(|message| here.id < message.id),
@@ -347,7 +349,8 @@ impl State {
         }
     }
 
-    /// The message closest in time to the selected one, from the next lane that has one around that time.
+    /// Finds the nearest lane below (or above) the selected message's sender that sent a message at around the same time. Returns that
+    /// lane's message that is closest in time.
     pub(super) fn next_lane(&self, down: bool, player: &Player) -> Option<&Passage> {
         let Some(here) = self.message(self.pointed) else {
             return self.next_sent(down);
@@ -388,7 +391,7 @@ mod tests {
         update(page, action);
     }
 
-    /// A second of a cluster, with the diagram open.
+    /// A page with the diagram open, after the cluster has run for about a second.
     fn page() -> Page {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         update(&mut page, Command::Look(look::Command::Open(Tab::SpaceTime)));
@@ -476,7 +479,7 @@ mod tests {
             .and_then(|message| message.end);
         assert_eq!(page.player.spotlight.story().map(|story| story.moment), end.map(|end| end.moment));
         assert_eq!(Some(page.player.run.moment()), end.map(|end| end.moment));
-        // Go back to when it was in flight.
+        // Go back to when the message was in flight.
         update(&mut page, Command::Time(time::Command::PreviousEvent));
         assert!(page.player.world().flight(pointed).is_some());
         page.state_mut::<State>().pointed = Some(pointed);

@@ -1,4 +1,4 @@
-//! The diagram in words.
+//! Describes the contents of the space–time diagram as text.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
 use language::translated_with;
@@ -14,12 +14,13 @@ use crate::features::prelude::*;
 /// The maximum number of lines in the description.
 const MAX_LINES: usize = 60;
 
-/// The message under the pointer.
+/// Describes the message under the pointer. Returns an empty string if there is none.
 pub(super) fn pointed(cx: &FeatureContext<State>) -> String {
     cx.state.message(cx.state.pointed).map_or_else(String::new, describe_message)
 }
 
-/// What the diagram leaves out, given the number of messages and of arrows, and the distance between these in pixels.
+/// A note that tells the visitor what the diagram leaves out. `all` is the number of messages, `drawn` is the number of arrows, and `gap`
+/// is the distance in pixels within which arrows were merged.
 pub(super) fn note(diagram: &SpaceTime, layout: Layout, [all, drawn]: [usize; 2], gap: f64) -> String {
     if diagram.is_full() {
         let end = text::seconds(diagram.until().at);
@@ -30,14 +31,13 @@ pub(super) fn note(diagram: &SpaceTime, layout: Layout, [all, drawn]: [usize; 2]
     if all == drawn {
         return String::new();
     }
-    // Arrows are only merged if there are hundreds, so there is no singular.
+    // Arrows are only merged if there are hundreds of them, so the text needs no singular form.
     let [all, drawn] = [all, drawn].map(|number| text::thousands(number as u64));
     let gap = text::millis(layout.time(Time::ZERO, gap).since(Time::ZERO));
     tr!("{all} messages shown as {drawn} arrows. Similar messages within {gap} share an arrow.")
 }
 
-/// The events in the visible part, in the order of time. Marks take precedence over messages if there is
-/// not enough room.
+/// Describes the events in the visible part, in chronological order. If there are too many, messages are left out before other events.
 pub(super) fn list(cx: &FeatureContext<State>) -> Vec<String> {
     let Some(diagram) = cx.state.diagram() else {
         return Vec::new();
@@ -75,7 +75,7 @@ pub(super) fn list(cx: &FeatureContext<State>) -> Vec<String> {
     descriptions
 }
 
-/// When servers stopped and started.
+/// The time and description of each crash, restart, pause and resume.
 fn stops(diagram: &SpaceTime) -> impl Iterator<Item = (Time, String)> {
     diagram.lanes().iter().zip(1..).flat_map(|(stretches, server)| {
         stretches.windows(2).filter_map(move |pair| {
@@ -85,7 +85,7 @@ fn stops(diagram: &SpaceTime) -> impl Iterator<Item = (Time, String)> {
     })
 }
 
-/// What has happened to a server between two periods, as a symbol and as a sentence with a hole for the server.
+/// If a server crashed, restarted, paused or resumed between two periods, returns a symbol and a sentence with a `{server}` placeholder.
 pub(super) fn change(before: &Stretch, after: &Stretch) -> Option<(&'static str, &'static str)> {
     match (before.status, after.status) {
         (old, Status::Crashed) if old != Status::Crashed => Some(("✕", translatable("{server} crashes"))),
@@ -96,7 +96,7 @@ pub(super) fn change(before: &Stretch, after: &Stretch) -> Option<(&'static str,
     }
 }
 
-/// The action of a mark, which only has its statement.
+/// Looks up a mark's action in the run's history, because the mark only stores the action as the text of a scenario statement.
 pub(super) fn action_of<'a>(mark: &SpaceTimeMark, run: &'a Experiment) -> Option<&'a Action> {
     let SpaceTimeMarkKind::Deed { words: statement, .. } = &mark.kind else { return None };
     let actions = run.history().branches().iter().flat_map(Branch::actions);
@@ -116,7 +116,7 @@ fn describe_mark(mark: &SpaceTimeMark, run: &Experiment) -> String {
     }
 }
 
-/// A message in words: *S3 → S2: 1 entry, term 3; it arrives at 12.412 s*.
+/// Describes a message, for example *12.400 s, S3 → S2: 1 entry, term 3; it arrives at 12.412 s*.
 pub(super) fn describe_message(message: &Passage) -> String {
     let (from, to) = (text::endpoint(message.from), text::endpoint(message.to));
     let what = what(message);

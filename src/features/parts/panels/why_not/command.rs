@@ -1,4 +1,4 @@
-//! The question about what has not happened.
+//! The commands that choose the question in the *Why not?* panel.
 
 use scenario::Question;
 
@@ -9,7 +9,7 @@ commands! {
     "look", "View" {
         /// Ask about the selected server or entry.
         AskOfChoice = button("ask-of-choice", "Ask about selection", "Ask about selection");
-        /// Ask a question.
+        /// Ask this question instead of a question about the selection.
         Ask(Question);
     }
 }

@@ -1,4 +1,4 @@
-//! The Why not? panel: a question from two menus, with an answer for the current moment.
+//! Draws the *Why not?* panel: two menus that form a question, and the answer at the current moment.
 
 use scenario::{Question, Sentence};
 
@@ -9,12 +9,10 @@ use crate::features::shared::draw::menu;
 use crate::features::why_not;
 use crate::ui;
 
-/// The answer to the question.
 fn answer(cx: &FeatureContext<State>) -> Vec<Sentence> {
     scenario::why_not_after(cx.player.world(), cx.player.run.judges(), question(cx.player))
 }
 
-/// The *Why not?* panel.
 pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use why_not::Command::{Ask, AskOfChoice};
     let (question, is_asked) = (question(cx.player), cx.player.asked.is_some());

@@ -1,4 +1,4 @@
-//! The question under *Why not?*.
+//! Decides which question the *Why not?* panel answers, and which questions its menus offer.
 
 use player::LogCell;
 use raft::LogIndex;
@@ -7,8 +7,7 @@ use sim::{Endpoint, Packet};
 
 use crate::features::prelude::*;
 
-/// The question under *Why not?*: the one that the visitor asked, or one about the selected server,
-/// entry or message.
+/// The question to answer. This is the question that the visitor asked, or else a question about the selected entry, server or message.
 pub(super) fn question(player: &Player) -> Question {
     let world = player.world();
     let question = match (player.asked, player.cell, player.selection()) {
@@ -21,16 +20,16 @@ pub(super) fn question(player: &Player) -> Question {
     question.unwrap_or_else(|| first(world))
 }
 
-/// Everything that a question can be about, each with its first question.
+/// The default question for each server and each client.
 pub(crate) fn subjects(world: &World) -> Vec<Question> {
     let servers = world.hosts().iter().map(|host| of_server(world, host.id()));
     let clients = world.clients().iter().map(|client| Question::Answers(client.id()));
     servers.chain(clients).collect()
 }
 
-/// All questions about the same server or client, including this one.
+/// The questions to offer about the server or client that `question` is about. The result includes `question` itself.
 pub(crate) fn questions_about_same_subject(world: &World, question: Question) -> Vec<Question> {
-    /// The maximum number of entries to choose from.
+    /// The maximum number of uncommitted entries to offer questions about.
     const MAX_ENTRIES: u64 = 4;
     let Endpoint::Server(server) = subject(question) else {
         return vec![question];
@@ -61,7 +60,7 @@ fn first(world: &World) -> Question {
     Question::Leads(follower.or(world.hosts().first()).map_or(ServerId::new(1), Host::id))
 }
 
-/// The question about a message: its client's, or else the receiver's.
+/// The default question for a message. It is about the client if a client sends or receives the message, and otherwise about the receiver.
 fn of_message(world: &World, packet: &Packet) -> Question {
     match (packet.from(), packet.to()) {
         (Endpoint::Client(client), _) | (_, Endpoint::Client(client)) => Question::Answers(client),
@@ -69,7 +68,7 @@ fn of_message(world: &World, packet: &Packet) -> Question {
     }
 }
 
-/// For a leader the question is about its latest entry, because it is clear that it leads.
+/// The default question for a server: why it isn't the leader. For a leader, the question is why its last entry (if any) isn't committed.
 fn of_server(world: &World, server: ServerId) -> Question {
     let leader = world.host(server).filter(|host| host.leading().is_some());
     let last = leader.map(|host| host.log().last_index()).filter(|last| LogIndex::ZERO < *last);
@@ -88,7 +87,7 @@ mod tests {
         }
     }
 
-    /// A cluster whose leader has just got its first entry.
+    /// A cluster whose leader has just appended its first entry.
     fn led() -> Page {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         until(&mut page, |world| world.leader().is_some());

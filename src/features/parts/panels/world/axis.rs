@@ -12,7 +12,7 @@ use crate::features::shared::quantity::{Value, write};
 use crate::features::world;
 use crate::text::thousandths;
 
-/// The Timing section: durations on one axis with the verdict of §5.6.
+/// Draws the Timing section: the durations on one axis, and whether they meet the timing requirement of §5.6.
 pub(super) fn timing(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let timing = Timing::of(cx.player.world());
     let moved = on.reform(move |(handle, to)| set(timing.moved(handle, to), handle));
@@ -23,7 +23,7 @@ pub(super) fn timing(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
     }
 }
 
-/// The command of a handle when it is released.
+/// The command that applies a handle's new value when the visitor releases the handle.
 fn set(timing: Timing, handle: Handle) -> Command {
     let (setting, value) = match handle {
         Handle::BroadcastMin | Handle::BroadcastMax => {
@@ -38,15 +38,15 @@ fn set(timing: Timing, handle: Handle) -> Command {
 #[derive(PartialEq, Properties)]
 struct AxisProps {
     timing: Timing,
-    /// A handle was released here.
+    /// Called with a handle and its new value when the visitor releases the handle.
     on: Callback<Dragged>,
 }
 
-/// The start of the axis, which runs from one millisecond to a hundred seconds.
+/// The axis runs from `MIN_US` (one millisecond) to `MAX_US` (a hundred seconds).
 const MIN_US: u64 = 1_000;
 const MAX_US: u64 = 100_000_000;
 const DECADES: u32 = 5;
-/// The positions of the rows for broadcast, heartbeat and timeout, and the height of their bands.
+/// The y coordinates of the rows for broadcast, heartbeat and election timeout. `BAND` is the height of the bar in each row.
 const ROWS: [u32; 3] = [46, 88, 130];
 const BAND: u32 = 16;
 const HEIGHT: u32 = 172;
@@ -84,7 +84,7 @@ fn Axis(AxisProps { timing, on }: &AxisProps) -> Html {
     }
 }
 
-/// The verdict of §5.6: its class and symbol, its name, and the reason.
+/// How to display a verdict on the timing (§5.6): its CSS class and symbol, its name, and an explanation.
 fn describe_verdict(verdict: TimingVerdict) -> ([&'static str; 2], &'static str, &'static str) {
     let (steady, tight, broken) = (["steady", "✓"], ["tight", "!"], ["cannot-hold", "✕"]);
     match verdict {
@@ -146,7 +146,7 @@ fn scale() -> Html {
     }
 }
 
-/// The ratio between timeout and broadcast.
+/// Draws the gap between the slowest broadcast and the shortest election timeout, labeled with their ratio.
 fn gap(timing: Timing) -> Html {
     let (from, to) = (position(timing.broadcast().max), position(timing.timeout.min));
     let (left, right) = (from.min(to), from.max(to));
@@ -180,11 +180,11 @@ fn band(row: usize, name: &str, length: Value) -> Html {
     }
 }
 
-/// The handle that is being moved, and where it is.
+/// The handle that is being moved, and its current value in microseconds.
 type Dragged = (Handle, u64);
 type DragState = UseStateHandle<Option<Dragged>>;
 
-/// A listener that reads or changes the draft.
+/// Creates an event listener that has access to `draft`, the drag in progress.
 fn listen<E>(draft: &DragState, handler: impl Fn(E, &DragState) + 'static) -> Callback<E> {
     let draft = draft.clone();
     Callback::from(move |event| handler(event, &draft))
@@ -201,7 +201,7 @@ fn draw_handle(
     let (at, svg, on) = (shown.value_of(handle), svg.clone(), on.clone());
     let onpointerdown = listen(draft, move |event: PointerEvent, draft| {
         if event.button() == 0 {
-            // If this fails, the drag ends at the edge of the handle.
+            // If capturing the pointer fails, the drag only works while the pointer stays on the handle.
             let _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
             draft.set(Some((handle, at)));
         }
@@ -247,13 +247,13 @@ fn draw_handle(
     }
 }
 
-/// Where the grip of a handle begins, and the larger area for fingers. The handles of a band are outside it, so that they
-/// do not cover each other.
+/// The x offsets of a handle's visible grip and of its larger touch target. The two handles of a band sit just outside the band, so that
+/// they don't cover each other.
 const BEFORE: [&str; 2] = ["-9", "-30"];
 const CENTERED: [&str; 2] = ["-4.5", "-15"];
 const AFTER: [&str; 2] = ["0", "0"];
 
-/// A handle with its id, its name, its row, and its offsets from the value.
+/// A handle with its id, its name, its row, and the x offsets of its grip and its touch target.
 type HandleSpec = (Handle, &'static str, &'static str, usize, [&'static str; 2]);
 
 /// All handles, from left to right.
@@ -265,7 +265,7 @@ pub(super) const HANDLES: [HandleSpec; 5] = [
     (Handle::TimeoutMax, "timeout-max", translatable("Longest election timeout"), 2, AFTER),
 ];
 
-/// The value of a handle and its effect, for screen readers.
+/// Describes the value of a handle and the resulting verdict, for screen readers.
 fn value_text(handle: Handle, timing: Timing) -> String {
     let length = |micros| write(SettingUnit::Span, Value::one(micros));
     let value = length(timing.value_of(handle));
@@ -278,7 +278,7 @@ fn value_text(handle: Handle, timing: Timing) -> String {
     tr!("{value}: {} each way and {} to write; {verdict}", length(travels), length(writes))
 }
 
-/// The value that a key moves a handle to: the next round number, or five further.
+/// The value that a key moves a handle to. Arrow keys move to the next round number, and Page Up and Page Down move by five round numbers.
 fn moved(key: &str, at: u64) -> Option<u64> {
     let stops = decades(MIN_US, MAX_US);
     let below = stops.partition_point(|stop| *stop < at);
@@ -296,7 +296,7 @@ fn moved(key: &str, at: u64) -> Option<u64> {
     Some(stops[index.min(last)])
 }
 
-/// The round number closest to the pointer.
+/// The round duration on the axis that is closest to the pointer, in microseconds.
 fn pointed_at(node: &NodeRef, x: i32) -> Option<u64> {
     let axis = node.cast::<Element>()?.get_bounding_client_rect();
     let at = 100.0 * (f64::from(x) - axis.left()) / axis.width().max(1.0);

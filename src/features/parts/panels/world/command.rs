@@ -1,4 +1,4 @@
-//! The network, the disks, the clocks and the load, and Raft's options.
+//! The commands of the World panel.
 
 use player::fresh;
 use raft::Config;
@@ -27,9 +27,9 @@ commands! {
         LoadOn = button("load-on", "Start", "Start automatic requests");
         /// Stop the automatic requests.
         LoadOff = button("load-off", "Stop", "Stop automatic requests");
-        /// Switch an option of Raft.
+        /// Switch one of Raft's options on or off.
         Switch(Setting) = button("option", "", "Change an option");
-        /// Start again with an option.
+        /// Restart the run from the beginning with this setting.
         StartWith(Setting) = button("start-with", "Start again", "Start again with this option")
             .help("Restart from the beginning with this option, the same seed and the same settings");
         /// Switch on the options that production systems use.
@@ -40,11 +40,11 @@ commands! {
         /// Use the options and the timeouts of hashicorp/raft.
         LikeHashicorp = button("like-hashicorp", "Like HashiCorp", "Use the options and the timeouts of hashicorp/raft")
             .help("Use Nomad's timeouts and the options of hashicorp/raft, the library in Consul, Nomad and Vault");
-        /// Set a value. A slider or a handle was released here.
+        /// Change a setting to this value. Sent when the visitor releases a slider or a handle.
         Set(WorldSetting, Option<Value>) = button("dial", "", "Change a network, disk, clock or load setting");
         /// Apply the typed value.
         Enter(WorldSetting) = one_of(&["dial"]);
-        /// Type a value.
+        /// Update the text that the visitor is typing for this setting.
         Type(WorldSetting, String);
         /// Discard the typed value.
         Forget;
@@ -81,7 +81,7 @@ const PRESETS: &[(Preset, Control)] = &[
 const DEFAULT_LOAD: Duration = Duration::from_millis(250);
 
 impl Command {
-    /// The command's action on the world, if it is a single one.
+    /// The simulation action for this command, if the command maps to exactly one action.
     fn action(&self, state: &State) -> Option<Action> {
         match *self {
             Command::Cut => Some(Action::Links(state.ways.links(), LinkAction::Cut)),
@@ -109,13 +109,14 @@ impl CommandHandler<State> for Command {
                 translatable("The cluster already has these options"),
             );
         }
-        // Applying a preset twice is harmless.
+        // Commands without a single action, such as presets, are always enabled. Applying a preset twice is harmless.
         self.action(cx.state)
             .map_or(Availability::Enabled, |action| Availability::of(cx.player.check(Ok(action))))
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
-        // Host pages that lock these are older than these buttons.
+        // `LikeEtcd` and `LikeHashicorp` change both options and timeouts, so a lock on `option` or `dial` also locks them. A host page
+        // that was written before these two buttons existed doesn't lock them by name.
         ["option", "dial"].into_iter().find(|id| self.product().is_some() && !cx.screen.allowed.allows(id))
     }
 
@@ -140,7 +141,7 @@ impl CommandHandler<State> for Command {
 }
 
 impl Command {
-    /// What makes a setup like the product of this command.
+    /// For `LikeEtcd` and `LikeHashicorp`, the function that configures a `Setup` like that implementation.
     fn product(&self) -> Option<fn(&mut Setup)> {
         match self {
             Command::LikeEtcd => Some(Setup::make_like_etcd),
@@ -150,7 +151,7 @@ impl Command {
     }
 }
 
-/// Starts again with this setting.
+/// Restarts the run from the beginning with `setting` applied.
 fn start_with(setting: Setting, player: &mut Player) {
     let mut setup = player.world().setup().clone();
     setup.set(setting);
@@ -170,7 +171,8 @@ fn missing_options(player: &Player) -> impl Iterator<Item = Action> {
     complete.into_iter().map(Action::Set).filter(|action| player.world().check(action).is_ok())
 }
 
-/// The changes to a world that make it like a product, in an order in which each is valid. Sessions can't change any more.
+/// The actions that apply the settings of `make_like` to `world`, ordered so that the setup is valid after each action. The `sessions`
+/// option is left as it is, because it can't be changed in the middle of a run.
 fn changes_to_match(make_like: fn(&mut Setup), world: &World) -> Vec<Action> {
     let mut goal = world.setup().clone();
     make_like(&mut goal);

@@ -46,9 +46,8 @@ const GROUPS: [(&str, &[Flaw]); 5] = [
     (translatable("Snapshots"), &[Flaw::SnapshotGoesBack, Flaw::SnapshotForgetsSessions]),
 ];
 
-/// The Flaws section.
 pub(super) fn flaws(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    // Either all of them are locked or none.
+    // The flaw switches are all locked or unlocked together, so checking one is enough.
     if cx.is_locked(evidence::Command::Switch(Flaw::VoteTwice, true)) {
         return Html::default();
     }
@@ -94,7 +93,7 @@ fn row(cx: &ViewContext, flaw: Flaw, on: &Callback<Command>) -> Html {
     html! { <li data-flaw={flaw.name()}>{ switch(control, is_on, refusal, words, on) }</li> }
 }
 
-/// The option that a flaw needs to have an effect.
+/// The option that must be on for this flaw to have an effect.
 fn needs(flaw: Flaw) -> SettingKind {
     match flaw {
         Flaw::NoLeaderStickiness => SettingKind::LeaderStickiness,

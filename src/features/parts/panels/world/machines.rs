@@ -1,4 +1,4 @@
-//! Disks, clocks and automatic requests.
+//! The World panel's sections for disks, clocks and automatic requests.
 
 use player::servers::all_servers;
 use sim::SettingKind::{self, *};
@@ -41,7 +41,6 @@ const MORE: [(SettingKind, [&str; 3]); 7] = [
     ),
 ];
 
-/// The sections for disks, clocks and automatic requests.
 pub(super) fn machines(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let servers = all_servers(cx.player.world());
     let whose = cx.state.disk.filter(|server| servers.contains(*server));
@@ -83,7 +82,7 @@ pub(super) fn machines(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
     }
 }
 
-/// A menu of the disks.
+/// Draws the menu that chooses which server's disk to change.
 fn disks(servers: ServerSet, whose: Option<ServerId>, on: &Callback<Command>) -> Html {
     let all = [None].into_iter().chain(servers.iter().map(Some));
     let name = |whose: Option<ServerId>| whose.map_or(tr!("all"), |server| server.to_string());

@@ -12,14 +12,14 @@ use crate::features::shared::draw::menu;
 use crate::features::world;
 use crate::platform::find;
 
-/// The cell of a link: a short label, a description and a class.
+/// The contents of a link's table cell: a short label, a description and a CSS class.
 fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'static str) {
     let link = player.world().link(from, to);
     let usual = player.world().setup().latency;
     let faults = faults(link, usual);
     let percent = |rate: Permille| format!("{}%", (rate.get() + 5) / 10);
     let slow = link.latency.filter(|latency| *latency != usual);
-    // The most important fault comes first, and a plus stands for the others.
+    // The faults, most important first. The cell shows only the first, followed by "+" if there are more.
     let symbols = [
         (link.loss != Permille::ZERO).then(|| percent(link.loss)),
         slow.map(|latency| latency.max.as_millis().to_string()),
@@ -40,7 +40,6 @@ fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'sta
     (symbol, tr!("{from} to {to}: {description}"), class)
 }
 
-/// The Network section.
 pub(super) fn network(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let ways = cx.state.ways;
     let of = ways.name();
@@ -82,7 +81,7 @@ fn links(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     menu("links", translatable("Links to change"), items.collect(), world::Command::ChooseLinks(chosen), on)
 }
 
-/// The table of all links.
+/// Draws the table of all links, with a row for each sender and a column for each receiver.
 fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let (servers, chosen) = (all_servers(cx.player.world()), cx.state.ways);
     let onkeydown = move |event: KeyboardEvent| {
@@ -92,7 +91,7 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             let _ = cell.focus();
         }
     };
-    // Tab goes to one of the cells, and the arrow keys move between them.
+    // Only one cell is a tab stop. The arrow keys move between the cells.
     let tab_stop = if chosen == LinkSelection::All { LinkSelection::To(ServerId::new(1)) } else { chosen };
     let button = |ways: LinkSelection, label: String, class: Classes, symbol: String| {
         let pressed = chosen == ways;
@@ -148,7 +147,7 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The position of a choice in the table. The names are in row or column 0.
+/// The row and column of the table cell that selects these links. The server names are in row 0 and column 0.
 fn cell_position(ways: LinkSelection) -> (usize, usize) {
     let number = |server: ServerId| usize::from(server.number());
     match ways {
@@ -159,7 +158,7 @@ fn cell_position(ways: LinkSelection) -> (usize, usize) {
     }
 }
 
-/// The cell that a key moves to.
+/// The table cell that an arrow key moves the focus to.
 fn next_cell(event: &KeyboardEvent, count: usize) -> Option<HtmlElement> {
     let cell: Element = event.target_dyn_into()?;
     let known = cell.get_attribute("data-cell")?;
@@ -168,7 +167,7 @@ fn next_cell(event: &KeyboardEvent, count: usize) -> Option<HtmlElement> {
     find(&cell.closest("table").ok()??, &format!("[data-cell='{row}-{column}']"))
 }
 
-/// The next position in the direction of a key. The corner and the diagonal are empty.
+/// The next cell in the direction of an arrow key. Skips the diagonal, including the top left corner, because those cells are empty.
 fn neighbor(key: &str, position: (usize, usize), count: usize) -> Option<(usize, usize)> {
     let (mut row, mut column) = position;
     loop {

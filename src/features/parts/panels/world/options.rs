@@ -32,9 +32,8 @@ pub(super) fn count(setup: &sim::Setup) -> usize {
     OPTIONS.iter().filter(|option| setup.value(**option).is_some()).count()
 }
 
-/// The section with Raft's options.
 pub(super) fn options(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    // Either all of them are locked or none.
+    // The option switches are all locked or unlocked together, so checking one is enough.
     let are_locked = cx.is_locked(world::Command::Switch(Setting::NoOp(true)));
     if are_locked && cx.is_locked(world::Command::Complete) {
         return Html::default();

@@ -21,7 +21,7 @@ pub enum Preset {
     Chaos,
 }
 
-/// The clock rates of a preset, from S1 on.
+/// The clock rates that presets use, in thousandths of normal speed, for S1 to S9.
 const EXACT: [u16; 9] = [1_000; 9];
 const UNEVEN: [u16; 9] = [1_000, 1_050, 950, 1_020, 980, 1_040, 960, 1_010, 990];
 
@@ -29,7 +29,7 @@ impl Preset {
     /// All presets, from the mildest to the worst.
     pub const ALL: [Preset; 4] = [Preset::Calm, Preset::Jittery, Preset::Lossy, Preset::Chaos];
 
-    /// The actions that apply the preset; none if it is already active.
+    /// The actions that apply this preset. The list is empty if the preset is already active.
     pub fn actions(self, world: &World) -> Vec<Action> {
         let (usual, usual_disk) = (world.setup().latency, world.setup().disk_latency);
         let (latency, disk, [loss, duplication, reordering], clocks) = match self {
@@ -63,7 +63,7 @@ impl Preset {
     }
 }
 
-/// Whether an action would change nothing. Values that were never set count as defaults.
+/// Whether an action would change nothing. A latency that was never set counts as having the default value.
 fn changes_nothing(world: &World, action: &Action) -> bool {
     match action {
         Action::Links(links, LinkAction::SetLatency(span)) => {

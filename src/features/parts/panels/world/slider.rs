@@ -1,4 +1,4 @@
-//! A setting with a slider and an input.
+//! Draws a setting as a slider with a text input.
 
 use super::State;
 use crate::features::prelude::*;
@@ -6,8 +6,8 @@ use crate::features::shared::dial::{SettingValue, WorldSetting};
 use crate::features::world;
 use crate::ui::{InputView, Slider, SliderInput};
 
-/// A slider and an input, with an id, a name, and what the setting applies to. The accessible name includes that: *loss, all
-/// links*.
+/// Draws a slider and a text input for a setting. `labels` holds the id, the name, and what the setting applies to. The accessible name
+/// combines the last two, as in *loss, all links*.
 pub(super) fn slider(
     cx: &FeatureContext<State>,
     setting: WorldSetting,

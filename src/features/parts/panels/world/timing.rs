@@ -7,43 +7,42 @@ use sim::{Host, SettingKind, World};
 use crate::features::shared::dial::{self, SettingValue, WorldSetting};
 use crate::features::shared::quantity::Value;
 
-/// The durations that decide whether a leader can stay in office, in microseconds.
+/// The durations, in microseconds, that determine whether the cluster can keep a stable leader.
 ///
-/// A leader needs only a majority (§5.2, §5.3), so what counts is the fastest one.
+/// A leader only needs a majority (§5.2, §5.3), so latencies are taken from the majority that can respond fastest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Timing {
     /// The latency of messages in the fastest majority, from the fastest to the slowest link.
     pub latency: Value,
     /// The write latency in the fastest majority, from the fastest to the slowest disk.
     pub disk: Value,
-    /// The latency from its leader to the farthest voter that starts elections without asking first (thesis 9.6).
+    /// The latency from the leader of the fastest majority to the farthest voter that doesn't use Pre-Vote (thesis 9.6).
     pub farthest: Option<Value>,
-    /// Whether a majority of the voters run and reach each other.
+    /// Whether a majority of the voters are running and can reach each other.
     pub majority: bool,
     /// Whether a majority follows a leader at the moment.
     pub led: bool,
-    /// The heartbeat interval.
     pub heartbeat: u64,
-    /// The election timeout.
+    /// The range of election timeouts.
     pub timeout: Value,
     /// The rates of the fastest and the slowest clock, in thousandths.
     pub clocks: (u16, u16),
 }
 
-/// What to expect according to §5.6.
+/// How stable leadership is expected to be, according to the timing requirement of §5.6.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum TimingVerdict {
-    /// A leader stays until it crashes.
+    /// A leader stays in charge until it crashes.
     Steady,
     /// Leaders are elected, but votes may split, or a heartbeat may come too late.
     Tight,
-    /// The leader can stay, but if it crashes, no other can.
+    /// The current leader is stable, but if it crashes, no stable replacement can be elected.
     OnlyThisOne,
-    /// Election timeouts interrupt elections, or heartbeats come too late.
+    /// No leader is stable, because election timeouts interrupt elections or heartbeats arrive too late.
     CannotHold,
-    /// One server hears from each leader too late, and replaces it.
+    /// One server always times out before it hears from the leader, so it keeps forcing new elections.
     Disturbed,
-    /// Too few servers run and reach each other.
+    /// Too few servers are running and can reach each other.
     NoMajority,
 }
 
@@ -54,7 +53,6 @@ pub(crate) enum Handle {
     BroadcastMin,
     /// The slowest broadcast.
     BroadcastMax,
-    /// The heartbeat interval.
     Heartbeat,
     /// The shortest election timeout.
     TimeoutMin,
@@ -63,7 +61,7 @@ pub(crate) enum Handle {
 }
 
 impl Timing {
-    /// The timing of a world. Where servers differ, it spans those of the fastest majority.
+    /// Reads the timing from a world. If links or disks differ in speed, the ranges cover only the servers in the fastest majority.
     pub(crate) fn of(world: &World) -> Timing {
         let read = |setting: WorldSetting| setting.read(world).value.unwrap_or_default();
         let rates = || world.hosts().iter().map(|host| host.clock_rate().get());
@@ -92,13 +90,14 @@ impl Timing {
         Value { min: 2 * latency.min + disk.min, max: 2 * latency.max + disk.max }
     }
 
-    /// The verdict according to §5.6.
+    /// Judges the timing according to §5.6.
     ///
-    /// *Steady* needs the factor of ten that the paper asks for between the slowest broadcast and the
-    /// shortest election timeout, which must also allow for a fast heartbeat followed by a slow one. The
-    /// paper's broadcastTime is an average: if it is no shorter than the average timeout, most candidates
-    /// give up before their votes arrive, and no leader lasts. A leader that exists needs no votes, only heartbeats that
-    /// arrive in time.
+    /// `Steady` requires the shortest election timeout to be at least ten times the slowest broadcast, as the paper asks. That timeout must
+    /// also be longer than the gap between a heartbeat that arrives quickly and a following heartbeat that arrives slowly.
+    ///
+    /// The paper's *broadcastTime* is an average. If it is at least as long as the average election timeout, most candidates give up before
+    /// their votes arrive, and no leader lasts. An existing leader is an exception: it needs no votes, so it lasts as long as its
+    /// heartbeats arrive in time.
     pub(crate) fn verdict(self) -> TimingVerdict {
         let (fastest, slowest) = self.clocks;
         let Value { min, max } = self.timeout;
@@ -109,7 +108,7 @@ impl Timing {
         let arrives = heartbeat + jitter < impatient;
         let farthest = self.farthest.unwrap_or_default();
         let elects = (broadcast.min + broadcast.max).max(2 * heartbeat) < impatient + patient;
-        // Before the first heartbeat reaches it, it has begun an election in a later term.
+        // True if the farthest voter always starts an election in a later term before a new leader's first heartbeat reaches it.
         let disturbs = patient <= farthest.min;
         if !self.majority {
             TimingVerdict::NoMajority
@@ -142,11 +141,11 @@ impl Timing {
         }
     }
 
-    /// The timing with a handle moved. If a handle would cross the other end of its range, it pushes that
-    /// end along. Moving a broadcast changes the latency, not the disks.
+    /// Returns the timing after `handle` is moved to the value `to`. If the handle would cross the other end of its range, that end moves
+    /// with it. Moving a broadcast handle changes the network latency but not the disk latency.
     pub(crate) fn moved(self, handle: Handle, to: u64) -> Timing {
         let travels = |disk: u64| to.saturating_sub(disk) / 2;
-        // All links get this latency.
+        // The new latency applies to all links, including the link to the farthest voter.
         let with = |latency| Timing { latency, farthest: self.farthest.map(|_| latency), ..self };
         match handle {
             Handle::BroadcastMin => with(from(self.latency, travels(self.disk.min))),
@@ -158,7 +157,7 @@ impl Timing {
     }
 }
 
-/// The latencies of links and disks in the fastest majority around a leader. None if too few servers can follow it.
+/// The ranges of link latency and disk latency in the fastest majority that includes `leader`. `None` if `leader` can't reach a majority.
 fn majority_of(world: &World, voters: ServerSet, leader: ServerId) -> Option<(Value, Value)> {
     let available = available(world, voters);
     let disk = |id| WorldSetting::Disk(Some(id)).read(world).value.unwrap_or_default();
@@ -167,7 +166,7 @@ fn majority_of(world: &World, voters: ServerSet, leader: ServerId) -> Option<(Va
     let others = available.without(leader).iter().filter(joined);
     let mut others: Vec<(Value, Value)> = others.filter_map(|id| Some((link(id)?, disk(id)))).collect();
     others.sort_unstable_by_key(|(latency, disk)| 2 * latency.max + disk.max);
-    // With the leader, more than half.
+    // Half of the voters, rounded down, plus the leader make a majority.
     let needed = others.get(..voters.len() as usize / 2).filter(|_| available.contains(leader))?;
     let latency = SettingValue::of(needed.iter().map(|(latency, _)| *latency)).value;
     let disks = needed.iter().map(|(_, disk)| *disk).chain([disk(leader)]);
@@ -186,7 +185,7 @@ fn latency(world: &World, from: ServerId, to: ServerId) -> Value {
     dial::latency(world.link(from, to), world).into()
 }
 
-/// Whether there is a leader, and a majority is in its term.
+/// Whether there is a leader that isn't paused, and a majority of the voters are in its term.
 fn is_led(world: &World, voters: ServerSet) -> bool {
     let leader = world.leader().and_then(|leader| world.host(leader)).filter(|host| !host.is_paused());
     leader.map(Host::term).is_some_and(|term| {
@@ -203,7 +202,7 @@ fn up_to(range: Value, max: u64) -> Value {
     Value { min: range.min.min(max), max }
 }
 
-/// The virtual time that passes while a clock measures this duration.
+/// The virtual time that passes while a clock with the rate `permille` (in thousandths) counts off the duration `length`.
 fn by_clock(length: u64, permille: u16) -> u64 {
     length * 1_000 / u64::from(permille.max(1))
 }

@@ -1,4 +1,4 @@
-//! The chart in words and numbers, for tests.
+//! Test helpers that describe the chart as text and column numbers.
 
 use super::*;
 
@@ -15,7 +15,7 @@ impl Chart<'_> {
         self.lanes.iter().map(lane).collect()
     }
 
-    /// The columns of the calls, first effects and answers.
+    /// For each operation, the columns of its request, its first effect and its answer.
     pub(crate) fn spans(&self) -> Vec<(usize, usize, usize)> {
         let operations = self.lanes.values().flatten();
         let spans = operations.map(|asked| (self.span(asked), self.column(asked.effects[0].moment)));

@@ -38,7 +38,7 @@ fn go(page: &mut Page, action: impl Into<crate::features::Command>) {
 
 const STALE: &str = include_str!("../../../../../../scenarios/read-stale.raft");
 
-/// What is said about the answers, without buttons.
+/// The texts in the linearizability verdict.
 fn verdict_texts(page: &Page) -> Vec<String> {
     texts(verdict::verdict(&page.view_context().for_feature(), &Callback::noop()))
 }
@@ -63,7 +63,7 @@ fn contradicting_operations_are_explained_and_marked() {
     assert_eq!(bars(&page), ["C1: x←1", "C2: (1) x←2", "C3: (2) x=1"]);
     let violation = page.player.run.moment();
 
-    // At the earlier moment of an operation, the contradiction is still shown.
+    // After going back to the first of the contradicting operations, the panel still shows the later violation.
     let found = page.state::<clients::State>().contradictions(&page.player)[0].clone();
     let first = found.operations[0].moment();
     go(&mut page, clients::Command::Follow(found.clone(), first));
@@ -76,7 +76,7 @@ fn contradicting_operations_are_explained_and_marked() {
     assert_eq!(page.player.run.moment(), violation);
     assert_eq!(page.state::<clients::State>().contradictions(&page.player).len(), 1, "it is told once");
 
-    // A branch without the violation does not mention it.
+    // On a branch where the violation doesn't happen, the panel doesn't mention it.
     go(&mut page, time::Command::GoTo(first));
     assert_eq!(page.state::<clients::State>().contradictions(&page.player).len(), 1);
     let branch = page.player.run.branch().id();

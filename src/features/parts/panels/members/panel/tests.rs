@@ -9,7 +9,7 @@ fn at_start(servers: u8) -> Page {
     Page::new(&Options { servers, ..Options::default() }, 1, Vec::new())
 }
 
-/// The number of each server in the list, and what is said about it.
+/// The number, role and configuration text of each server in the table.
 fn shown(page: &Page) -> Vec<(u8, String, String)> {
     let cx = page.view_context().for_feature();
     let servers = page.player.world().hosts().iter().map(Host::id).chain(newcomers(&cx));

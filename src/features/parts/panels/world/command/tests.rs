@@ -304,7 +304,7 @@ fn a_preset_in_the_past_creates_a_branch() {
     );
 }
 
-/// Half a minute in each of them: a leader is elected, requests are answered, and no guarantee is broken.
+/// Runs each preset for half a minute, and checks that a leader is elected, a write is applied, and no guarantee is broken.
 #[test]
 fn raft_survives_every_preset() {
     for preset in Preset::ALL {

@@ -19,7 +19,7 @@ const USUAL: Timing = Timing {
     clocks: (1_000, 1_000),
 };
 
-/// "The broadcast time should be an order of magnitude less than the election timeout".
+/// §5.6: "The broadcast time should be an order of magnitude less than the election timeout".
 #[test]
 fn ten_times_the_slowest_broadcast_is_steady_and_less_is_tight() {
     let check = |max, expected| {
@@ -65,8 +65,7 @@ fn a_broadcast_as_long_as_a_timeout_gives_no_stable_leader() {
     check(ms(1_000, 1_000), TimingVerdict::CannotHold);
 }
 
-/// Runs a cluster for half a minute. Returns how much of that time a majority had a leader, in thousandths,
-/// and the number of terms.
+/// Runs a cluster for 30 s. Returns the fraction of the last 27 s in which a majority had a leader, in thousandths, and the highest term.
 fn led(mut world: World) -> (u64, u64) {
     let (start, end) = (3_000, 30_000);
     let mut led = 0;
@@ -118,7 +117,7 @@ fn a_handle_pushes_the_other_end_along() {
     }
 }
 
-/// Three servers that are close to each other, after these actions.
+/// A world with three servers and low latency, after `actions` have been applied.
 fn three(seed: u64, pre_vote: bool, actions: &[Action]) -> World {
     let setup = Setup { servers: 3, seed, latency: Span::millis(2, 5), ..Setup::default() };
     let mut world = World::new(setup).expect("it can work");
@@ -146,7 +145,7 @@ fn a_majority_decides_whether_a_leader_can_stay() {
         (false, vec![slow_disk(2), slow_disk(3)], TimingVerdict::CannotHold),
         (false, vec![far(3, 100)], TimingVerdict::Steady),
         (false, vec![far(1, 100)], TimingVerdict::Steady),
-        // It doesn't hear from a leader in time, so it starts elections in ever higher terms.
+        // S3 doesn't hear from a leader in time, so it starts elections in ever higher terms.
         (false, vec![far(3, 500)], TimingVerdict::Disturbed),
         (true, vec![far(3, 500)], TimingVerdict::Steady),
     ] {
