@@ -1,4 +1,4 @@
-//! Plays what a scenario has beside its own run: the detours of wrong answers, and the replay of its task.
+//! Runs a scenario's side runs ("asides"): the detours that follow wrong quiz answers, and the replay of the scenario's task.
 
 use raft::Time;
 use scenario::{Failure, Instruction, Scenario};
@@ -6,8 +6,8 @@ use scenario::{Failure, Instruction, Scenario};
 use crate::{Experiment, Landmark};
 
 impl Experiment {
-    /// The replay that a task asks for with `again`, of what was done here since it began. `whole` is the task with its
-    /// solution, which the running scenario may lack.
+    /// Builds the scenario that a task's `again` block asks for: a replay of the actions done in this experiment since the task
+    /// began. `whole` is the complete scenario including the task's solution, which the running scenario may lack.
     #[must_use]
     pub fn replay_of(&self, whole: &Scenario) -> Option<Scenario> {
         whole.replay(&[])?;
@@ -23,7 +23,7 @@ impl Experiment {
         whole.replay(&moves)
     }
 
-    /// A scenario at its first step. `None` if its setup is invalid.
+    /// Runs a scenario up to its first lesson step, or to its end if it has no step. `None` if the setup is invalid.
     #[must_use]
     pub fn at_first_step(scenario: Scenario) -> Option<Experiment> {
         Experiment::run_to(scenario, |run| {
@@ -39,7 +39,8 @@ impl Experiment {
         Some(run)
     }
 
-    /// The detours of the questions so far, and the replay if the goals are reached.
+    /// The scenario's side runs: a detour for each answer that has one in the questions asked so far, plus the replay of the task
+    /// (the `again` block) if all goals are reached.
     #[must_use]
     pub fn asides(&self) -> Vec<Scenario> {
         let (scenario, director) = (self.scenario(), self.director());
@@ -54,7 +55,7 @@ impl Experiment {
         asides
     }
 
-    /// The failures of the [asides](Experiment::asides), unless this run has failed itself.
+    /// Runs the [asides](Experiment::asides) and returns their failures. Returns nothing if the main run has already failed.
     pub(crate) fn failures_of_asides(&self) -> Vec<Failure> {
         let asides = if self.director().failure().is_none() { self.asides() } else { Vec::new() };
         let runs = asides

@@ -1,13 +1,13 @@
-//! The names of branches. A run keeps them in English, because links and files have them.
+//! Translates branch names for display. The names are stored in English, because shared links and saved files contain them.
 
 use language::{lesson_line, tr, translatable, translated};
 
 use crate::Experiment;
 
-/// The name of a branch that repeats the faults around a log.
+/// The name of the branch that reruns the faults of an imported log on correct Raft.
 pub(crate) const CORRECT_RAFT: &str = translatable("correct Raft");
 
-/// The name of a branch in the installed language, if the program has given it.
+/// Translates a branch name into the current language, if the playground generated the name.
 #[must_use]
 pub fn translated_branch_name(name: &str) -> String {
     if let Some(action) = name.strip_suffix(" instead") {

@@ -6,18 +6,18 @@ use sim::{Endpoint, Event, EventKind, MessageId, Moment, World};
 /// A connection between two steps: a message, or a completed disk write.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Connection {
-    /// The step at the other end. For a cause, where the message was sent or the write started. For a
-    /// consequence, where the message arrived, or none if it is still in flight.
+    /// The step at the other end of the connection. For a cause, this step sent the message or started the write. For a
+    /// consequence, the message arrived or the write completed in this step. `None` if the message is still in flight.
     pub moment: Option<Moment>,
     /// The message. None for a write.
     pub message: Option<MessageId>,
     /// The sender, or the server that writes.
     pub from: Endpoint,
-    /// The receiver, or the same server.
+    /// The receiver of the message. For a disk write, the same server as `from`.
     pub to: Endpoint,
 }
 
-/// The causes of the last few thousand steps, and the messages that they sent.
+/// Records what triggered each recent step, and which messages each step sent. Keeps up to a few thousand steps.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Causes {
     steps: Chunked<CausalStep>,
@@ -25,7 +25,7 @@ pub(crate) struct Causes {
     dropped: u64,
     /// The number of messages sent so far.
     sent: u64,
-    /// Messages that were in flight when their steps were dropped.
+    /// The messages still in flight from steps that were dropped from `steps`, each with the moment it was sent and its sender.
     origins: Vec<(MessageId, Moment, Endpoint)>,
     /// The pending disk writes, with the steps that started them.
     writes: Vec<(ServerId, Mark, u64)>,
@@ -34,19 +34,19 @@ pub(crate) struct Causes {
 #[derive(Clone, Copy, Debug)]
 struct CausalStep {
     at: Time,
-    /// The number of messages sent before it.
+    /// The number of messages sent before this step.
     sent: u64,
     trigger: Trigger,
-    /// The server or client.
+    /// The server or client that acted in this step.
     endpoint: Option<Endpoint>,
 }
 
 #[derive(Clone, Copy, Debug)]
 enum Trigger {
-    /// A timer, an action, or the start.
+    /// No earlier step triggered this step. It is a timer, an action, or the start of the run.
     Nothing,
     Message(MessageId),
-    /// A disk completed a write that another step started.
+    /// A disk completed a write. The value is the number of the step that started the write.
     Write(u64),
 }
 
@@ -54,12 +54,12 @@ impl Causes {
     /// Old steps are dropped each time this many steps have been added. Keyframes have the same spacing,
     /// which keeps them small.
     const PRUNE_INTERVAL: u64 = 4_096;
-    /// The number of steps to keep.
+    /// The number of steps that remain after pruning.
     const KEPT_STEPS: usize = 256;
     /// The maximum length of a chain of causes.
     pub(crate) const MAX_CHAIN_LENGTH: usize = 8;
 
-    /// Adds a step.
+    /// Records the trigger of the latest step and the messages that the step sent.
     pub(crate) fn note(&mut self, happened: &[Event], world: &World) {
         let number = world.events();
         if number == self.end() {
@@ -100,7 +100,7 @@ impl Causes {
         let Some(mark) = world.host(server).and_then(|host| host.disk().last_writing()) else {
             return;
         };
-        // Write marks restart with the server.
+        // A server numbers its writes from the beginning after a restart, so drop its records whose marks aren't below the new mark.
         self.writes.retain(|(writer, known, of)| *writer != server || *known < mark && *of < step);
         self.writes.push((server, mark, step));
     }
@@ -122,7 +122,6 @@ impl Causes {
         self.dropped += kept as u64;
     }
 
-    /// The cause of a step.
     pub(crate) fn cause(&self, moment: Moment) -> Option<Connection> {
         let step = self.step(moment.events)?;
         let to = step.endpoint?;
@@ -134,7 +133,8 @@ impl Causes {
         Some(Connection { moment: Some(moment), message, from, to })
     }
 
-    /// The messages of a step: where they arrived, or that they are in flight.
+    /// The consequences of a step: the arrivals of its messages and the completions of its writes, followed by its messages that
+    /// are still in flight.
     pub(crate) fn consequences(&self, moment: Moment, world: &World) -> Vec<Connection> {
         let Some(CausalStep { sent: before, endpoint: Some(from), .. }) = self.step(moment.events).copied()
         else {
@@ -175,7 +175,7 @@ impl Causes {
 
     /// The step that sent a message, and the sender.
     fn sent_at(&self, id: MessageId) -> Option<(Moment, Endpoint)> {
-        // It is the last step with fewer messages before it.
+        // Binary search for the last step whose count of earlier messages is below this message's ID. That step sent the message.
         let (mut index, mut end) = (0, self.steps.len());
         while index < end {
             let middle = index.midpoint(end);
@@ -193,7 +193,7 @@ impl Causes {
         self.step(number).map(|step| Moment { events: number, at: step.at })
     }
 
-    /// A step by its number, from 1 on.
+    /// Looks up a step by its number. The first step has number 1.
     fn step(&self, number: u64) -> Option<&CausalStep> {
         let index = number.checked_sub(self.dropped + 1)?;
         self.steps.get(index as usize)

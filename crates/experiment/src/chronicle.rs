@@ -1,6 +1,6 @@
-//! What has come of a visitor's actions: the fate of each request, the outcome of each election, and the classic experiments that
-//! have succeeded. It is read from the events, so it is the same however a moment is reached, and has none of the limits of the
-//! check for linearizability.
+//! The chronicle records the results of a visitor's actions: the outcome of each request and each election, and the feats
+//! (classic Raft situations) achieved so far. It is computed only from events, so it doesn't depend on how the cursor reached a
+//! moment. The limits of the linearizability check don't apply to it.
 
 mod elections;
 mod feat;
@@ -18,7 +18,7 @@ pub use feat::{Feat, Feats};
 pub use receipt::{Fate, Receipt, RequestEntry};
 use requests::Requests;
 
-/// The outcomes of a run up to a moment.
+/// The outcomes of a run's requests and elections, and the feats achieved, up to a given moment.
 #[derive(Clone, Default, Debug)]
 pub struct Chronicle {
     requests: Requests,
@@ -33,25 +33,25 @@ pub struct Chronicle {
     harm: Option<(Moment, Harm)>,
 }
 
-/// What a client or an operator would notice if Raft is broken.
+/// A failure that a client or an operator would notice if Raft is broken.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Harm {
-    /// The write with this [number](Receipt::number) was confirmed, and is lost.
+    /// The write with this [number](Receipt::number) was confirmed to its client, and then lost.
     LostWrite(u64),
-    /// The read with this number has missed a confirmed write.
+    /// The read with this receipt number returned a stale value: it missed a confirmed write.
     StaleRead(u64),
-    /// Two servers have won this term.
+    /// These two servers both won the election for this term.
     TwoWinners(ServerId, ServerId, Term),
 }
 
 impl Chronicle {
-    /// The latest requests of all clients but the load, in the order in which they were first sent.
+    /// The most recent client requests, in the order in which they were first sent. Requests of the background load are excluded.
     pub fn receipts(&self) -> impl DoubleEndedIterator<Item = &Receipt> + Clone {
         self.requests.receipts.iter().map(Arc::as_ref)
     }
 
-    /// The request with a [number](Receipt::number), if it is among the latest.
+    /// The request with this [number](Receipt::number). `None` if it isn't among the recent requests that are kept.
     #[must_use]
     pub fn receipt(&self, number: u64) -> Option<&Receipt> {
         self.receipts().rfind(|receipt| receipt.number == number)
@@ -63,7 +63,7 @@ impl Chronicle {
         &self.elections
     }
 
-    /// The experiments that have succeeded.
+    /// The feats achieved so far.
     #[must_use]
     pub fn feats(&self) -> Feats {
         self.feats
@@ -75,7 +75,7 @@ impl Chronicle {
         self.committed
     }
 
-    /// The latest entry that was committed while a server was running. It stays the same for as long as the server is down.
+    /// The index of the latest entry that any leader committed while `server` was running. It doesn't change while `server` is down.
     #[must_use]
     pub fn committed_while_running(&self, server: ServerId) -> LogIndex {
         self.committed_while_running.get(usize::from(server.number()) - 1).copied().unwrap_or_default()
@@ -87,19 +87,20 @@ impl Chronicle {
         self.intervention.as_ref()
     }
 
-    /// When the visitor has acted last. A message that is delivered or dropped in the same instant belongs to that action.
+    /// When the visitor last acted. An action on a message (such as delivering or dropping it) at the same virtual time as the
+    /// previous action counts as part of that action.
     #[must_use]
     pub fn last_action(&self) -> Option<Moment> {
         self.last_action
     }
 
-    /// The latest harm. More harm of the same kind doesn't replace it.
+    /// The latest failure that a client or an operator would notice. Of consecutive failures of the same kind, the first is kept.
     #[must_use]
     pub fn harm(&self) -> Option<(Moment, Harm)> {
         self.harm
     }
 
-    /// Reads one step, which the judges have seen already.
+    /// Updates the chronicle with one step. `judges` must already have seen the step.
     pub(crate) fn note(&mut self, happened: &[Event], is_scripted: bool, world: &World, judges: &Judges) {
         let (now, mut may_change_fates) = (Moment::of(world), false);
         for Event { kind, .. } in happened {
@@ -123,7 +124,7 @@ impl Chronicle {
                         self.on_harm(Harm::TwoWinners(rival, *server, term), now);
                     }
                     self.elections.on_reason(*server, reason, self.committed, world, &mut self.feats);
-                    // The very first vote can split without the visitor's doing.
+                    // Award no feats before the visitor's first action, because the very first election can end in a split vote by chance.
                     if self.last_action.is_none() {
                         self.feats = Feats::default();
                     }
@@ -165,7 +166,7 @@ impl Chronicle {
         let (now, mut harm) = (Moment::of(world), None);
         let is_broken = !judges.violations().is_empty();
         for receipt in &mut self.requests.receipts {
-            // Only a broken Raft can take an answer back, and only a repeated request can run again.
+            // A final outcome can only change if Raft is broken, or if the request has several entries and so can be executed again.
             if receipt.fate.is_final() && !is_broken && receipt.entries.len() < 2 {
                 continue;
             }

@@ -10,32 +10,32 @@ use crate::destination::Seek;
 use crate::experiment::Experiment;
 use crate::feed::{Item, moment_of};
 
-/// The differences between two branches since they split. `Display` names the first one.
+/// The differences between two branches since they split. The `Display` text describes the first difference.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// Their last common moment.
+    /// The last moment that both branches have in common.
     pub parted: Moment,
-    /// Their names, translated.
+    /// The names of the two branches, translated.
     pub names: [String; 2],
-    /// The number of events on each since then, including actions.
+    /// The number of events on each branch since the split, including actions.
     pub events: [u64; 2],
-    /// Their ends.
+    /// The last moment of each branch.
     pub ends: [Moment; 2],
-    /// The first event on each that differs from the other, without routine events. None on a branch where
-    /// nothing else happened up to there. None altogether if there is no difference yet.
+    /// The first differing event on each branch, ignoring routine events such as heartbeats. An inner `None` means that nothing
+    /// else happened on that branch up to that point. The outer `None` means that no difference has been found.
     pub difference: Option<[Option<Told>; 2]>,
-    /// Whether the search was stopped because it took too long.
+    /// Whether the search for the first difference was stopped because it took too long.
     pub gave_up: bool,
-    /// Whether the actions since then differ. They may not have had an effect yet.
+    /// Whether the branches have different actions since the split. The actions may not have had an effect yet.
     pub actions_differ: bool,
 }
 
-/// A narrated event: its moment and its sentence.
+/// An event, described in a sentence for the visitor.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Told {
-    /// The moment after it.
+    /// The moment just after the event.
     pub moment: Moment,
-    /// The sentence.
+    /// The sentence that describes the event.
     pub sentence: Sentence,
 }
 
@@ -73,8 +73,9 @@ impl Experiment {
         })
     }
 
-    /// A second experiment with a cursor on another branch, to show both side by side. It starts a seek to the time of
-    /// this cursor, or to the branch's end. Both share the history up to now, but not later changes.
+    /// Creates a copy of this experiment with its cursor on another branch, to show both branches side by side. The copy starts
+    /// seeking to the time of this cursor, or to the end of `branch` if that is earlier. The two experiments share the history so
+    /// far, but not later changes.
     ///
     /// # Errors
     ///
@@ -87,14 +88,14 @@ impl Experiment {
         Ok(second)
     }
 
-    /// The feed's items since a moment, newest first, without routine ones, as far as the feed goes back.
+    /// The feed items after `moment` that the feed still keeps, newest first. Routine items such as heartbeats are excluded.
     pub fn told_since(&self, moment: Moment) -> impl Iterator<Item = &Item> {
         self.feed().latest(false).take_while(move |item| moment.events < item.moment().events)
     }
 }
 
-/// *On the first run, S2 becomes leader of term 2 (at 1.204 s); on crash S1 instead, S3 starts an election
-/// for term 2 (at 1.302 s)*.
+/// Describes the first difference, for example: *On the first run, S2 becomes leader of term 2 (at 1.204 s); on crash S1 instead,
+/// S3 starts an election for term 2 (at 1.302 s)*.
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [one, other] = &self.names;

@@ -1,24 +1,26 @@
-//! Which servers were cut off. The links can't tell: once two of three are cut off, the third has no link either.
+//! Tracks which servers were deliberately cut off from the network. The state of the links doesn't show this: once two of three
+//! servers are cut off, the third has no working link to a server either.
 
 use raft::{ServerId, ServerSet};
 use sim::{Action, ClusterAction, LinkAction, Links, World};
 
-/// The servers that were cut off from all others, and are still alone.
+/// The servers that an action cut off from all other servers, and that are still isolated.
 #[derive(Clone, Default, Debug)]
 pub struct CutOffs {
     servers: ServerSet,
-    /// The links that would be cut without that, each from a sender to a receiver.
+    /// The links that would still be cut if `servers` hadn't been cut off, as (sender, receiver) pairs.
     other_cuts: Vec<(ServerId, ServerId)>,
 }
 
 impl CutOffs {
-    /// Whether a server is one of them.
+    /// Whether `server` is cut off.
     #[must_use]
     pub fn contains(&self, server: ServerId) -> bool {
         self.servers.contains(server)
     }
 
-    /// The links to heal so that a server has those from before it was cut off, except to others that are cut off.
+    /// The links to heal in order to reconnect `server`: the links that worked before it was cut off, except links to other
+    /// servers that are still cut off.
     #[must_use]
     pub fn links_to_heal(&self, server: ServerId) -> Vec<Links> {
         let own = ServerSet::from_iter([server]);

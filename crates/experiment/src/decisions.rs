@@ -1,9 +1,11 @@
-//! Which steps are decisions. [`Weight`](scenario::Weight) can't say that: a counted vote is minor in a list, but decides an election.
+//! Determines which steps count as a server's decision. [`Weight`](scenario::Weight) isn't suitable for this: counting a vote is
+//! a minor item in the event list, but it decides an election.
 
 use raft::{Reason, ServerId};
 use sim::{Event, EventKind};
 
-/// Whether a server refuses something, counts a vote, answers a client, or changes its role, its leader or a variable of Figure 2.
+/// Whether `reason` describes a decision: the server refuses something, counts a vote, answers a client, or changes its role, its
+/// leader or a state variable of Figure 2.
 #[must_use]
 pub const fn is_decision(reason: &Reason) -> bool {
     !matches!(
@@ -17,10 +19,11 @@ pub const fn is_decision(reason: &Reason) -> bool {
     )
 }
 
-/// The server that decides in a step. If an action involves several, it is the last one.
+/// The server that makes a decision in this step, if any. If an action makes several servers decide, returns the last of them.
 #[must_use]
 pub fn decider(happened: &[Event]) -> Option<ServerId> {
-    // The entry of a session has no reason of its own, and with a flaw, even a heartbeat can change the log or the vote.
+    // A disk write also counts as a decision. Appending the entry for a client session has no `Reason` of its own, and with a
+    // flaw, even a heartbeat can change the log or the vote.
     let has_written = || happened.iter().any(|event| matches!(event.kind, EventKind::Wrote { .. }));
     happened.iter().rev().find_map(|event| match &event.kind {
         EventKind::Explained { server, reason } if is_decision(reason) || has_written() => Some(*server),

@@ -9,9 +9,9 @@ use crate::landmarks::Waypoint;
 /// A destination for the cursor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Destination {
-    /// A moment on the cursor's branch, or its end if that is earlier.
+    /// A moment on the cursor's branch, or the end of the branch if that is earlier.
     Moment(Moment),
-    /// After all events up to and including a time on the cursor's branch, or its end.
+    /// The moment after all events up to and including this time on the cursor's branch, or the end of the branch if that is earlier.
     Time(Time),
     /// The earliest moment available.
     Beginning,
@@ -19,7 +19,7 @@ pub enum Destination {
     End,
     /// The end of a branch.
     Branch(BranchId),
-    /// A moment on a branch, or its end if that is earlier.
+    /// A moment on the given branch, or the end of that branch if that is earlier.
     On(BranchId, Target),
     /// One step back.
     Back,
@@ -27,7 +27,7 @@ pub enum Destination {
     Next(Landmark),
     /// The previous landmark.
     Previous(Landmark),
-    /// Where a message in flight arrives or is lost, even past the end of the branch.
+    /// The step in which this message, currently in flight, arrives or is lost. The step may be past the end of the branch.
     Arrives(MessageId),
 }
 
@@ -45,21 +45,21 @@ pub enum Arrival {
 /// A seek in progress.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Seek {
-    /// To a known destination, with the status to report at the end.
+    /// A seek to a known destination. The value is the status to report when the seek finishes.
     Known(Arrival),
-    /// To the first landmark.
+    /// A search for the next landmark of this kind.
     Next(Waypoint, SeekSearch),
-    /// To where a message arrives or is lost.
+    /// A search for the step in which this message arrives or is lost.
     Arrives(MessageId, SeekSearch),
 }
 
-/// A search for something that may never happen.
+/// The limits of a forward search for an event that may never happen.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SeekSearch {
-    /// Where it started.
+    /// The moment where the search started.
     pub(crate) after: Moment,
-    /// When to give up.
+    /// The virtual time at which the search gives up.
     pub(crate) until: Time,
-    /// The end of the branch at the start. If the search fails, everything after it is dropped.
+    /// Where the branch ended when the search started. If the search fails, the branch is truncated to this moment again.
     pub(crate) end: Moment,
 }

@@ -1,15 +1,15 @@
-//! Drives a scenario's director.
+//! Drives a scenario's director, which executes the lines of the scenario.
 //!
-//! After every event, and at the time that the director is waiting for, the experiment asks the director for its next
-//! action. At the end of a branch, this action is added to the history. A replay uses the recorded actions
-//! (`TimedAction::was_wanted`). Sessions leave them out, because running the scenario produces them again.
+//! The experiment asks the director for its next action after every event, and when a time that the director is waiting for is
+//! reached. At the end of a branch, that action is added to the history. A replay uses the recorded actions instead
+//! (`TimedAction::was_wanted`). Saved sessions omit the director's actions, because running the scenario produces them again.
 
 use check::Judges;
 use raft::Time;
 use scenario::{Director, Line, Next};
 use sim::{Action, Event, World};
 
-/// A director and its next request. The request is computed after each event, so that a replay gives the same one.
+/// A director, together with what it wants to do next. That is computed after each event, so that a replay gets the same result.
 #[derive(Clone, Debug)]
 pub(crate) struct Driver {
     director: Director,
@@ -25,7 +25,7 @@ impl Driver {
         &self.director
     }
 
-    /// Records that an action was done. False if the director did not request it, so that it was the visitor's.
+    /// Records that an action was done. Returns true if the director requested the action, and false if it was the visitor's.
     pub(crate) fn acted(&mut self, action: &Action) -> bool {
         let is_wanted = self.wants() == Some(action);
         if is_wanted {
@@ -40,12 +40,12 @@ impl Driver {
         }
     }
 
-    /// Polls the director for its next request. Returns the lines that start.
+    /// Asks the director what to do next. Returns the scenario lines that start as a result.
     pub(crate) fn advance(&mut self, world: &World, judges: &Judges) -> Vec<Line> {
         let mut begun = Vec::new();
         while !self.director.has_ended() {
-            // If the world refuses it now, it will refuse it later, too: only manual actions can come in
-            // between.
+            // If the world refuses the action now, report that at once. The world would refuse it later, too, because only manual
+            // actions can happen in between.
             if let Next::Act(action) = &self.wanted {
                 match world.check(action) {
                     Ok(()) => return begun,

@@ -1,4 +1,4 @@
-//! Evidence for broken properties: witnesses in order, each with its moment.
+//! Finds the evidence for a violated property: the steps that show the violation ("witnesses"), in chronological order.
 
 use check::{Property, Verdict};
 use language::tr;
@@ -14,9 +14,9 @@ use crate::feed::moment_of;
 pub struct Evidence {
     /// The violation.
     pub verdict: Verdict,
-    /// The witnesses, in order.
+    /// The steps that show the violation, in chronological order.
     pub witnesses: Vec<Witness>,
-    /// For two leaders in a term: who elected each.
+    /// If two leaders were elected in one term: each leader, with the servers that voted for it. Otherwise empty.
     pub majorities: Vec<(ServerId, ServerSet)>,
     /// Whether witnesses are missing because finding them took too long.
     pub gave_up: bool,
@@ -25,9 +25,9 @@ pub struct Evidence {
 /// A step that shows the violation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Witness {
-    /// The moment after it.
+    /// The moment just after the step.
     pub moment: Moment,
-    /// The server. None for client events.
+    /// The server that acts in the step. `None` for client events.
     pub server: Option<ServerId>,
     /// A short description without a full stop.
     pub headline: String,
@@ -36,7 +36,7 @@ pub struct Witness {
 }
 
 impl Evidence {
-    /// The servers in both majorities. They are at fault.
+    /// The servers that voted for both leaders of the term, and so caused the violation.
     #[must_use]
     pub fn shared(&self) -> ServerSet {
         match self.majorities[..] {
@@ -46,12 +46,12 @@ impl Evidence {
     }
 }
 
-/// How many steps before the election win to search for votes.
+/// How many steps before the first of the two election wins the search for votes begins.
 const ELECTION_LOOKBACK: u64 = 1_000;
 
 impl Experiment {
-    /// The evidence for a verdict of the cursor's judges. A second cursor visits the steps that the verdict
-    /// names, in at most `max_steps` steps.
+    /// Collects the evidence for a violation found up to the cursor. A second cursor replays the steps that `verdict` refers to,
+    /// and gives up after `max_steps` steps.
     #[must_use]
     pub fn evidence(&self, verdict: &Verdict, max_steps: u64) -> Evidence {
         let mut replay = LimitedCursor { second: self.clone(), left: max_steps };
@@ -91,14 +91,14 @@ impl Evidence {
     }
 }
 
-/// A second cursor with a limited number of steps.
+/// A second cursor that may only replay a limited number of steps.
 struct LimitedCursor {
     second: Experiment,
     left: u64,
 }
 
 impl LimitedCursor {
-    /// The new records of a step.
+    /// Replays the step with this number, and returns the events that it produces.
     fn step(&mut self, number: u64) -> Option<Vec<Event>> {
         self.go_before(number)?;
         self.next()
@@ -114,7 +114,7 @@ impl LimitedCursor {
         (self.second.moment().events == events).then_some(())
     }
 
-    /// The new records of the next event. Skips steps of the director.
+    /// Replays the next step and returns its events. Skips the director's steps, which produce no events.
     fn next(&mut self) -> Option<Vec<Event>> {
         self.left = self.left.checked_sub(1)?;
         let mut happened = Vec::new();
@@ -122,8 +122,7 @@ impl LimitedCursor {
         Some(happened)
     }
 
-    /// The witnesses for the servers that voted for both leaders: they voted for one, restarted after a crash, and
-    /// voted for the other.
+    /// The steps that show how a server voted for both leaders: its first vote, its restart after a crash, and its second vote.
     fn votes(&mut self, first: &Experiment, evidence: &Evidence) -> Vec<Witness> {
         let (term, shared) = (evidence.verdict.term, evidence.shared());
         let [Some(begin), Some(end)] = [evidence.verdict.events.first(), evidence.verdict.events.last()]
@@ -164,7 +163,7 @@ impl LimitedCursor {
     }
 }
 
-/// Whether a server votes in a term, for another server or itself.
+/// Whether `reason` is a vote in the term `of`, either for another server or for the server itself.
 fn is_vote(reason: &Reason, of: Term) -> bool {
     match *reason {
         Reason::GrantedVote { term, pre_vote: false, .. } | Reason::StartedElection { term, .. } => {
@@ -174,7 +173,7 @@ fn is_vote(reason: &Reason, of: Term) -> bool {
     }
 }
 
-/// The voters of a leader.
+/// If `server` becomes leader in this step, returns it together with the servers that voted for it.
 fn majority(server: Option<ServerId>, happened: &[Event]) -> Option<(ServerId, ServerSet)> {
     happened.iter().find_map(|event| match event.kind {
         EventKind::Explained { server: leader, reason: Reason::BecameLeader { voters, .. } }
@@ -186,7 +185,7 @@ fn majority(server: Option<ServerId>, happened: &[Event]) -> Option<(ServerId, S
     })
 }
 
-/// The witness of a step: the event that matches the violation, or else the most important sentence.
+/// Describes one step of a violation. Uses the event that matches the violation, or else the step's most important sentence.
 fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> Option<Witness> {
     let moment = moment_of(happened.first()?);
     let index = |position: usize| verdict.indexes.get(position).or(verdict.indexes.last()).copied();
@@ -217,13 +216,13 @@ fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> O
     }
     let is_own = |event: &&Event| match &event.kind {
         EventKind::Explained { server: owner, .. } => server == Some(*owner),
-        // For clients, only their requests and answers count, not the actions that caused them.
+        // If the step is a client's, use only its requests and answers, not the actions that caused them.
         EventKind::Called { .. } | EventKind::Returned { .. } => true,
         _ => server.is_some(),
     };
     let sentences = happened.iter().filter(is_own).filter_map(narrate);
     let Some(sentence) = sentences.max_by_key(|sentence| sentence.weight) else {
-        // The step has no sentence of its own, so use the verdict's.
+        // No event of the step has a sentence, so use the description of the violation.
         let headline = scenario::narrate_verdict(verdict).detail;
         let headline = headline.trim_end_matches(['.', '。']).to_owned();
         return Some(Witness { moment, server, headline, detail: String::new() });
@@ -243,7 +242,7 @@ fn applied(server: ServerId, entry: &Entry) -> String {
     tr!("{server} applies entry {index} of term {term}: {}", command(what))
 }
 
-/// An entry's command: *“set x 1” (request 3 of client 1)*.
+/// Describes an entry's command, for example *“set x 1” (request 3 of client 1)*.
 fn command(command: &Command) -> String {
     match command {
         Command::Noop => tr!("an empty entry"),

@@ -15,34 +15,33 @@ use crate::{
     Connection, CutOffs, Feed, Firings, Heard, Landmark, Operations, Outcome, Timeline, Watch, Watchers,
 };
 
-/// A world with its history, and a cursor: the moment being shown.
+/// A simulated world with its history, and a cursor that marks the moment being shown.
 ///
-/// At the end of a branch, the world runs and the scenario's lines are executed. Before the end, the
-/// history is replayed. Both use the same function and look the same.
+/// At the end of a branch, stepping simulates new events and executes the scenario's lines. Before the end, stepping replays the
+/// history. Both cases use the same function and look the same to the caller.
 #[derive(Clone, Debug)]
 pub struct Experiment<W = Watchers> {
     pub(crate) history: History<W>,
-    /// The new records of the last step.
+    /// The events that the most recent step produced.
     pub(crate) happened: Vec<Event>,
     pub(crate) pending_seek: Option<Seek>,
-    /// What was known at the end of each branch when the cursor left it.
+    /// For each branch, the timeline and the extension as they were when the cursor last left the end of that branch.
     ends: Vec<BranchEnd>,
 }
 
 /// The result of [`Experiment::run`]: why it returned.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ran {
-    /// It reached the given time.
+    /// The run reached the given time.
     Through,
     /// `stop` returned true.
     Stopped,
-    /// It took the maximum number of steps.
+    /// The run took the maximum number of steps.
     OutOfSteps,
 }
 
 impl Experiment {
-    /// Creates an experiment with a scenario. Even lines that take effect at time 0 are still to be
-    /// executed.
+    /// Creates an experiment that runs a scenario. No action has been executed yet, not even for lines that take effect at time 0.
     ///
     /// # Errors
     ///
@@ -74,7 +73,7 @@ impl Experiment {
 
     // ── Queries at the cursor ──
 
-    /// The scenario.
+    /// The scenario that this experiment runs.
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
         self.director().scenario()
@@ -86,13 +85,13 @@ impl Experiment {
         self.history.observer().director()
     }
 
-    /// The feed up to the cursor.
+    /// The feed (the log of recent events) up to the cursor.
     #[must_use]
     pub fn feed(&self) -> &Feed {
         self.history.observer().feed()
     }
 
-    /// When each server last followed each rule, up to the cursor.
+    /// When each server last applied each Raft rule, up to the cursor.
     #[must_use]
     pub fn firings(&self) -> &Firings {
         self.history.observer().firings()
@@ -118,21 +117,21 @@ impl Experiment {
         }
     }
 
-    /// The cause of a step: where the arriving message was sent, or where the completed write started. None
-    /// if a timer, an action or a request caused the step, or if it is too far back or in the future.
+    /// The cause of a step: the earlier step that sent the arriving message or started the completed disk write. `None` if a
+    /// timer, an action or a request caused the step, or if the step is too old or lies after the cursor.
     #[must_use]
     pub fn cause(&self, moment: Moment) -> Option<Connection> {
         self.history.observer().causes().cause(moment)
     }
 
-    /// The consequences of a step up to the cursor: where its messages arrived and its writes completed,
-    /// then its messages that are still in flight.
+    /// The consequences of a step, up to the cursor: the arrivals of its messages and the completions of its disk writes,
+    /// followed by its messages that are still in flight.
     #[must_use]
     pub fn consequences(&self, moment: Moment) -> Vec<Connection> {
         self.history.observer().causes().consequences(moment, self.world())
     }
 
-    /// The chain of causes of a step, at most eight, first cause first.
+    /// The chain of causes that led to a step, earliest first. Contains at most eight causes.
     #[must_use]
     pub fn chain(&self, moment: Moment) -> Vec<Connection> {
         self.history.observer().causes().chain(moment)
@@ -144,43 +143,44 @@ impl Experiment {
         self.history.observer().operations()
     }
 
-    /// What has come of the visitor's actions up to the cursor.
+    /// The results of the visitor's actions up to the cursor: the outcomes of requests and elections, and the feats achieved.
     #[must_use]
     pub fn chronicle(&self) -> &Chronicle {
         self.watch().chronicle()
     }
 
-    /// The latest landmark at or before the cursor.
+    /// The latest moment with this kind of landmark, at or before the cursor.
     #[must_use]
     pub fn last(&self, landmark: Landmark) -> Option<Moment> {
         self.history.observer().landmarks().last(landmark)
     }
 
-    /// The latest landmark before the cursor.
+    /// The latest moment with this kind of landmark, strictly before the cursor.
     #[must_use]
     pub fn last_before_here(&self, landmark: Landmark) -> Option<Moment> {
         self.history.observer().landmarks().before(landmark, self.moment())
     }
 
-    /// The latest decision at or before the cursor, with its [`decider`](crate::decider).
+    /// The latest moment at or before the cursor when a server made a decision, and that server (see [`decider`](crate::decider)).
     #[must_use]
     pub fn last_decision(&self) -> Option<(Moment, ServerId)> {
         self.watch().landmarks().last(Waypoint::Decision).zip(self.watch().decider)
     }
 
-    /// The latest decision before the cursor.
+    /// The latest moment strictly before the cursor when a server made a decision.
     #[must_use]
     pub fn decision_before_here(&self) -> Option<Moment> {
         self.watch().landmarks().before(Waypoint::Decision, self.moment())
     }
 
-    /// The latest message from `sender` that had the term of `receiver`, since that server has started.
+    /// The latest message that `receiver` got from `sender` since `receiver` last started. Only messages whose term matched the
+    /// receiver's term count.
     #[must_use]
     pub fn heard(&self, receiver: ServerId, sender: ServerId) -> Option<Heard> {
         self.watch().hearing.get(receiver, sender)
     }
 
-    /// The last two moments with a `say` or an `ask` line, up to the cursor. The later one is first.
+    /// The two most recent moments with a `say` or an `ask` line, up to the cursor, newest first.
     #[must_use]
     pub fn last_prose(&self) -> [Option<Moment>; 2] {
         let landmarks = self.watch().landmarks();
@@ -188,19 +188,19 @@ impl Experiment {
         [last, last.and_then(|last| landmarks.before(Waypoint::Prose, last))]
     }
 
-    /// The latest deletions, votes and refusals up to the cursor.
+    /// The most recent log deletions, votes and refusals up to the cursor.
     #[must_use]
     pub fn recent(&self) -> &crate::Recent {
         &self.watch().recent
     }
 
-    /// The servers that are cut off at the cursor.
+    /// The servers that are cut off from the network at the cursor.
     #[must_use]
     pub fn cut_offs(&self) -> &CutOffs {
         &self.watch().cut_offs
     }
 
-    /// All failures up to the cursor, including violations that no line expects.
+    /// All failures up to the cursor, including violations that the scenario doesn't expect.
     #[must_use]
     pub fn failures(&self) -> Vec<Failure> {
         failures(self.director(), self.judges())
@@ -246,7 +246,7 @@ impl Experiment {
 
     // ── Branches ──
 
-    /// Goes to the end of a branch, however long it takes.
+    /// Moves the cursor to the end of a branch. Blocks until the cursor is there.
     ///
     /// # Errors
     ///
@@ -276,7 +276,7 @@ impl Experiment {
         Ok(())
     }
 
-    /// Prepares a jump: cancels a seek, and caches the timeline if the cursor is at the branch's end.
+    /// Prepares for moving the cursor elsewhere: cancels any seek, and caches the timeline if the cursor is at the end of its branch.
     pub(crate) fn leave(&mut self) {
         self.pending_seek = None;
         self.happened.clear();
@@ -291,7 +291,7 @@ impl Experiment {
 }
 
 impl<W: Watch> Experiment<W> {
-    /// A world with watchers but without a history or feed, for fast runs that never go back.
+    /// Creates an experiment with custom watchers and without keyframes or a feed, for fast runs that never go back.
     ///
     /// # Errors
     ///
@@ -312,13 +312,13 @@ impl<W: Watch> Experiment<W> {
         self.history.world()
     }
 
-    /// The judges at the cursor.
+    /// The judges, which check Raft's safety properties, in their state at the cursor.
     #[must_use]
     pub fn judges(&self) -> &Judges {
         self.history.observer().judges()
     }
 
-    /// The watchers at the cursor.
+    /// The watchers (the observers of the history), in their state at the cursor.
     #[must_use]
     pub fn watch(&self) -> &W {
         self.history.observer()
@@ -348,13 +348,13 @@ impl<W: Watch> Experiment<W> {
         self.history.branch()
     }
 
-    /// The history, read-only: its branches, their differences, and the cost of going back.
+    /// Read-only access to the history: the branches, the differences between them, and the cost of going back.
     #[must_use]
     pub fn history(&self) -> &History<W> {
         &self.history
     }
 
-    /// The new records of the last step. Empty after a jump.
+    /// The events that the most recent step produced. Empty after the cursor jumps.
     #[must_use]
     pub fn happened(&self) -> &[Event] {
         &self.happened
@@ -371,8 +371,8 @@ impl<W: Watch> Experiment<W> {
 
     // ── Forward ──
 
-    /// Takes one step: an event, an action of the scenario, or the time just before a scenario line starts.
-    /// Continues past the branch's end. False if nothing will ever happen.
+    /// Takes one step, even past the end of the branch. A step is an event, an action of the scenario, or advancing the time to
+    /// just before a scenario line starts. Returns false if nothing will ever happen again.
     pub fn step(&mut self) -> bool {
         self.pending_seek = None;
         self.advance()
@@ -390,8 +390,8 @@ impl<W: Watch> Experiment<W> {
         }
     }
 
-    /// Takes all steps up to and including `until`, and advances the time to it. Stops early after a step
-    /// for which `stop` returns true, and after `max_steps` steps. Call it again to continue.
+    /// Takes all steps up to and including the time `until`, and then advances the time to `until`. Stops early after a step for
+    /// which `stop` returns true, or after `max_steps` steps. Call this method again to continue.
     pub fn run(&mut self, until: Time, max_steps: u64, stop: impl FnMut(&Experiment<W>) -> bool) -> Ran {
         self.pending_seek = None;
         self.run_steps(until, max_steps, stop)
@@ -419,20 +419,20 @@ impl<W: Watch> Experiment<W> {
         Ran::Through
     }
 
-    /// Like [`Experiment::run`] without `stop`. True once `until` is reached.
+    /// Like [`Experiment::run`] without `stop`. Returns true once `until` is reached.
     pub fn run_until(&mut self, until: Time, max_steps: u64) -> bool {
         self.run(until, max_steps, |_| false) == Ran::Through
     }
 
-    /// Advances the time, at most until the next step is due.
+    /// Advances the virtual time to `until` without taking a step. Stops earlier if the next step is due before then.
     pub fn rest_until(&mut self, until: Time) {
         let until = self.next_at().map_or(until, |at| at.min(until));
         self.pending_seek = None;
         self.history.rest_until(until);
     }
 
-    /// Does an action at the cursor. At the end of a branch, it continues the branch. In the past, it opens
-    /// a new branch, named after the action, and moves the cursor there.
+    /// Performs an action at the cursor. At the end of a branch, the action extends the branch. Before the end, the action
+    /// creates a new branch that is named after it, and the cursor moves to the new branch.
     ///
     /// # Errors
     ///
@@ -462,22 +462,23 @@ impl<W: Watch> Experiment<W> {
 }
 
 impl Experiment {
-    /// Adds a watcher, or replaces the one that was added before. The run is replayed up to the cursor, so the result doesn't depend
-    /// on when this is called.
+    /// Attaches an extension (an extra watcher), replacing any previous extension. The run is replayed up to the cursor, so the
+    /// result doesn't depend on when this method is called.
     pub fn attach(&mut self, extension: Box<dyn Extension>) {
         self.leave();
         self.ends.iter_mut().for_each(|end| end.extension = None);
         self.history.restart_observer(|watchers| watchers.extension = Some(extension));
     }
 
-    /// The added watcher at the cursor, if it has this type.
+    /// The attached extension in its state at the cursor. `None` if there is no extension of type `E`.
     #[must_use]
     pub fn extension<E: Extension>(&self) -> Option<&E> {
         let extension: &dyn std::any::Any = self.watch().extension.as_deref()?;
         extension.downcast_ref()
     }
 
-    /// The added watcher at the end of the branch. `None` also if the cursor hasn't been there since the watcher was attached.
+    /// The attached extension in its state at the end of the branch. `None` if there is no extension of type `E`, or if the
+    /// cursor hasn't been at the end since the extension was attached.
     #[must_use]
     pub fn extension_at_end<E: Extension>(&self) -> Option<&E> {
         if self.is_at_end() {

@@ -11,14 +11,15 @@ use sim::{Event, World};
 
 use crate::Chronicle;
 
-/// An additional watcher. Its state must depend only on the steps that it is shown.
+/// An additional watcher. Its state must depend only on the steps that are passed to `observe`.
 ///
-/// The bounds keep the auto traits of [`Experiment`](crate::Experiment).
+/// The trait bounds ensure that [`Experiment`](crate::Experiment) keeps its auto traits, such as `Send` and `Sync`.
 pub trait Extension: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
-    /// Reads one step. If it returns a server, the step counts as a [decision](crate::Experiment::last_decision) of that server.
+    /// Observes one step. If this method returns a server, the step counts as a [decision](crate::Experiment::last_decision) of
+    /// that server.
     fn observe(&mut self, step: &ObservedStep<'_>) -> Option<ServerId>;
 
-    /// A copy for a keyframe.
+    /// Clones the extension, so that it can be stored in a keyframe.
     fn duplicate(&self) -> Box<dyn Extension>;
 }
 
@@ -27,7 +28,7 @@ pub trait Extension: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
 pub struct ObservedStep<'a> {
     /// The world after the step.
     pub world: &'a World,
-    /// The records of the step.
+    /// The events that the step produced.
     pub happened: &'a [Event],
     /// Whether the step is an action of the scenario.
     pub is_scripted: bool,

@@ -8,18 +8,18 @@ use raft::{Reason, Rule, ServerId};
 use scenario::{Failure, Line, Remark, Sentence, Staleness, Topic};
 use sim::{Action, Endpoint, Event, EventKind, Moment};
 
-/// The event log: the latest items. The feed at a moment is the same no matter how the cursor got there.
+/// The event log, limited to the most recent items. Its content at a moment doesn't depend on how the cursor got there.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Feed {
     notable: VecDeque<Item>,
     /// Routine items, kept separately. Otherwise an hour of heartbeats would push out everything else.
     routine: VecDeque<Item>,
-    /// The number of each kept item about an ignored message, and why that is out of date.
+    /// For each kept item about an ignored message: the item's number, and why the message was stale.
     stale: Vec<(u64, Staleness)>,
-    /// The number of each kept item that has a remark, and that remark.
+    /// For each kept item that has a remark: the item's number and the remark.
     remarks: Vec<(u64, Remark)>,
     count: u64,
-    /// Whether a log is being replayed.
+    /// Whether the run replays an imported log.
     pub(crate) is_of_log: bool,
     /// Whether the current step is an action of the scenario.
     pub(crate) is_scripted: bool,
@@ -28,13 +28,13 @@ pub struct Feed {
 /// An item of the feed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Item {
-    /// Its number, from 1.
+    /// The item's position among all items of the run, starting at 1.
     pub number: u64,
-    /// The content.
+    /// What happened.
     pub news: News,
-    /// Whether it comes from a log, and not from the visitor or the simulation.
+    /// Whether the item comes from an imported log, rather than from the visitor or the simulation.
     pub is_of_log: bool,
-    /// Whether it belongs to an action of the scenario, and not of the visitor.
+    /// Whether the item belongs to an action of the scenario, rather than an action of the visitor.
     pub is_scripted: bool,
 }
 
@@ -43,9 +43,9 @@ pub struct Item {
 pub enum News {
     /// A line of the scenario started.
     Line(Moment, Arc<Line>),
-    /// A server's decision with its reason. Most items are of this kind, so it is kept small.
+    /// A server's decision with its reason. Most items are of this kind, so this variant is kept small.
     Explained(Moment, ServerId, Reason),
-    /// Another event that has a sentence.
+    /// Any other event that can be described in a sentence.
     Happened(Arc<Event>),
     /// A property was broken.
     Violated(Moment, Arc<Verdict>),
@@ -54,7 +54,7 @@ pub enum News {
 }
 
 impl Item {
-    /// Its moment.
+    /// When the item happened.
     #[must_use]
     pub fn moment(&self) -> Moment {
         match &self.news {
@@ -66,7 +66,7 @@ impl Item {
         }
     }
 
-    /// Its sentence. None for scenario lines other than `say`.
+    /// The sentence that describes the item. `None` for scenario lines other than `say`.
     #[must_use]
     pub fn sentence(&self) -> Option<Sentence> {
         match &self.news {
@@ -80,7 +80,7 @@ impl Item {
         }
     }
 
-    /// Its topic. None if it belongs to all topics.
+    /// The item's topic. `None` if the item belongs to all topics.
     #[must_use]
     pub fn topic(&self) -> Option<Topic> {
         match &self.news {
@@ -90,13 +90,13 @@ impl Item {
         }
     }
 
-    /// Whether it is a server's decision by this rule.
+    /// Whether the item is a decision in which a server applied `rule`.
     #[must_use]
     pub fn follows(&self, rule: Rule) -> bool {
         matches!(&self.news, News::Explained(_, _, reason) if reason.rules().any(|known| known == rule))
     }
 
-    /// Whether it involves a server: by its decision, as the target of an action, or as evidence.
+    /// Whether the item involves `server`, for example as the server that decided, the target of an action, or part of a violation.
     #[must_use]
     pub fn is_about(&self, server: ServerId) -> bool {
         match &self.news {
@@ -144,13 +144,13 @@ impl Feed {
     /// The maximum number of routine items to keep, in addition to those of the last step.
     pub const KEPT_ROUTINE: usize = 64;
 
-    /// The number of items so far. It changes with every new item.
+    /// The total number of items added so far, including items that have since been dropped.
     #[must_use]
     pub fn count(&self) -> u64 {
         self.count
     }
 
-    /// The kept items, newest first, with or without routine ones.
+    /// The kept items, newest first. Routine items such as heartbeats are included only if `routine` is true.
     pub fn latest(&self, routine: bool) -> impl Iterator<Item = &Item> {
         let mut notable = self.notable.iter().rev().peekable();
         let mut all = self.routine.iter().rev().take_while(move |_| routine).peekable();
@@ -161,26 +161,26 @@ impl Feed {
         })
     }
 
-    /// The items after a number, oldest first, as far as they are kept. Items of the last step always are.
+    /// The kept items whose number is greater than `count`, oldest first. The items of the most recent step are always kept.
     pub fn since(&self, count: u64, routine: bool) -> Vec<&Item> {
         let mut items: Vec<&Item> = self.latest(routine).take_while(|item| count < item.number).collect();
         items.reverse();
         items
     }
 
-    /// Why the message is out of date, if an item is about an ignored one.
+    /// If the item is about a message that a server ignored, returns why the message was stale.
     #[must_use]
     pub fn staleness(&self, item: &Item) -> Option<Staleness> {
         self.stale.iter().find(|(number, _)| *number == item.number).map(|(_, staleness)| *staleness)
     }
 
-    /// What an item's event has changed, if the event doesn't say so.
+    /// An extra remark on what the item's event changed, for events that don't say so themselves.
     #[must_use]
     pub fn remark(&self, item: &Item) -> Option<Remark> {
         self.remarks.iter().find(|(number, _)| *number == item.number).map(|(_, remark)| *remark)
     }
 
-    /// The sentence of an item, with its [`Feed::staleness`] and its [`Feed::remark`].
+    /// The sentence that describes an item, extended with the item's [`Feed::staleness`] or [`Feed::remark`].
     #[must_use]
     pub fn sentence(&self, item: &Item) -> Option<Sentence> {
         let sentence = item.sentence()?;
@@ -191,7 +191,7 @@ impl Feed {
         })
     }
 
-    /// Says why the message of the latest item is out of date.
+    /// Records why the ignored message in the latest item was stale.
     pub(crate) fn note_staleness(&mut self, staleness: Staleness) {
         let oldest = self.routine.front().map_or(0, |item| item.number);
         self.stale.retain(|(number, _)| *number >= oldest);
@@ -229,7 +229,7 @@ impl Feed {
 #[cfg(test)]
 mod tests {
 
-    /// The rule that is cited for the last ignored message.
+    /// Runs a scenario, and returns the rule that the feed cites for the last ignored message.
     fn cited(lines: &str) -> Option<&'static str> {
         let scenario = scenario::Scenario::parse(&format!(
             "servers 3\nstate S1 S3 term 1 log 1\nstate S2 term 1\n{lines}"

@@ -1,31 +1,31 @@
-//! When each server last followed each rule.
+//! Tracks when each server last applied each Raft rule. One application of a rule is called a firing.
 
 use raft::{Rule, ServerId};
 use sim::Moment;
 
-/// The latest decision of each server by each rule.
+/// For each server and each Raft rule, the most recent time that the server applied the rule.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Firings(Vec<Firing>);
 
-/// The latest decision of a server by a rule.
+/// The most recent time that a server applied a Raft rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Firing {
     server: ServerId,
     rule: Rule,
-    /// The moment after it.
+    /// The moment just after the server applied the rule.
     pub moment: Moment,
-    /// Its number in the [`Feed`](crate::Feed).
+    /// The number of the corresponding item in the [`Feed`](crate::Feed).
     pub number: u64,
 }
 
 impl Firings {
-    /// When a server last followed a rule. None if it hasn't yet.
+    /// When `server` last applied `rule`. `None` if it hasn't yet.
     #[must_use]
     pub fn last(&self, server: ServerId, rule: Rule) -> Option<&Firing> {
         self.find(server, rule).ok().map(|index| &self.0[index])
     }
 
-    /// Whether any server has followed a rule.
+    /// Whether any server has applied `rule`.
     #[must_use]
     pub fn has(&self, rule: Rule) -> bool {
         self.0.iter().any(|firing| firing.rule == rule)
@@ -39,7 +39,7 @@ impl Firings {
         }
     }
 
-    /// A binary search by server and rule, because a lookup runs for every decision.
+    /// Finds the position of a firing. Uses binary search, because this lookup runs for every decision of a server.
     fn find(&self, server: ServerId, rule: Rule) -> Result<usize, usize> {
         self.0.binary_search_by_key(&(server, rule), |firing| (firing.server, firing.rule))
     }
@@ -53,7 +53,7 @@ mod tests {
 
     const S1: ServerId = ServerId::new(1);
 
-    /// The latest moment of a decision in the feed, which remembers all of a short run.
+    /// When `server` last applied `rule` according to the feed, and the item's number. In a short run, the feed keeps every item.
     fn last_in_feed(experiment: &Experiment, server: ServerId, rule: Rule) -> Option<(Moment, u64)> {
         let fires = |item: &&crate::Item| {
             matches!(experiment.feed().staleness(item), None | Some(scenario::Staleness::OldTerm))

@@ -1,4 +1,4 @@
-//! Finds the `# focus` comments that would draw nothing, or something false, by running their scenario.
+//! Runs a scenario to find `# focus` comments that would draw nothing, or would draw something false.
 
 use language::tr;
 use raft::{LogIndex, Time};
@@ -8,10 +8,10 @@ use sim::{Endpoint, EventKind, Host, World};
 
 use crate::{Experiment, News};
 
-/// An editor checks its text after each key, so the steps beyond this many events aren't checked.
+/// The check stops after this many events, because the editor runs it after every keystroke.
 const MAX_EVENTS: u64 = 30_000;
 
-/// The warnings about the `# focus` comments of a text, in the order of its lines. They never make a scenario fail.
+/// Checks the `# focus` comments in a scenario's text, and returns warnings sorted by line. These warnings never make a scenario fail.
 #[must_use]
 pub fn focus_warnings(text: &str) -> Vec<Failure> {
     let comments = Comments::parse(text);
@@ -33,14 +33,15 @@ struct Checker<'a> {
     events: u64,
 }
 
-/// What a run has had so far. A step may speak of an entry or a message that is gone, or that comes before the next step.
+/// The log entries and messages seen so far in a run. A lesson step may refer to an entry or a message that no longer exists, or
+/// that only appears before the next step.
 #[derive(Default)]
 struct Seen {
     last_index: u64,
     ways: Vec<(Endpoint, Endpoint)>,
 }
 
-/// An entry or a message that a comment names.
+/// A log entry or a message that a `# focus` comment refers to. It must have appeared by the next lesson step.
 enum Promise {
     Entry(u64),
     Message(Endpoint, Endpoint),
@@ -59,7 +60,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks the steps of one run. The step in the line `at_end` is checked when the run ends, and the `skipped` one isn't.
+    /// Checks the lesson steps of one run. `at_end` is the line number of a step to check when the run ends, and `skipped` is the
+    /// line number of a step to ignore.
     fn check_run(
         &mut self,
         scenario: Scenario,
@@ -111,7 +113,7 @@ impl Checker<'_> {
         }
     }
 
-    /// A step may name the entries of the log that its ghost row shows.
+    /// The length of the longest log that this step draws with a `ghost` comment. The step may refer to the entries of that log.
     fn length_of_ghost(&self, step: u32) -> u64 {
         let length = |comment: &Comment| match &comment.focus {
             Focus::Mark(Mark::Ghost(_, terms), _) => terms.len() as u64,
@@ -162,7 +164,7 @@ fn name(end: Endpoint) -> String {
     }
 }
 
-/// The servers and clients that a comment names.
+/// The servers and clients that a `# focus` comment refers to.
 fn actors(focus: &Focus) -> Vec<Actor> {
     let of_target = |target: &Target| match *target {
         Target::One(one) => vec![one],
@@ -194,7 +196,7 @@ fn actors(focus: &Focus) -> Vec<Actor> {
     }
 }
 
-/// The warning about an actor that doesn't exist.
+/// Returns a warning if the server or client doesn't exist at this step.
 fn missing(actor: Actor, run: &Experiment) -> Option<String> {
     let world = run.world();
     match actor {
@@ -262,7 +264,7 @@ fn problem_of_mark(mark: &Mark, label: Option<&Label>, run: &Experiment) -> Opti
 mod tests {
     use super::*;
 
-    /// S1 leads three servers, and has copied entry 1 only to S2.
+    /// S1 is the leader of three servers, and has replicated entry 1 only to S2.
     const SCENE: &str =
         "servers 3\nelect S1\ncrash S3\nrequest C1 S1 set x 1\nuntil C1 answered\nsay Look.\n";
 

@@ -1,22 +1,23 @@
-//! What each server has last heard from each other one. Raft keeps little of that, and a new leader even pretends to have heard all.
+//! Tracks the last message that each server received from each other server. Raft's own state keeps little of this information,
+//! and a new leader even starts as if it had just heard from every server.
 
 use raft::{AppendOutcome, Body, InstallOutcome, Message, Reason, ServerId, Term, Time};
 use sim::{EventKind, Packet, Setup, Status, World};
 
-/// What a message has told of its sender.
+/// What a received message reveals about its sender.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Heard {
-    /// When it arrived, by the receiver's clock.
+    /// When the message arrived, according to the receiver's clock.
     pub at: Time,
     /// The sender's term.
     pub term: Term,
-    /// The sender's role. A refusal doesn't tell it.
+    /// The sender's role. `None` if the message doesn't reveal the role, as with a refusal.
     pub role: Option<Status>,
 }
 
 impl Heard {
-    /// For a message that arrives at this time of the receiver's clock.
+    /// Extracts what `message` reveals about its sender. `at` is the arrival time on the receiver's clock.
     #[must_use]
     pub fn of(message: &Message, at: Time) -> Heard {
         let role = match &message.body {
@@ -35,7 +36,7 @@ impl Heard {
 
 const MAX_SERVERS: usize = Setup::MAX_SERVERS as usize;
 
-/// By receiver, and then by sender.
+/// The last message between each pair of servers, indexed by receiver and then by sender.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Hearing(Box<[[Option<Heard>; MAX_SERVERS]; MAX_SERVERS]>);
 

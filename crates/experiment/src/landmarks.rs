@@ -38,11 +38,11 @@ impl Landmark {
     ];
 }
 
-/// A [`Landmark`], or a kind of moment for which that closed list has no variant.
+/// A [`Landmark`], or an additional kind of moment. `Landmark` is a public exhaustive enum, so it can't get new variants.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Waypoint {
     Landmark(Landmark),
-    /// A step that has a [`decider`](crate::decider).
+    /// A step in which a server makes a decision (see [`decider`](crate::decider)).
     Decision,
     /// A `say` or an `ask` line.
     Prose,
@@ -66,7 +66,7 @@ impl Waypoint {
     }
 }
 
-/// The last two moments of each kind. Two, because the cursor may be on the last one.
+/// The two most recent moments of each kind. If the cursor is on the most recent moment, going back needs the one before it.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Landmarks([[Option<Moment>; 2]; Waypoint::COUNT]);
 
@@ -76,7 +76,7 @@ impl Landmarks {
         self.0[kind.into().place()][0]
     }
 
-    /// The latest moment of a kind before another moment.
+    /// The latest moment of this kind that is strictly before `moment`.
     pub(crate) fn before(&self, kind: impl Into<Waypoint>, moment: Moment) -> Option<Moment> {
         let last = self.0[kind.into().place()].iter().flatten();
         last.copied().find(|last| *last < moment)
@@ -97,7 +97,7 @@ pub(crate) fn is_visible(event: &Event) -> bool {
             reason,
             Reason::SentHeartbeat { .. } | Reason::MatchedLeader { .. } | Reason::IgnoredStaleReply { .. }
         ),
-        // The sender and the receiver explain what they do, so the message itself doesn't count.
+        // Sending or receiving a message doesn't count by itself: the sender and the receiver have their own `Explained` events.
         EventKind::Sent { .. } | EventKind::Arrived { .. } => false,
         _ => true,
     }

@@ -12,7 +12,7 @@ impl Experiment {
     /// How far to search for a landmark past the end of the branch.
     pub const LOOK_AHEAD: Duration = Duration::from_millis(60_000);
 
-    /// Goes to a destination, however long it takes.
+    /// Moves the cursor to a destination. Blocks until the seek is finished.
     ///
     /// # Errors
     ///
@@ -22,27 +22,27 @@ impl Experiment {
         Ok(self.finish_seek())
     }
 
-    /// Goes to a moment on the cursor's branch, however long it takes.
+    /// Moves the cursor to a moment on its branch. Blocks until the seek is finished.
     pub fn seek(&mut self, moment: Moment) {
         self.begin_seek_to(Target::Moment(moment));
         self.finish_seek();
     }
 
-    /// Goes to the next landmark, however long it takes. If there is none on the branch, continues past its
-    /// end, at most [`Experiment::LOOK_AHEAD`] from here.
+    /// Moves the cursor to the next landmark, and blocks until the seek is finished. If the branch has no such landmark, the
+    /// simulation continues past the end of the branch, up to [`Experiment::LOOK_AHEAD`] after the cursor.
     pub fn next(&mut self, landmark: Landmark) -> Arrival {
         self.begin_seek_next(landmark.into());
         self.finish_seek()
     }
 
-    /// Goes to the previous landmark, however long it takes.
+    /// Moves the cursor to the previous landmark. Blocks until the seek is finished.
     pub fn previous(&mut self, landmark: Landmark) -> Arrival {
         self.begin_seek_previous(landmark);
         self.finish_seek()
     }
 
-    /// Starts an incremental seek, which [`Experiment::go_on`] continues. Meanwhile, the cursor is at moments before
-    /// the destination. Any other move of the cursor cancels the seek.
+    /// Starts an incremental seek. Call [`Experiment::go_on`] to continue it. Until the seek is finished, the cursor is somewhere
+    /// before the destination. Any other move of the cursor cancels the seek.
     ///
     /// # Errors
     ///
@@ -63,7 +63,8 @@ impl Experiment {
         Ok(())
     }
 
-    /// Like [`Experiment::set_out`], to the next step that has a [`decider`](crate::decider), even past the end of the branch.
+    /// Like [`Experiment::set_out`], but seeks to the next step in which a server makes a decision (see
+    /// [`decider`](crate::decider)). The seek may go past the end of the branch.
     pub fn set_out_to_next_decision(&mut self) {
         self.begin_seek_next(Waypoint::Decision);
     }
@@ -131,7 +132,8 @@ impl Experiment {
         self.pending_seek = Some(Seek::Next(landmark, SeekSearch { after: here, until, end: self.end() }));
     }
 
-    /// Without a scenario or a load, a cluster that has decided nothing for many election timeouts is at rest.
+    /// How far ahead to search. The search for a decision is limited to a number of election timeouts if no scenario or
+    /// background load is running: a cluster that has decided nothing for that long is idle.
     fn look_ahead(&self, waypoint: Waypoint) -> Duration {
         const TIMEOUTS: u64 = 30;
         let setup = self.world().setup();
@@ -179,7 +181,7 @@ impl Experiment {
         Arrival::Underway
     }
 
-    /// Whether a landmark can still come, on the branch or past its end.
+    /// Whether this kind of landmark can still occur, either later on the branch or past its end.
     fn may_come(&self, waypoint: Waypoint) -> bool {
         let Waypoint::Landmark(landmark) = waypoint else { return true };
         let comes_by_itself = match landmark {

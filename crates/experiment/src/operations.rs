@@ -8,12 +8,12 @@ use sim::{Answer, Ask, Event, EventKind, Key, Moment, Operation, Packet};
 
 use crate::feed::moment_of;
 
-/// The latest client operations. The list at a moment is the same no matter how the cursor got there.
+/// The most recent client operations. The list at a moment doesn't depend on how the cursor got there.
 #[derive(Clone, Default, Debug)]
 pub struct Operations {
     /// Finished operations, in the order in which they ended.
     finished: Chunked<Arc<Asked>>,
-    /// Open operations, and those given up that can still take effect.
+    /// Pending operations, and abandoned operations that can still take effect.
     open: Vec<Arc<Asked>>,
     called: u64,
     answered: u64,
@@ -25,45 +25,45 @@ pub struct Operations {
 /// The record of a client's operation, from its call to its answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Asked {
-    /// Its number among all operations, from 1.
+    /// The operation's position among the operations of all clients, starting at 1.
     pub number: u64,
-    /// The client.
+    /// The client that called the operation.
     pub client: ClientId,
-    /// The client's number for it.
+    /// The serial number that the client gave the operation.
     pub serial: u64,
-    /// The operation.
+    /// What the client asked for.
     pub operation: Operation,
-    /// When the client first sent it.
+    /// When the client first sent the operation.
     pub called: Moment,
-    /// How often the client has sent it.
+    /// How many times the client has sent the operation.
     pub times: u32,
-    /// The requests: the first one and the latest ones.
+    /// The requests sent for this operation. If there are many, only the first and the most recent requests are kept.
     pub attempts: Vec<Attempt>,
-    /// When it took effect. Only once, unless there is a fault or the client has no session.
+    /// Each time the operation took effect. This happens at most once, unless there is a fault or the client has no session.
     pub effects: Vec<Execution>,
-    /// When and how it ended for the client.
+    /// When and how the operation ended for the client. `None` while the client is waiting.
     pub end: Option<(Moment, End)>,
 }
 
 /// A request that a client sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Attempt {
-    /// The moment after it.
+    /// The moment just after the request was sent.
     pub moment: Moment,
-    /// The server that it was sent to.
+    /// The server that the request was sent to.
     pub server: ServerId,
-    /// Whether it was a request for a session.
+    /// Whether the request asked to open a client session.
     pub is_for_session: bool,
 }
 
-/// A command was executed for the first time at its index, or a read was answered.
+/// The point where an operation took effect: a server was the first to execute the command at its log index, or a server answered a read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Execution {
-    /// The moment after it.
+    /// The moment just after the operation took effect.
     pub moment: Moment,
-    /// The server.
+    /// The server that executed the command or answered the read.
     pub server: ServerId,
-    /// The index of the command.
+    /// The log index of the command. `None` for a read that was served without a log entry.
     pub index: Option<LogIndex>,
 }
 
@@ -72,16 +72,16 @@ pub struct Execution {
 pub enum End {
     /// The client got an answer.
     Answered(Answer),
-    /// The client gave up. A command can still take effect.
+    /// The client gave up waiting. If the operation is a command, it can still take effect.
     GaveUp,
 }
 
 /// Why the answers about a key are not linearizable.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Contradiction {
-    /// The impossible answer.
+    /// The answer that violates linearizability.
     pub misplaced: Misplaced,
-    /// When it was given.
+    /// When that answer was given.
     pub moment: Moment,
     /// The smallest set of operations that contradict each other, in the order of their calls. Empty if
     /// unknown.
@@ -91,13 +91,13 @@ pub struct Contradiction {
 impl Operations {
     /// The maximum number of finished operations to keep.
     pub const KEPT: usize = 500;
-    /// The maximum number of open or given-up operations. There are 40 clients, each with one open operation.
+    /// The maximum number of pending or abandoned operations to keep. There are 40 clients, each with at most one pending operation.
     const MAX_OPEN: usize = 64;
     /// The maximum number of requests, and of effects, to keep for each operation.
     const MAX_ATTEMPTS: usize = 8;
 
-    /// The kept operations: first the finished ones, in the order in which they ended, then the open and
-    /// given-up ones, in the order in which they were sent.
+    /// The kept operations. Finished operations come first, in the order in which they ended. Pending and abandoned operations
+    /// follow, in the order in which they were sent.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Arc<Asked>> + Clone {
         self.finished.iter().chain(&self.open)
     }
@@ -111,7 +111,7 @@ impl Operations {
             .map(|asked| &**asked)
     }
 
-    /// The number of operations, including dropped ones.
+    /// The total number of operations so far, including operations that are no longer kept.
     #[must_use]
     pub fn count(&self) -> u64 {
         self.called
@@ -195,7 +195,7 @@ impl Operations {
     fn take_effect(&mut self, client: ClientId, serial: u64, effect: Execution) {
         let Some(position) = self.open_position(client, serial) else { return };
         let known = &self.open[position].effects;
-        // The other servers execute the same entry, which doesn't count again.
+        // Every server executes the same entry, so count only the first execution at each index.
         let is_known = effect.index.is_some() && known.iter().any(|known| known.index == effect.index);
         if !is_known && known.len() < Operations::MAX_ATTEMPTS {
             let asked = Arc::make_mut(&mut self.open[position]);
@@ -243,7 +243,7 @@ impl Operations {
         }
     }
 
-    /// Searches the operations that contradict an impossible answer.
+    /// Finds and records the operations that contradict an answer that violates linearizability.
     pub(crate) fn contradict(&mut self, misplaced: &Misplaced, moment: Moment) {
         let key = misplaced.operation.key();
         let of_key: Vec<&Arc<Asked>> = self.iter().filter(|asked| asked.operation.key() == key).collect();
@@ -257,13 +257,13 @@ impl Operations {
 }
 
 impl Asked {
-    /// Whether `entry` carries this operation. A client that asks again can get several such entries.
+    /// Whether `entry` contains this operation. If the client retries, several entries can contain the same operation.
     #[must_use]
     pub fn is_in(&self, entry: &Entry) -> bool {
         matches!(&entry.command, Command::Client(command) if (command.client, command.serial) == (self.client, self.serial))
     }
 
-    /// The operation as the judges see it.
+    /// Converts the operation to the form that the linearizability check uses.
     #[must_use]
     pub fn exchange(&self) -> Exchange {
         let Asked { client, serial, operation, called, .. } = *self;
@@ -274,7 +274,7 @@ impl Asked {
         Exchange { client, serial, operation, called: called.events, answered }
     }
 
-    /// Its last known moment: its end, or else its first request.
+    /// When the operation ended, or when it was first sent if it hasn't ended yet.
     #[must_use]
     pub fn moment(&self) -> Moment {
         self.end.map_or(self.called, |(moment, _)| moment)

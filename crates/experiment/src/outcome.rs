@@ -8,9 +8,10 @@ use sim::World;
 /// The outcome of a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Outcome {
-    /// Failed expectations, and violations that no line expects. Empty on success.
+    /// Failed expectations, and violations that the scenario doesn't expect. Empty on success.
     pub failures: Vec<Failure>,
-    /// Warnings about lines that were executed anyway, and replies to right answers. They are not failures.
+    /// Warnings about lines that were executed anyway, and about quiz replies that are attached to the right answer. Warnings are
+    /// not failures.
     pub warnings: Vec<Failure>,
     /// All violations.
     pub violations: Vec<Verdict>,
@@ -19,7 +20,7 @@ pub struct Outcome {
     /// The goals, and whether each was reached. A missed goal is not a failure, because goals are for the
     /// visitor.
     pub goals: Vec<Goal>,
-    /// The questions, each with its right answer if the run got that far.
+    /// The quiz questions, each with its right answer if the run got far enough to decide it.
     pub questions: Vec<QuizQuestion>,
     /// The digest of the world at the end.
     pub digest: u64,
@@ -36,7 +37,7 @@ impl Outcome {
         self.failures.is_empty()
     }
 
-    /// Whether a reply to a wrong answer belongs to the right one.
+    /// Whether a quiz question has a reply or a detour for its right answer. Both are meant for wrong answers only.
     #[must_use]
     pub fn has_misplaced_reply(&self) -> bool {
         self.questions.iter().any(|question| misplaced(question).is_some())
@@ -58,7 +59,8 @@ impl Outcome {
     }
 }
 
-/// The warning about a reply to the right answer, which would tell a reader that it is wrong.
+/// Returns a warning if the question has a reply or a detour for its right answer. Such a reply would tell the reader that the
+/// right answer is wrong.
 fn misplaced(question: &QuizQuestion) -> Option<Failure> {
     let replies = question.replies.iter().map(|(line, answer, _)| (*line, *answer));
     let (line, answer) =
@@ -73,7 +75,7 @@ pub(crate) fn failures(director: &Director, judges: &Judges) -> Vec<Failure> {
     director.failure().cloned().into_iter().chain(unexpected).collect()
 }
 
-/// The first violation of each property that no line expects to be broken.
+/// One failure for each property that is violated although the scenario doesn't expect it. Uses the property's first violation.
 fn unexpected(violations: &[Verdict], expected: &[Property]) -> Vec<Failure> {
     let mut reported = expected.to_vec();
     let mut failures = Vec::new();

@@ -1,5 +1,5 @@
-//! What has happened lately, and has left no trace in the state of the servers: lost entries, votes and refusals. The feed can't stand
-//! in for this, because it has no entries, and a second of elections pushes everything else out of it.
+//! Remembers recent events that leave no trace in the servers' state: lost entries, votes and refusals. The feed can't serve this
+//! purpose, because it doesn't store log entries, and one second of elections pushes all other items out of it.
 
 use std::collections::VecDeque;
 use std::mem::discriminant;
@@ -8,14 +8,14 @@ use std::sync::Arc;
 use raft::{Entry, LogIndex, Reason, ServerId};
 use sim::{Action, Event, EventKind, Host, Moment, ServerAction, World};
 
-/// So many entries at the end of each log are remembered, in case that it loses them.
+/// How many entries at the end of each log are remembered, so that they are still known if the log loses them.
 const TAIL: usize = 12;
 const MAX_DELETIONS: usize = 18;
 
-/// The latest events of these kinds, up to a moment.
+/// The most recent log deletions, votes, refusals, restarts and actions, up to a given moment.
 #[derive(Clone, Default, Debug)]
 pub struct Recent {
-    /// The end of each server's log, as of the latest step.
+    /// A copy of the last entries of each server's log, as of the latest step.
     tails: Vec<VecDeque<Entry>>,
     deletions: VecDeque<Arc<Deletion>>,
     responses: Arc<Vec<Response>>,
@@ -23,31 +23,32 @@ pub struct Recent {
     last_action: Option<Moment>,
 }
 
-/// A log has lost its last entries: for a leader's, in a crash, or with its disk. A snapshot loses none.
+/// A server lost the entries at the end of its log: they conflicted with a leader's entries, or they were lost in a crash or
+/// together with the disk. Compacting entries into a snapshot doesn't count.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Deletion {
-    /// The moment after it.
+    /// The moment just after the entries were lost.
     pub moment: Moment,
-    /// Whose log it is.
+    /// The server that lost the entries.
     pub server: ServerId,
     /// The index of the first lost entry.
     pub from: LogIndex,
-    /// The lost entries. Of a great many, only the last ones.
+    /// The lost entries. If very many were lost, only the last of them are included.
     pub entries: Vec<Entry>,
 }
 
-/// A server has voted, refused something, installed a snapshot, or given up its lead.
+/// A server voted, refused something, installed a snapshot, or stepped down as leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Response {
-    /// The moment after it.
+    /// The moment just after the decision.
     pub moment: Moment,
-    /// The server that has decided.
+    /// The server that made the decision.
     pub server: ServerId,
-    /// The server that has asked, or else the same one.
+    /// The server whose request led to the decision. If no other server asked, this equals `server`.
     pub asker: ServerId,
-    /// The decision.
+    /// What the server decided, and why.
     pub reason: Reason,
 }
 
@@ -57,7 +58,7 @@ impl Recent {
         self.deletions.iter().map(Arc::as_ref)
     }
 
-    /// The latest response of each kind between any two servers, oldest first.
+    /// For each pair of servers, the latest response of each kind, oldest first.
     #[must_use]
     pub fn responses(&self) -> &[Response] {
         &self.responses
@@ -69,7 +70,7 @@ impl Recent {
         self.restarts.iter().find(|(other, _)| *other == server).map(|(_, moment)| *moment)
     }
 
-    /// The moment after the latest action, whether by hand or by the scenario.
+    /// The moment just after the latest action, whether the visitor or the scenario performed it.
     #[must_use]
     pub fn last_action(&self) -> Option<Moment> {
         self.last_action
@@ -125,7 +126,7 @@ impl Recent {
     }
 }
 
-/// Brings the remembered end of a log up to date, and returns the entries that the log has lost.
+/// Updates `tail`, the copy of the last entries of the host's log. Returns the entries that the log has lost since the last update.
 fn follow(tail: &mut VecDeque<Entry>, host: &Host) -> Vec<Entry> {
     let log = host.log();
     let mut lost = Vec::new();
@@ -148,7 +149,8 @@ fn follow(tail: &mut VecDeque<Entry>, host: &Host) -> Vec<Entry> {
     lost
 }
 
-/// To whom a decision responds, if it is of a kind that is kept.
+/// The server whose request a decision responds to, or `server` itself if no other server asked. `None` if decisions of this kind
+/// aren't recorded.
 fn asker(server: ServerId, reason: Reason) -> Option<ServerId> {
     match reason {
         Reason::GrantedVote { candidate, pre_vote: false, .. }

@@ -7,8 +7,8 @@ use sim::SetupError;
 
 use crate::{Experiment, Item, Outcome};
 
-/// Runs a scenario to its end, and passes each item of the feed to `watch` as it happens. Then its
-/// [asides](Experiment::asides) run without `watch`, and add their failures.
+/// Runs a scenario to its end, and passes each feed item to `watch` as it happens. Then runs the scenario's
+/// [asides](Experiment::asides) (its side runs) without calling `watch`, and adds their failures to the outcome.
 ///
 /// # Errors
 ///
@@ -17,7 +17,8 @@ pub fn run(scenario: &Scenario, watch: &mut dyn FnMut(&Experiment, &Item)) -> Re
     run_with_gaps(scenario, watch).map(|(outcome, _)| outcome)
 }
 
-/// Like [`run`], and also returns what was not checked. A report that calls the run a success must name that.
+/// Like [`run`], but also returns the gaps: the parts of the run that were not checked. A report that calls the run a success
+/// must list these gaps.
 ///
 /// # Errors
 ///

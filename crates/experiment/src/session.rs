@@ -15,7 +15,7 @@ pub use opening::Opening;
 /// cursor. The text format uses the scenario language for actions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Session {
-    /// The scenario.
+    /// The scenario that the experiment runs.
     pub scenario: Scenario,
     /// Settings of the view, one per line. This crate does not interpret them.
     pub view: Vec<String>,
@@ -25,8 +25,8 @@ pub struct Session {
     shown: (usize, Moment),
     /// The digest of the world at the cursor.
     digest: u64,
-    /// Whether the digest only covers observable state. Older digests also covered reasons, so that every
-    /// new reason changed them. They are ignored.
+    /// Whether the digest only covers observable state. Digests from older versions also covered each decision's `Reason`, so
+    /// they changed whenever a reason was added. Those older digests are ignored.
     is_observed: bool,
 }
 
@@ -34,9 +34,9 @@ pub struct Session {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct SavedBranch {
     name: String,
-    /// The index of its parent branch.
+    /// The index of the parent branch.
     parent: Option<usize>,
-    /// The actions, except those of the scenario, with their lines in the text.
+    /// The actions that the scenario doesn't produce by itself, each with its line number in the session text and its moment.
     actions: Vec<(u32, Moment, Instruction)>,
     end: Moment,
 }
@@ -50,23 +50,23 @@ pub enum SessionError {
     OtherFormat(u32),
     /// The text is longer than [`Session::MAX_BYTES`].
     TooLong,
-    /// The text was changed.
+    /// The text was changed or truncated after it was saved.
     Damaged,
-    /// The text is intact, but uses statements that are unknown here.
+    /// The text is intact, but uses scenario statements that this version doesn't know.
     Unknown(ScenarioErrors),
     /// The text is intact, but has an unknown session line.
     UnknownLine(u32),
-    /// This line's action is impossible here. Refused actions don't count: they are skipped.
+    /// The action on this line is impossible in this version. This doesn't apply to refused actions, which are skipped.
     CannotDo(u32),
     /// The run has far more events than the session says.
     LeadsElsewhere,
     /// The session has too many events.
     TakesTooLong(u64),
-    /// It can't be saved: the start of the history was dropped.
+    /// The session can't be saved, because the start of the history was dropped.
     Forgotten(BranchError),
-    /// It can't be saved: a branch has more than [`Session::MAX_DEEDS`] actions.
+    /// The session can't be saved, because a branch has more than [`Session::MAX_DEEDS`] actions.
     TooMuchDone,
-    /// It can't be saved: it replays a log that is too long.
+    /// The session can't be saved, because it replays an imported log that is too long.
     LogTooLong,
 }
 
@@ -78,7 +78,7 @@ impl Session {
     /// The maximum number of events in a session.
     pub const MAX_EVENTS: u64 = 10_000_000;
 
-    /// The maximum number of manual actions on a branch. Each takes two lines of a scenario.
+    /// The maximum number of manual actions on a branch. Each action is saved as two scenario lines.
     pub const MAX_DEEDS: usize = Scenario::MAX_STATEMENTS / 2 - 1;
 
     /// Saves the experiment at the cursor.
@@ -124,7 +124,7 @@ impl Session {
         actions.map(|(_, _, instruction)| instruction)
     }
 
-    /// The text after the first two lines.
+    /// The session's text without its first two lines, which contain the format number and the checksum.
     fn body(&self) -> String {
         let kind = if self.is_observed { OBSERVED } else { "" };
         let mut lines = vec![format!("[shown {}] digest {:016x}{kind}", self.shown.0 + 1, self.digest)];
@@ -146,8 +146,8 @@ impl Session {
     }
 }
 
-/// The actions on a branch, except those that the director repeats by itself. The action that opens a branch is always
-/// kept, because the director would not create the branch.
+/// The actions to save for a branch. The scenario's actions are omitted, because the director repeats them on replay. The
+/// exception is the action that creates the branch: it is always saved, because the director would not create the branch.
 fn manual_actions(branch: &Branch) -> Vec<(u32, Moment, Instruction)> {
     let recorded = branch.actions().iter().enumerate();
     let own = recorded.filter(|(index, timed)| !timed.was_wanted || *index == 0 && branch.parent().is_some());
@@ -172,7 +172,7 @@ const CHECKSUM: &str = "sum";
 /// The suffix of a digest that only covers observable state.
 const OBSERVED: &str = " observed";
 
-/// The CRC-32 of Ethernet and ZIP. It detects any error within 32 bits.
+/// The CRC-32 that Ethernet and ZIP use. It detects every error that is confined to 32 consecutive bits.
 fn crc32(text: &str) -> u32 {
     static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
     CRC.checksum(text.as_bytes())

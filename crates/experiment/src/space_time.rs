@@ -18,10 +18,11 @@ use crate::{Arrival, Experiment, Landmark, Ran};
 
 /// The data of a space–time diagram, for a range of time on a branch.
 ///
-/// A second cursor replays the history to build it ([`SpaceTime::cover`]). While the experiment continues from
-/// its end, it appends new steps ([`SpaceTime::note`]). Both give the same result. Its size is bounded: data
-/// outside the range is dropped, and if the range has too much data, the diagram ends early
-/// ([`SpaceTime::is_full`]).
+/// There are two ways to fill the diagram, and both give the same result. [`SpaceTime::cover`] replays the history with a second
+/// cursor. [`SpaceTime::note`] appends each new step while the experiment runs on from the diagram's end.
+///
+/// The diagram's size is bounded. Data outside the range is dropped, and if the range itself has too much data, the diagram ends
+/// early ([`SpaceTime::is_full`]).
 #[derive(Debug)]
 pub struct SpaceTime {
     branch: BranchId,
@@ -32,56 +33,56 @@ pub struct SpaceTime {
     messages: VecDeque<Passage>,
     marks: VecDeque<SpaceTimeMark>,
     is_full: bool,
-    /// The number of changes.
+    /// Incremented whenever the data changes.
     version: u64,
     second: Option<Box<Experiment>>,
 }
 
-/// A server's states, each with the time it started.
+/// One server's lane in the diagram: the server's successive states, each with its start time.
 pub type Lane = Vec<Stretch>;
 
 /// An interval in which a server's state stayed the same.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stretch {
-    /// When it started. It lasts until the next one.
+    /// When the interval started. It lasts until the next interval in the lane starts.
     pub since: Time,
     /// The server's status.
     pub status: Status,
-    /// Whether it was paused.
+    /// Whether the server was paused.
     pub is_paused: bool,
-    /// Its term.
+    /// The server's current term during the interval.
     pub term: Term,
 }
 
 /// A message in the diagram, with its times and its outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Passage {
-    /// Its id.
+    /// The ID that the simulation assigned to the message.
     pub id: MessageId,
     /// The sender.
     pub from: Endpoint,
     /// The receiver.
     pub to: Endpoint,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent: Time,
-    /// When it was due to arrive, as far as known. It may have been delayed later.
+    /// When the message was due to arrive, as far as the diagram knows. The message may have been delayed later.
     pub due: Time,
-    /// Its outcome. None if it was still in flight at the end of the diagram.
+    /// Whether the message arrived or was lost. `None` if it was still in flight at the end of the diagram.
     pub end: Option<Ending>,
-    /// Its content.
+    /// A summary of the message's content.
     pub what: What,
-    /// Whether it is routine: a heartbeat or its answer.
+    /// Whether the message is a heartbeat or the reply to a heartbeat.
     pub is_routine: bool,
-    /// Its term, or zero for client messages.
+    /// The term in the message, or zero for messages to and from clients.
     pub term: Term,
 }
 
 /// The outcome of a message: it arrived or was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Ending {
-    /// The moment after it.
+    /// The moment just after the message arrived or was lost.
     pub moment: Moment,
-    /// Why it was lost. None if it arrived.
+    /// Why the message was lost. `None` if it arrived.
     pub lost: Option<LossCause>,
 }
 
@@ -90,7 +91,7 @@ pub struct Ending {
 pub enum What {
     /// A vote request, or a pre-vote request.
     AsksForVote {
-        /// Whether it is a pre-vote.
+        /// Whether this is a pre-vote request.
         is_pre: bool,
     },
     /// The answer to a vote request: whether the vote is granted.
@@ -100,9 +101,9 @@ pub enum What {
     /// The answer to AppendEntries: the index up to which the logs match. None if the entries were
     /// rejected.
     Stored(Option<LogIndex>),
-    /// A part of a snapshot.
+    /// One chunk of a snapshot.
     Snapshot,
-    /// The answer to a part of a snapshot: the index that it covers. None if it is incomplete.
+    /// The reply to a snapshot chunk, with the last index that the snapshot covers. `None` if the snapshot is still incomplete.
     Restored(Option<LogIndex>),
     /// A request to take over leadership.
     TakeOver,
@@ -115,7 +116,7 @@ pub enum What {
 /// A marker for an event in the diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SpaceTimeMark {
-    /// The moment after it.
+    /// The moment just after the event.
     pub moment: Moment,
     /// The kind of mark.
     pub kind: SpaceTimeMarkKind,
@@ -130,11 +131,11 @@ pub enum SpaceTimeMarkKind {
     Leads(ServerId, Term),
     /// A leader committed up to an index.
     Commit(ServerId, LogIndex),
-    /// An action.
+    /// An action of the visitor or the scenario.
     Deed {
         /// The action in the scenario language.
         words: String,
-        /// Whether it is part of the scenario.
+        /// Whether the scenario performed the action, rather than the visitor.
         by_scenario: bool,
     },
     /// A property was broken.
@@ -142,7 +143,7 @@ pub enum SpaceTimeMarkKind {
 }
 
 impl SpaceTime {
-    /// The maximum number of messages to keep, plus those of one more step.
+    /// The maximum number of messages to keep. The messages of one step may exceed this limit.
     pub const MOST_MESSAGES: usize = 20_000;
     /// The maximum number of marks to keep.
     pub const MOST_MARKS: usize = 4_000;
@@ -171,7 +172,7 @@ impl SpaceTime {
 
     // ── Accessors ──
 
-    /// Its branch.
+    /// The branch that the diagram shows.
     #[must_use]
     pub fn branch(&self) -> BranchId {
         self.branch
@@ -189,7 +190,7 @@ impl SpaceTime {
         self.until
     }
 
-    /// Whether it ends early because there is too much data.
+    /// Whether the diagram ends before the requested time because there is too much data.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.is_full
@@ -212,7 +213,7 @@ impl SpaceTime {
         self.messages.iter()
     }
 
-    /// The messages sent since a time, in order, possibly with some earlier ones.
+    /// The messages sent at or after `time`, in the order in which they were sent. Some earlier messages may be included.
     pub fn messages_since(&self, time: Time) -> impl DoubleEndedIterator<Item = &Passage> {
         self.messages.range(self.messages.partition_point(|message| message.sent < time)..)
     }
@@ -223,7 +224,7 @@ impl SpaceTime {
         self.messages.get(self.index_of(id)?)
     }
 
-    /// When a message arrived at its paused receiver, if it had to wait there.
+    /// If a message had to wait because its receiver was paused, returns the time when the wait began.
     #[must_use]
     pub fn waits_since(&self, message: &Passage) -> Option<Time> {
         let Endpoint::Server(server) = message.to else {
@@ -235,15 +236,15 @@ impl SpaceTime {
         (message.due < until && lane.get(then)?.is_paused).then_some(message.due)
     }
 
-    /// The marks, by time.
+    /// The marks, in chronological order.
     pub fn marks(&self) -> impl DoubleEndedIterator<Item = &SpaceTimeMark> {
         self.marks.iter()
     }
 
     // ── Updates ──
 
-    /// Extends the diagram to a range of time on the cursor's branch, as far as the branch goes, in at most
-    /// `max_steps` steps. True once it is complete.
+    /// Extends the diagram to cover a range of time on the cursor's branch, but not past the end of the branch. Replays at most
+    /// `max_steps` steps per call. Returns true once the diagram is complete.
     pub fn cover(&mut self, experiment: &Experiment, from: Time, until: Time, max_steps: u64) -> bool {
         let end = experiment.end();
         let from = from.min(end.at).max(experiment.history().begins_at().at);
@@ -253,7 +254,7 @@ impl SpaceTime {
         let is_other = self.branch != experiment.branch().id() || end.events < self.until.events;
         if is_other || from < self.from || self.until.at < from {
             let anew = SpaceTime { version: self.version + 1, ..SpaceTime::new(experiment, from, until) };
-            // Continuing can take fewer steps than starting again.
+            // Keep the existing diagram if extending it takes fewer steps than building a new diagram.
             if is_other || from < self.from || self.until < anew.until {
                 *self = anew;
             }
@@ -307,7 +308,7 @@ impl SpaceTime {
         ran != Ran::OutOfSteps
     }
 
-    /// Adds a step.
+    /// Appends the experiment's latest step to the diagram.
     fn add_step(&mut self, experiment: &Experiment) {
         let (world, moment) = (experiment.world(), experiment.moment());
         if moment.events == self.until.events {
@@ -353,7 +354,7 @@ impl SpaceTime {
         }
     }
 
-    /// Whether a heartbeat has arrived.
+    /// Whether the event is the arrival of a heartbeat or of a heartbeat's reply.
     fn is_routine(&self, event: &Event) -> bool {
         let EventKind::Arrived { id, .. } = event.kind else {
             return false;
@@ -388,7 +389,7 @@ impl SpaceTime {
         }
     }
 
-    /// Updates a message's due time after an action has delayed, held or hurried it.
+    /// Updates a message's due time after an action has delayed it, held it or delivered it early.
     fn update_due(&mut self, id: MessageId, world: &World) {
         let due = world.flight(id).map(|flight| flight.arrives);
         if let (Some(due), Some(index)) = (due, self.index_of(id)) {
@@ -406,7 +407,7 @@ impl SpaceTime {
         self.messages.binary_search_by_key(&id, |message| message.id).ok()
     }
 
-    /// Drops data outside the range. False if that frees too little to be worth it.
+    /// Drops the data from before the requested range. Returns false if the diagram is still nearly full afterwards.
     fn make_room(&mut self) -> bool {
         let from = self.wanted.0.min(self.until.at);
         if self.from < from {
@@ -427,13 +428,14 @@ impl SpaceTime {
 }
 
 impl Experiment {
-    /// Goes to a nearby moment at or before a time.
+    /// Moves the cursor to a nearby moment at or before `time`, without replaying the remaining steps.
     fn jump_near(&mut self, time: Time) {
         self.set_out(Destination::Time(time)).expect("a time is on the same branch");
         self.pending_seek = None;
     }
 
-    /// Whether the second cursor is at a moment, or on its way there, with the data up to a time.
+    /// Whether this second cursor can be reused to extend the diagram: it must be at `moment` or seeking there, and its copy of
+    /// the history must reach `until`.
     fn can_replay(&self, moment: Moment, until: Time) -> bool {
         let is_there = self.pending_seek.is_some() || self.moment().events == moment.events;
         is_there && until <= self.end().at && self.moment().events < self.end().events
@@ -470,12 +472,12 @@ impl Passage {
         }
     }
 
-    /// A message in flight.
+    /// Creates the record of a message that is already in flight.
     fn flying(id: MessageId, flight: &sim::Flight) -> Passage {
         Passage::new(id, &flight.packet, flight.sent, flight.arrives)
     }
 
-    /// Whether it was in flight at a time.
+    /// Whether the message was in flight at `time`.
     #[must_use]
     pub fn is_flying_at(&self, time: Time) -> bool {
         self.sent <= time && self.end.is_none_or(|end| time < end.moment.at)

@@ -8,8 +8,8 @@ use crate::{Experiment, feed};
 
 /// A running command: a line that the visitor enters, independent of the experiment's scenario.
 ///
-/// Its director is not part of the experiment's keyframes. Its actions are recorded as manual ones, so
-/// replays and saved branches contain them without the line itself.
+/// The command has its own director, which is not stored in the experiment's keyframes. The command's actions are recorded as
+/// manual actions, so replays and saved branches contain the actions but not the line itself.
 #[derive(Clone, Debug)]
 pub struct StatementRun {
     director: Director,
@@ -18,13 +18,13 @@ pub struct StatementRun {
 }
 
 impl StatementRun {
-    /// Whether it has acted on the world.
+    /// Whether the command has performed at least one action.
     #[must_use]
     pub fn has_acted(&self) -> bool {
         self.acted
     }
 
-    /// The last action that the world refused, whether that was a failure or not.
+    /// Why the world last refused one of the command's actions. This is set even if the refusal didn't make the command fail.
     #[must_use]
     pub fn refused(&self) -> Option<Refused> {
         self.refused
@@ -32,8 +32,8 @@ impl StatementRun {
 }
 
 impl Experiment {
-    /// Starts a command, one line, at the cursor. Its conditions can refer to earlier events in the feed: reasons since
-    /// the last action, and answers to clients.
+    /// Starts running one scenario line at the cursor. The line's conditions can refer to earlier events in the feed: the
+    /// servers' decisions since the last action, and answers to clients.
     #[must_use]
     pub fn begin_statement(&self, statement: Statement) -> StatementRun {
         self.begin_statements(vec![statement])
@@ -47,17 +47,18 @@ impl Experiment {
         StatementRun { director, acted: false, refused: None }
     }
 
-    /// An earlier name of [`Experiment::begin_statement`].
+    /// The deprecated name of [`Experiment::begin_statement`].
     #[deprecated = "renamed to `begin_statement`"]
     pub fn errand(&self, statement: Statement) -> StatementRun {
         self.begin_statement(statement)
     }
 
-    /// Whether a condition holds at the cursor. It can refer to the same events as a line that starts here.
+    /// Whether a condition holds at the cursor. The condition can refer to the same earlier events as a line started with
+    /// `begin_statement`.
     #[must_use]
     pub fn holds(&self, condition: &Condition) -> bool {
         let mut director = self.director_of(Vec::new());
-        // Repeated checks rarely need this, and it is slow.
+        // Feeding the earlier events to the director is slow, and conditions that are checked repeatedly rarely need them.
         if condition.asks_what_was_said() {
             director.saw(self.world(), self.judges(), &self.events_so_far());
         }
@@ -68,10 +69,10 @@ impl Experiment {
         Director::new(Scenario::new(None, self.history().setup().clone(), statements))
     }
 
-    /// Continues a command by at most `max_steps` steps. Calls the callback `before` with each action before it is
-    /// done. None while the line is running.
+    /// Continues a command by at most `max_steps` steps. Calls `before` just before each action. Returns `None` if the command is
+    /// still running.
     ///
-    /// In the past, the history is replayed up to the first action of the line, which opens a branch.
+    /// If the cursor is before the end of its branch, the history is replayed until the command's first action, which creates a new branch.
     pub fn carry_out(
         &mut self,
         statement_run: &mut StatementRun,
@@ -107,7 +108,7 @@ impl Experiment {
         None
     }
 
-    /// The feed up to the cursor, oldest first, without reasons from before the last action.
+    /// The events in the feed up to the cursor, oldest first. `Explained` events from before the last action are omitted.
     fn events_so_far(&self) -> Vec<Event> {
         let mut events: Vec<Event> = Vec::new();
         for item in self.feed().since(0, true) {

@@ -4,21 +4,21 @@ use check::Property;
 use raft::{Chunked, Duration, LogIndex, ServerId, Term, Time};
 use sim::{Mistake, Moment};
 
-/// The marks of a branch, in one list per kind. The newest marks are exact. Older ones that are close
-/// together are merged, more so as their number grows.
+/// The timeline marks of a branch, in one list per kind. The newest marks are exact. Older marks that are close together are
+/// merged, and the more marks there are, the more widely they are merged.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Timeline {
     lists: [MarksOfKind; MarkKind::LISTS],
 }
 
-/// A mark, or several merged ones.
+/// A single mark on the timeline, or several marks merged into one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TimelineMark {
-    /// The kind, of the last one if merged.
+    /// The kind of mark. For merged marks, this is the kind of the last mark.
     pub kind: MarkKind,
-    /// The time, of the first one if merged.
+    /// When the mark starts. For merged marks, this is the start of the first mark.
     pub from: Moment,
-    /// The end, of the last one if merged. None for a current leader.
+    /// When the mark ends. For merged marks, this is the end of the last mark. `None` for a leader that is still in office.
     pub until: Option<Time>,
     /// The number of merged marks.
     pub count: u32,
@@ -29,7 +29,7 @@ pub struct TimelineMark {
 pub enum MarkKind {
     /// A new highest term.
     Term(Term),
-    /// A leader with its term. If there are several, the one with the highest term.
+    /// A leader and its term. If several servers are leaders at once, this is the leader with the highest term.
     Leader(ServerId, Term),
     /// A leader committed up to an index.
     Commit(LogIndex),
@@ -39,13 +39,13 @@ pub enum MarkKind {
     Action,
     /// A property was broken.
     Violation(Property),
-    /// A server of a replayed trace decided in a way that Raft doesn't allow, with the line of the trace that shows it.
+    /// A server in a replayed trace made a decision that Raft doesn't allow. The number is the line of the trace that shows the mistake.
     Mistake(ServerId, u32, Mistake),
     /// A line of the scenario, by its number.
     Line(u32),
 }
 
-/// The index of the list of leaders.
+/// The index of the leaders' list in `Timeline::lists`.
 const LEADERS: usize = 1;
 
 impl MarkKind {
@@ -69,10 +69,11 @@ impl Timeline {
     /// The maximum number of marks of a kind.
     pub const MOST: usize = 96;
 
-    /// The maximum number of mistakes. Later ones often follow from earlier ones, and none is merged.
+    /// The maximum number of `Mistake` marks. They are never merged. Further mistakes are dropped, because later mistakes often
+    /// follow from earlier mistakes.
     pub const MOST_MISTAKES: usize = 20;
 
-    /// All marks, by kind and then by time.
+    /// All marks, sorted by kind and then by time.
     pub fn marks(&self) -> impl Iterator<Item = &TimelineMark> + Clone {
         self.lists.iter().flat_map(|list| list.marks.iter())
     }
@@ -86,7 +87,7 @@ impl Timeline {
         self.add(kind, moment, Some(moment.at));
     }
 
-    /// Sets the leader and its term, or none.
+    /// Records the current leader and its term, or that there is no leader.
     pub(crate) fn set_leader(&mut self, leader: Option<(ServerId, Term)>, moment: Moment) {
         let leader = leader.map(|(server, term)| MarkKind::Leader(server, term));
         let list = &mut self.lists[LEADERS];
@@ -112,7 +113,7 @@ impl Timeline {
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 struct MarksOfKind {
     marks: Chunked<TimelineMark>,
-    /// The distance below which older marks are merged.
+    /// Older marks are merged if they start within this duration of each other.
     resolution: Duration,
 }
 

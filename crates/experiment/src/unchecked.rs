@@ -1,4 +1,4 @@
-//! Scenarios without a history, for thousands of fast runs.
+//! Runs scenarios without a history or checks, fast enough for thousands of runs.
 
 use check::Judges;
 use raft::Time;
@@ -8,7 +8,7 @@ use sim::{Action, Event, EventKind, Observer, SetupError, World};
 use crate::driver::Driver;
 use crate::{Experiment, Watch};
 
-/// A minimal observer that only runs a scenario. The judges don't judge, so conditions on violations never hold.
+/// A minimal observer that only executes a scenario. It doesn't check Raft's properties, so conditions about violations are never true.
 #[derive(Clone, Debug)]
 pub struct Unchecked {
     judges: Judges,
@@ -24,13 +24,14 @@ impl Unchecked {
 }
 
 impl Experiment<Unchecked> {
-    /// An earlier name of [`Experiment::unchecked`], with its errors.
+    /// The deprecated name of [`Experiment::unchecked`]. Returns the same errors.
     #[deprecated = "renamed to `unchecked`"]
     pub fn guided(scenario: Scenario) -> Result<Experiment<Unchecked>, SetupError> {
         Experiment::unchecked(scenario)
     }
 
-    /// A scenario without a history, a feed or checks, for thousands of fast runs. It takes the same course as with them.
+    /// Creates an experiment without a history, a feed or checks, fast enough for thousands of runs. The scenario produces the
+    /// same events as in a full experiment.
     ///
     /// # Errors
     ///

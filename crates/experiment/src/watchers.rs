@@ -1,4 +1,4 @@
-//! The watchers of an experiment. All of them are part of the history's keyframes.
+//! The watchers, which observe every step of an experiment. All of them are stored in the history's keyframes.
 
 use std::sync::Arc;
 
@@ -21,14 +21,14 @@ use crate::operations::Operations;
 use crate::recent::Recent;
 use crate::timeline::{MarkKind, Timeline};
 
-/// An observer of an [`Experiment`](crate::Experiment) that includes at least the judges.
+/// An observer of an [`Experiment`](crate::Experiment). It must include the judges, and may track anything else.
 pub trait Watch: Observer {
-    /// The judges.
+    /// The judges, which check Raft's safety properties.
     fn judges(&self) -> &Judges;
 }
 
-/// The default observers, at one moment: judges, director, feed, rules, timeline, landmarks, causes,
-/// client operations and the chronicle.
+/// The state of the default observers at one moment: the judges, the scenario's director, the feed, the rules applied, the
+/// timeline, landmarks, causes, client operations and the chronicle.
 #[derive(Clone, Debug)]
 pub struct Watchers {
     judges: Judges,
@@ -45,9 +45,9 @@ pub struct Watchers {
     pub(crate) cut_offs: CutOffs,
     pub(crate) recent: Recent,
     pub(crate) extension: Option<Box<dyn Extension>>,
-    /// The server that has decided last.
+    /// The server that made the most recent decision.
     pub(crate) decider: Option<ServerId>,
-    /// The servers that have a vote.
+    /// The servers whose `votedFor` is set, as of the latest observed step.
     voters: ServerSet,
     /// The highest term so far.
     term: Term,
@@ -130,7 +130,7 @@ impl Watchers {
                     if let Some(staleness) = scenario::Staleness::of(happened, place, world) =>
                 {
                     self.feed.note_staleness(staleness);
-                    // The other rules only explain why the server does nothing.
+                    // Only the rule about stale terms counts as applied. The reason's other rules just explain why the server does nothing.
                     if staleness == scenario::Staleness::OldTerm {
                         self.firings.note(*server, raft::Rule::StaleTerms, moment, self.feed.count());
                     }
@@ -168,7 +168,8 @@ impl Watchers {
         }
     }
 
-    /// The server that a heartbeat has made forget its vote. With a second flaw, not even a write to its disk shows that.
+    /// The server that forgot its vote in this step because of a heartbeat, if any. This needs its own check: if a second flaw is
+    /// on, the server doesn't even write the change to disk.
     fn forgetter(&mut self, happened: &[Event], world: &World) -> Option<ServerId> {
         let before = std::mem::replace(&mut self.voters, world.servers_where(&|host| host.vote().is_some()));
         let forgetter = before.difference(self.voters).iter().next()?;
@@ -178,7 +179,7 @@ impl Watchers {
         happened.iter().any(is_heartbeat).then_some(forgetter)
     }
 
-    /// Adds the marks for a reason. Returns whether the leader may have changed.
+    /// Adds the timeline marks and landmarks for a server's decision. Returns whether the leader may have changed.
     fn on_reason(&mut self, reason: &Reason, moment: Moment) -> bool {
         match *reason {
             Reason::Started { term, .. } | Reason::HigherTerm { new: term, .. } => {
@@ -247,7 +248,7 @@ impl Watchers {
         }
     }
 
-    /// Asks the director for its next request, and reports the lines that start.
+    /// Asks the director what to do next, and reports the scenario lines that start.
     fn direct(&mut self, world: &World) {
         if self.director().has_ended() {
             return;

@@ -1,4 +1,4 @@
-//! Reruns a branch without its flaws, to show whether they caused the problem.
+//! Reruns a branch without its flaws (deliberate bugs that can be switched on), to show whether the flaws caused a problem.
 
 use raft::{Flaw, Flaws, Time};
 use sim::{
@@ -11,35 +11,35 @@ use crate::destination::Seek;
 use crate::experiment::Experiment;
 use crate::{Arrival, Destination};
 
-/// A rerun without flaws on a new branch. [`Experiment::redo`] continues it.
+/// The state of a rerun without flaws on a new branch. Pass it to [`Experiment::redo`] to continue the rerun.
 #[derive(Clone, Debug)]
 pub struct Redo {
     stage: RerunStage,
-    /// The original branch, and the cursor's moment on it.
+    /// The original branch. `cursor` is where the cursor was on that branch.
     of: BranchId,
     cursor: Moment,
     /// The end of the original branch.
     until: Time,
     /// The flaws to leave out.
     flaws: Flaws,
-    /// The actions that switch them off where they were switched on.
+    /// The actions that switch the flaws off at the start of the new branch.
     off: Vec<Action>,
-    /// The later actions, and the number of those already repeated.
+    /// The actions to repeat on the new branch. `done` counts how many have been processed.
     actions: Vec<TimedAction>,
     done: usize,
     skipped: usize,
-    /// The difference in the event count, as long as both runs are otherwise the same.
+    /// How far the rerun's event count is ahead of the original's. Only valid as long as both runs are otherwise the same.
     event_offset: u64,
 }
 
 /// The stage of a rerun.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum RerunStage {
-    /// Going to where the flaws were switched on.
+    /// Seeking to the moment when the flaws were switched on.
     SeekStart,
     /// Repeating the actions.
     Replay,
-    /// Going back to the time of the cursor.
+    /// Seeking back to the time where the cursor was on the original branch.
     SeekBack,
     Done,
 }
@@ -51,7 +51,7 @@ pub enum WithoutError {
     NoFlaw,
     /// Nothing has happened since the flaw was switched on.
     NothingSince,
-    /// The start of the history, with the flaw, was dropped, or there is no such branch.
+    /// The start of the history, which contains the flaw, was dropped, or the branch doesn't exist.
     Branch(BranchError),
     /// There are too many branches.
     Refused(Refused),
@@ -70,14 +70,14 @@ impl Redo {
         self.of
     }
 
-    /// The number of actions to repeat, and of those that were no longer possible. Excludes switching the
-    /// flaws on.
+    /// Returns the number of actions to repeat, and how many of them were skipped because they were no longer possible. Actions
+    /// that switch a flaw on or off aren't counted.
     #[must_use]
     pub fn counts(&self) -> (usize, usize) {
         (self.actions.len(), self.skipped)
     }
 
-    /// The name of the new branch: *without vote-twice*, or *correct Raft* if it repeats the faults around a log.
+    /// The name of the new branch, such as *without vote-twice*. A rerun of the faults in an imported log is named *correct Raft*.
     #[must_use]
     pub fn name(&self) -> String {
         if self.flaws.is_empty() {
@@ -97,7 +97,7 @@ impl Experiment {
             || self.history.actions(self.branch().id()).is_ok_and(|actions| actions.iter().any(switched))
     }
 
-    /// What happened around the servers of a replayed log, as actions for our own servers.
+    /// The faults and client requests in the replayed log, converted to actions for the simulated servers.
     fn surroundings(&self) -> Vec<TimedAction> {
         let trace = self.history.setup().trace.as_ref();
         let action = |(at, kind): &(Time, EventKind)| {
@@ -114,20 +114,22 @@ impl Experiment {
         trace.iter().flat_map(|trace| trace.surroundings()).filter_map(action).collect()
     }
 
-    /// Whether the cursor's branch replays a log with faults, so that they can be tried on correct Raft.
+    /// Whether the cursor's branch replays an imported log that contains faults. Such faults can be rerun on correct Raft.
     #[must_use]
     pub fn has_surroundings(&self) -> bool {
         self.history.setup().trace.as_ref().is_some_and(|trace| !trace.surroundings().is_empty())
     }
 
-    /// Starts a rerun of the cursor's branch without its flaws. A new branch starts where the first flaw
-    /// was switched on, or at the start of the history if the setup has it, and switches it off. All later
-    /// actions are repeated at their times. Those that are no longer possible are skipped.
-    /// [`Experiment::redo`] continues the rerun. For a log, the same faults and requests happen to our own servers.
+    /// Starts a rerun of the cursor's branch without its flaws. Call [`Experiment::redo`] to continue the rerun.
+    ///
+    /// The rerun uses a new branch, which starts where the first flaw was switched on, or at the start of the history if the flaw
+    /// is part of the setup. The new branch switches the flaw off, and repeats all later actions at their original times. Actions
+    /// that are no longer possible are skipped. For an imported log, the rerun applies the log's faults and requests to simulated
+    /// servers.
     ///
     /// # Errors
     ///
-    /// If there was no flaw, nothing happened since, or the start of the history was dropped.
+    /// If there was no flaw, nothing has happened since the flaw was switched on, or the start of the history was dropped.
     pub fn set_out_without_flaws(&mut self) -> Result<Redo, WithoutError> {
         let of = self.branch().id();
         let mut actions = self.history.actions(of).map_err(WithoutError::Branch)?;
@@ -144,7 +146,7 @@ impl Experiment {
             0
         };
         let (there, off) = match first.checked_sub(1) {
-            // It was switched on and off at the same moment.
+            // The new branch switches the flaw off right after the action that switched it on, at the same virtual time.
             Some(index) => {
                 let Moment { events, at } = actions[index].moment;
                 (Moment { events: events + 1, at }, vec![without(&actions[index].action)])
@@ -179,8 +181,8 @@ impl Experiment {
         })
     }
 
-    /// Continues a rerun by at most `max_steps` steps. True once it is done, with the cursor on the new branch
-    /// at the original time.
+    /// Continues a rerun by at most `max_steps` steps. Returns true once the rerun is done. The cursor is then on the new branch,
+    /// at the same time as it was on the original branch.
     ///
     /// # Errors
     ///
@@ -224,8 +226,8 @@ impl Experiment {
         Ok(())
     }
 
-    /// Repeats the actions at their times, using only the history. The director's former actions are
-    /// included, and its new ones would be wrong.
+    /// Repeats the recorded actions at their original times. This steps the history directly and bypasses the director: the
+    /// recorded actions already include the director's, so any new action of the director would be wrong.
     fn replay_actions(&mut self, redo: &mut Redo, max_steps: u64) -> bool {
         for _ in 0..max_steps {
             let Some(TimedAction { moment, action, .. }) = redo.actions.get(redo.done) else {
@@ -252,8 +254,8 @@ impl Experiment {
         false
     }
 
-    /// Whether the next event comes before a recorded action. At the same time, the event count decides,
-    /// which is exact as long as both runs are the same.
+    /// Whether the next event comes before a recorded action. If both have the same time, their event counts decide the order.
+    /// This is exact as long as both runs are the same.
     fn comes_before(&self, moment: Moment, event_offset: u64) -> bool {
         self.history.next_at().is_some_and(|at| {
             at < moment.at
@@ -271,7 +273,7 @@ fn off(flaw: Flaw) -> Action {
     Action::Set(Setting::Flaw(flaw, false))
 }
 
-/// The flaw that an action switches, and whether it switches it on.
+/// If the action switches a flaw on or off, returns the flaw and its new state.
 fn flaw_setting(action: &Action) -> Option<(Flaw, bool)> {
     match action {
         Action::Set(Setting::Flaw(flaw, on))
@@ -284,7 +286,7 @@ fn switched_on(action: &Action) -> Option<Flaw> {
     flaw_setting(action).filter(|(_, on)| *on).map(|(flaw, _)| flaw)
 }
 
-/// The action that switches a flaw off again.
+/// Given an action that switches a flaw on, returns the action that switches the flaw off again.
 fn without(action: &Action) -> Action {
     match *action {
         Action::Server(server, ServerAction::Set(Setting::Flaw(flaw, _))) => {

@@ -20,7 +20,7 @@ fn busy(seed: u64) -> Experiment {
     Experiment::bare(setup).expect("it can work")
 }
 
-/// An action that may be refused.
+/// A random action, which the world may refuse.
 fn some_action(experiment: &Experiment, dice: &mut Dice) -> Action {
     let server = ServerId::new(dice.below(5) as u8 + 1);
     let flights: Vec<MessageId> = experiment.world().flights().map(|(id, _)| id).collect();
@@ -45,7 +45,7 @@ fn some_action(experiment: &Experiment, dice: &mut Dice) -> Action {
     }
 }
 
-/// The cause of a step, according to the whole record.
+/// An independent record of every sent message and every disk write, used to check the causes that the experiment reports.
 #[derive(Default)]
 struct Record {
     sent: BTreeMap<MessageId, Moment>,
@@ -62,7 +62,7 @@ impl Record {
         for event in happened {
             match &event.kind {
                 EventKind::Sent { id, .. } => _ = self.sent.insert(*id, here),
-                // Marks restart with the server.
+                // A server numbers its writes from the beginning after a restart.
                 EventKind::Explained { server, reason: Reason::Started { .. } } => {
                     self.wrote.retain(|(whose, _), _| whose != server);
                 }
@@ -77,13 +77,13 @@ impl Record {
                     assert_eq!(cause, Some(Connection { moment, message: Some(*id), from, to }));
                     let back = experiment.consequences(self.sent[id]);
                     let forth = Connection { moment: Some(here), message: Some(*id), from, to };
-                    // If the step was dropped, only the message still refers to it.
+                    // If the sending step is too old to be kept, it has no known consequences, although the message still refers to it.
                     assert!(back.is_empty() || back.contains(&forth), "{back:?} {forth:?}");
                     self.checked += usize::from(!back.is_empty());
                 }
                 EventKind::Synced { server, mark } => {
                     let endpoint = Endpoint::Server(*server);
-                    // If a step writes twice, its second mark counts.
+                    // If one step writes twice, only the mark of its second write was recorded, so take the next recorded mark.
                     let mut from_here_on = self.wrote.range((*server, *mark)..);
                     let moment = from_here_on.next().map(|(_, moment)| *moment);
                     let link = cause.expect("a write was asked for");
@@ -132,7 +132,7 @@ fn committed() -> Experiment {
 
 const S1: ServerId = ServerId::new(1);
 
-/// The chain as text: *C1 → S1 → S2 (disk) → S1*.
+/// Formats a chain of causes, for example *C1 → S1 → S2 (disk) → S1*.
 fn chain_text(chain: &[Connection]) -> String {
     let name = |end: Endpoint| match end {
         Endpoint::Server(server) => server.to_string(),
@@ -167,7 +167,7 @@ fn after_going_back_a_message_is_in_flight_again() {
     assert_eq!(experiment.go(Destination::Arrives(message)), Ok(Arrival::There));
     assert_eq!(Some(experiment.moment()), chain[1].moment);
     assert_eq!(experiment.end(), end, "to look changes nothing");
-    // It has arrived.
+    // The message has already arrived, so there is no arrival to seek to.
     assert_eq!(experiment.go(Destination::Arrives(message)), Ok(Arrival::Nowhere));
     assert_eq!(Some(experiment.moment()), chain[1].moment);
 }
@@ -182,7 +182,7 @@ fn going_to_the_arrival_of_a_held_message_returns_the_cursor() {
     assert_eq!(experiment.moment(), here);
 }
 
-/// A run, and another in which the leader crashes after 300 ms.
+/// An experiment with two branches: the original run, and a branch on which the leader crashes after 300 ms.
 fn two_branches() -> (Experiment, [BranchId; 2]) {
     let mut experiment = committed();
     experiment.run_until(Time::from_micros(2_000_000), u64::MAX);
@@ -238,7 +238,7 @@ fn a_second_cursor_shows_the_same_time_on_another_branch() {
         assert!(second.told_since(parted).all(|item| parted < item.moment()));
         let crash = experiment.told_since(parted).last().expect("it crashed").sentence();
         assert_eq!(crash.expect("that is told").headline, "S1 crashes");
-        // It follows the first cursor.
+        // The second cursor can be moved again, as it must be to follow the first cursor.
         second.set_out(Destination::Time(Time::from_micros(350_000))).expect("it was there");
         while second.go_on(100) != Arrival::There {}
         assert_eq!(second.world().now(), Time::from_micros(350_000));

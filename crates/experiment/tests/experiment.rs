@@ -1,4 +1,4 @@
-//! Experiments: looking changes nothing, acting does, and going back restores all watchers.
+//! Tests that moving the cursor changes nothing, that actions do change the history, and that going back restores all watchers.
 
 use std::collections::hash_map::DefaultHasher;
 use std::hash::{Hash, Hasher};
@@ -11,7 +11,7 @@ use sim::{
     Moment, Operation, Permille, ServerAction, Setting, Setup,
 };
 
-/// A scenario with all kinds of unfinished business.
+/// A scenario that keeps many kinds of state pending while it runs: goals, a `never` line, waits and loops.
 const LINES: &str = "
 servers  5
 option   compact-after 20
@@ -58,7 +58,7 @@ fn busy(seed: u64) -> Experiment {
     Experiment::bare(setup).expect("it can work")
 }
 
-/// An action that may be refused.
+/// A random action, which the world may refuse.
 fn some_action(experiment: &Experiment, dice: &mut Dice) -> Action {
     let server = ServerId::new(dice.below(5) as u8 + 1);
     let message = experiment.world().flights().next().map(|(id, _)| id);
@@ -107,7 +107,7 @@ struct Observed {
     branch: BranchId,
     moment: Moment,
     digest: u64,
-    /// The judges, the director, the feed, the timeline and the landmarks.
+    /// A hash of the watchers: the judges, the director, the feed, the timeline and the landmarks.
     watchers: u64,
 }
 
@@ -122,7 +122,7 @@ fn observed(experiment: &Experiment) -> Observed {
     }
 }
 
-/// Runs past keyframes, acts and opens branches. Returns the observable states on the way.
+/// Runs long enough to pass keyframes, performs random actions and creates branches. Returns the states observed along the way.
 fn wander(experiment: &mut Experiment, dice: &mut Dice) -> Vec<Observed> {
     let mut sights = Vec::new();
     for leg in 0..5 {
@@ -155,14 +155,14 @@ fn check_everywhere(make: fn(u64) -> Experiment) {
             let begin = dice.below(1 + expected.moment.events);
             experiment.seek(Moment { events: begin, at: Time::ZERO });
             match dice.below(3) {
-                // In one go, …
+                // Seek in one call.
                 0 => experiment.seek(expected.moment),
-                // … by and by, …
+                // Seek incrementally.
                 1 => {
                     experiment.set_out(Destination::Moment(expected.moment)).expect("it is there");
                     while experiment.go_on(1 + dice.below(100)) == Arrival::Underway {}
                 }
-                // … and step by step.
+                // Take single steps.
                 _ => {
                     while experiment.moment().events < expected.moment.events {
                         experiment.step();
@@ -212,7 +212,7 @@ fn moving_the_cursor_changes_nothing() {
             1 => Destination::Time(time),
             2 => Destination::Beginning,
             3 => Destination::End,
-            // Manual actions only exist in the history. Everything else can also come past the end.
+            // Search only for manual actions, which never lie past the end. A search for another landmark could extend the branch.
             4 => Destination::Next(Landmark::Action),
             _ => Destination::Previous(landmark),
         };
@@ -222,7 +222,7 @@ fn moving_the_cursor_changes_nothing() {
     assert_eq!(known(&experiment), before);
 }
 
-/// Whether the last step reached a landmark, according to the full state.
+/// Whether the last step reached this kind of landmark, computed independently from the experiment's full state.
 fn is_there(landmark: Landmark, experiment: &Experiment, seen: &mut Seen) -> bool {
     let reasons = |is: fn(&Reason) -> bool| {
         let mut happened = experiment.happened().iter();
@@ -289,7 +289,7 @@ fn the_next_and_previous_landmarks_are_the_closest_ones() {
                 Landmark::Change,
             ][..],
         ),
-        // The scenario's actions are not manual ones.
+        // `Landmark::Action` is omitted here, because the scenario's own actions aren't landmarks.
         (lines, &[Landmark::Line, Landmark::Sentence, Landmark::Term, Landmark::Violation]),
     ] {
         let mut dice = Dice::new(3);
@@ -316,7 +316,7 @@ fn the_next_and_previous_landmarks_are_the_closest_ones() {
             let last = *all.last().expect("there are some");
             for _ in 0..12 {
                 let events = dice.below(last.events);
-                // At a landmark, or anywhere.
+                // Start either exactly on a landmark or at an arbitrary moment.
                 let here = match all.iter().find(|moment| events <= moment.events) {
                     Some(moment) if dice.below(2) == 0 => *moment,
                     _ => Moment { events, at: Time::ZERO },
@@ -346,7 +346,7 @@ fn the_cursor_stays_if_there_is_no_such_landmark() {
         assert_eq!(experiment.next(landmark), Arrival::Nowhere, "{landmark:?}");
         assert_eq!(experiment.moment(), begin);
     }
-    // There are no requests, so the search for a commit fails, and its events are dropped.
+    // There are no requests, so the search for a commit fails, and the events simulated during the search are dropped.
     assert_eq!(experiment.end(), begin);
     assert_eq!(experiment.next(Landmark::Election), Arrival::There);
     assert_eq!(experiment.previous(Landmark::Election), Arrival::Nowhere);
@@ -519,7 +519,7 @@ fn the_timeline_always_covers_the_whole_branch() {
     assert_eq!(experiment.timeline_of(first), Ok(&whole));
     experiment.switch_to(first).expect("it is there");
     assert_eq!(experiment.timeline(), &whole);
-    // A mark has its exact moment.
+    // Seeking to a mark lands exactly on the mark's moment.
     for mark in whole.marks().copied().collect::<Vec<_>>() {
         experiment.seek(mark.from);
         assert_eq!(experiment.moment(), mark.from);

@@ -1,4 +1,4 @@
-//! A run without a violation names everything that was not checked in it.
+//! Tests that a run without a violation reports its gaps: everything that was not checked in the run.
 
 use check::{Gap, Property};
 use experiment::run_with_gaps;
@@ -6,7 +6,7 @@ use scenario::{Scenario, narrate_gap};
 
 const WRITTEN: &str = "servers 3\nelect S1\nrequest set x 1\nuntil all value x 1\n";
 
-/// The gaps of a scenario that passes.
+/// Runs a scenario that must pass, and returns what was not checked.
 #[track_caller]
 fn gaps(text: &str) -> Vec<Gap> {
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));

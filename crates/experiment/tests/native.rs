@@ -1,4 +1,4 @@
-//! The tests of this crate, in one program, because that compiles faster than one for each file.
+//! Combines all integration tests of this crate into one binary, which compiles faster than one binary per file.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod causes;

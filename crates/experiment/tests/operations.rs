@@ -99,7 +99,7 @@ fn operations_are_open_given_up_or_answered() {
     assert_eq!(lines(&experiment)[2], (2, op("set x 2"), 1, 0, Some(End::GaveUp)), "not yet");
 }
 
-/// Compares the kept operations with the whole record.
+/// Compares the operations that the experiment keeps with an independent record of all events.
 #[test]
 fn the_kept_operations_match_the_record() {
     let mut setup = Setup {

@@ -1,12 +1,13 @@
-//! An explanation is a prediction, and a run can refute it.
+//! Property tests for the playground's explanations. Each explanation makes predictions, which a run can refute.
 //!
-//! Random clusters under random faults stop at a random moment. The tests ask every question that the page can ask there,
-//! and play on without new actions. What an answer predicted must come true. The same goes for the moments at which
-//! practice questions wait for the reader.
+//! The tests run random clusters with random faults, and stop each run at a random moment. They ask every question that the page
+//! can ask at that moment, and then continue the run without new actions. Everything that an answer predicted must come true. The
+//! same check runs at the moments when practice questions wait for the reader's answer.
 //!
-//! `MINUTES=5 cargo test -p raft-experiment --test native by_hand_every -- --ignored --nocapture` does this for longer,
-//! beginning with the seed `SEED`. From `SEED=4294967296` on, disks also fill up, and from `SEED=8589934592` on, operators act,
-//! and from `SEED=17179869184` on, there are the options of etcd.
+//! To run the check for longer, use
+//! `MINUTES=5 cargo test -p raft-experiment --test native by_hand_every -- --ignored --nocapture`. `SEED` sets the first seed.
+//! Higher seeds add more features: full disks from `SEED=4294967296`, operator commands from `SEED=8589934592`, and etcd's
+//! options from `SEED=17179869184`.
 
 mod draw;
 mod refute;
@@ -21,7 +22,7 @@ use refute::{find_missing, refute, refute_winner};
 use scenario::{Question, Scenario, Sentence, could_win, why_not_after};
 use sim::{Client, Host};
 
-/// Explanations that predict nothing yet, without names and numbers. This list may only get shorter.
+/// The explanations that make no prediction yet, with placeholders for names and numbers. This list may only get shorter.
 const WITHOUT_PREDICTION: &[&str] =
     &["S has no entry #: its log ends at entry #", "S has no entry #: its log is empty"];
 
@@ -34,24 +35,24 @@ struct FalseClaim {
 }
 
 impl FalseClaim {
-    /// Only one of each kind is reported.
+    /// A key that groups similar false explanations. Only one explanation per group is reported.
     fn kind(&self) -> (String, String) {
         let prediction = self.refutation.split([' ', '(']).next().unwrap_or_default();
         (kind(&self.headline), prediction.to_owned())
     }
 }
 
-/// What was checked.
+/// Statistics about what a test has checked.
 #[derive(Default)]
 struct Checked {
     moments: u64,
-    /// How many predictions of each kind.
+    /// The number of checked predictions of each kind.
     predictions: BTreeMap<String, u64>,
-    /// The kinds of sentences with and without predictions.
+    /// The kinds of sentences seen: at index 0 with predictions, and at index 1 without.
     sentences: [BTreeSet<String>; 2],
 }
 
-/// A sentence without names and numbers: *S follows S, the leader of term #*.
+/// Replaces the server names and numbers in a sentence with placeholders: *S follows S, the leader of term #*.
 fn kind(headline: &str) -> String {
     let mut kind = String::new();
     for word in headline.split(' ') {
@@ -62,7 +63,7 @@ fn kind(headline: &str) -> String {
             true => format!("#{end}"),
             false => word.to_owned(),
         };
-        // A list of servers counts as one.
+        // Collapse a list of servers into a single `S`.
         for before in ["S, ", "S and "] {
             if is_name && kind.ends_with(before) {
                 kind.truncate(kind.len() - before.len());
@@ -74,7 +75,7 @@ fn kind(headline: &str) -> String {
     kind.trim_end().to_owned()
 }
 
-/// Runs the lines, as far as they go.
+/// Runs a scenario to its end. `None` if its setup is invalid or one of its lines fails.
 fn moment(lines: &[String]) -> Option<Experiment> {
     let scenario = Scenario::parse(&lines.join("\n")).unwrap_or_else(|errors| panic!("{errors}\n{lines:?}"));
     let mut experiment = Experiment::new(scenario).ok()?;
@@ -153,10 +154,10 @@ fn false_claims(lines: &[String], checked: &mut Checked) -> Vec<FalseClaim> {
     false_claims
 }
 
-/// Leaves out lines as long as the same kind of sentence is false.
+/// Minimizes a failing scenario: removes each line that isn't needed to get the same kind of false explanation.
 fn shrink(mut lines: Vec<String>, mut false_claim: FalseClaim) -> (Vec<String>, FalseClaim) {
     for index in (0..lines.len()).rev() {
-        // Without one of its starting states, a cluster can have a past that Raft rules out.
+        // Keep all `state` lines. If one is missing, the cluster can start in a state that Raft can never reach.
         if lines[index].starts_with("state") {
             continue;
         }
@@ -172,12 +173,12 @@ fn shrink(mut lines: Vec<String>, mut false_claim: FalseClaim) -> (Vec<String>, 
     (lines, false_claim)
 }
 
-/// Checks the moments of these seeds, and describes one false explanation of each kind.
+/// Checks the random scenarios with these seeds, and describes one false explanation of each kind.
 fn check(seeds: impl Iterator<Item = u64>) -> (Checked, Vec<String>) {
     check_moments(seeds.map(|seed| (seed, draw::scenario(seed))))
 }
 
-/// Checks the practice questions of these seeds, of every kind and level, at the moment when they ask.
+/// Checks the practice questions with these seeds, of every kind and level, at the moment when each question is asked.
 fn check_practice(seeds: Range<u64>) -> (Checked, Vec<String>) {
     let levels = |practice| (0..=Practice::HARDEST).map(move |level| (practice, level));
     let questions =
@@ -217,7 +218,7 @@ fn assert_none(false_claims: &[String]) {
 #[test]
 #[ignore = "slow"]
 fn no_run_refutes_an_explanation() {
-    // The later seeds are from longer runs.
+    // The individually listed seeds were found in longer runs.
     let (checked, false_claims) = check(
         (0..1_000)
             .chain([28_256, 43_351, 463_101, 507_325, 524_582, 1_000_378, 1_191_140, 1_277_050, 1_470_375]),

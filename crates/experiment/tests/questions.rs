@@ -1,4 +1,4 @@
-//! The run decides the answers to a scenario's questions.
+//! Tests for quiz questions in scenarios. The right answer is determined by running the scenario.
 
 use std::fs;
 use std::path::Path;
@@ -13,7 +13,7 @@ fn outcome(text: &str) -> Outcome {
     run(&scenario, &mut |_, _| {}).expect("a setup that was parsed can work")
 }
 
-/// The answers of a scenario that passes.
+/// Runs a scenario that must pass, and returns the right answers to its questions.
 fn answers(text: &str) -> Vec<String> {
     let outcome = outcome(text);
     assert!(outcome.is_success(), "{:?}\n{text}", outcome.failures);
@@ -21,7 +21,7 @@ fn answers(text: &str) -> Vec<String> {
     outcome.questions.into_iter().map(answer).collect()
 }
 
-/// S1 leads term 2 of three servers with x = 7, and S3 is crashed and has no entry.
+/// Three servers: S1 is the leader of term 2 and has set x to 7. S3 has crashed and has an empty log.
 const CLUSTER: &str = "\
 servers  3
 elect    S1 term 2
@@ -131,7 +131,7 @@ fn a_wrong_answer_is_explained_with_the_rule_and_its_numbers() {
     check("ask Q\ndecide S1 commit", "1", None);
 }
 
-/// As in Figure 7 and after a partition.
+/// Uses the logs of Figure 7, and logs that a partition can leave behind.
 #[test]
 fn servers_could_win_if_a_majority_has_no_better_log() {
     let figure_7 = "\
@@ -219,17 +219,17 @@ expect   violation durability
     assert_eq!(answers(text), ["A"]);
 }
 
-/// A scenario with two questions at every other moment that has a step. All moments together would exceed the budget of a scenario.
+/// Inserts two questions at every second moment that has a `say` line. Questions at all such moments would exceed a scenario's budget.
 fn with_questions(text: &str, first_moment: usize) -> String {
     let mut asked = String::new();
-    // What follows the buttons of a task can be a replay, which has no questions.
+    // Add no questions after a task's buttons: the lines after them may be a replay, which can't have questions.
     let mut is_task = false;
     let mut moments = 0;
     let mut lines = text.lines().filter(|line| !line.starts_with('#')).peekable();
     while let Some(line) = lines.next() {
         asked += &format!("{line}\n");
         is_task |= line.starts_with("button ");
-        // Steps in a row are one moment.
+        // Consecutive `say` lines count as one moment.
         if line.starts_with("say") && !is_task && !lines.peek().is_some_and(|next| next.starts_with("say")) {
             if moments % 2 == first_moment {
                 asked += "ask Q\nreply S1: No.\ndecide which servers could win\n";

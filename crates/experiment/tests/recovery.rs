@@ -1,13 +1,14 @@
-//! What operators do when a majority is gone, and what keeps a witness from ending a cluster.
+//! Tests how operators recover a cluster that has lost its majority, and what keeps a witness (a voter without data) from making
+//! a cluster unusable.
 
 use experiment::{Opening, Outcome, Session, run};
 use scenario::Scenario;
 
-/// Three servers that have x = 1, and a backup of that.
+/// Three servers that have applied x = 1, and a backup of that state. `OPTION` is a placeholder for an option line.
 const BEGINNING: &str =
     "servers 3\nOPTION\noption no-op on\nelect S1\nrequest set x 1\nuntil all value x 1\nbackup S1\n";
 
-/// The outcome of a scenario, and all its sentences.
+/// Runs a scenario, and returns its outcome and the text of all its feed items.
 fn played(text: &str) -> (Outcome, String) {
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
     let mut said = String::new();

@@ -5,7 +5,7 @@ use scenario::Scenario;
 
 const REFERENCE: &str = include_str!("../../../docs/scenario-language.md");
 
-/// The scenarios in the reference, with the lines where they start.
+/// The example scenarios in the language reference, each with the line number where it starts.
 fn blocks() -> Vec<(usize, String)> {
     let mut blocks: Vec<(usize, String)> = Vec::new();
     let mut inside = false;
@@ -38,7 +38,7 @@ fn every_scenario_in_the_reference_runs_as_described() {
     }
 }
 
-/// The words that are allowed in place of `zzz`.
+/// The words that the parser would accept in place of the unknown word (`zzz`) in `text`.
 fn words(text: &str) -> Vec<&'static str> {
     let mut errors = Scenario::parse(text).expect_err("there is no such word").0;
     errors.remove(0).words

@@ -1,10 +1,10 @@
-//! Sentences say what a write or a snapshot really changes.
+//! Tests that the feed's sentences describe what a disk write or a snapshot really changes.
 
 use experiment::{News, run};
 use raft::{Dice, Reason};
 use scenario::Scenario;
 
-/// All sentences of a scenario that passes.
+/// Runs a scenario that must pass, and returns the text of all its feed items.
 #[track_caller]
 fn sentences(text: &str) -> String {
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
@@ -62,7 +62,7 @@ fn random_changes(seed: u64) -> String {
         let server = 2 + dice.below(3);
         let verb = ["demote", "add", "crash", "restart"][dice.below(4) as usize];
         let unlucky = 2 + dice.below(3);
-        // The change reaches a follower, whose disk may still be writing it when it crashes.
+        // The configuration change reaches a follower, which may crash while it is still writing the change to disk.
         text += &format!("try {verb} S{server}\nwait 15ms\ntry crash S{unlucky}\ntry restart S{unlucky}\n");
         text += &format!("wait {}ms\ntry compact S1\n", 5 + dice.below(200));
     }

@@ -8,13 +8,13 @@ fn outcome(text: &str) -> Outcome {
     run(&scenario, &mut |_, _| {}).expect("a setup that was parsed can work")
 }
 
-/// The scenario must pass.
+/// Asserts that the scenario passes.
 fn holds(text: &str) {
     let outcome = outcome(text);
     assert!(outcome.is_success(), "{:?}\n{text}", outcome.failures);
 }
 
-/// The scenario must fail with exactly this message.
+/// Asserts that the scenario fails with exactly this message.
 fn fails(text: &str, expected: &str) {
     let failures: Vec<String> = outcome(text).failures.iter().map(ToString::to_string).collect();
     assert_eq!(failures, [expected], "{text}");
@@ -154,7 +154,7 @@ fn a_refusal_by_a_server_fails_the_line_unless_expected() {
     );
 }
 
-/// The statements that can name several servers. Each can be refused by some of them.
+/// The statements that can name several servers, with `_` in place of the servers. Each statement can be refused for some servers.
 const OF_SERVERS: [&str; 16] = [
     "timeout _",
     "campaign _",
@@ -174,7 +174,7 @@ const OF_SERVERS: [&str; 16] = [
     "state _ term 90",
 ];
 
-/// Runs a line after others. Returns its failure and the actions that it did.
+/// Runs `lines` and then `line`. Returns the first failure, if any, and the actions that `line` performed.
 fn after(lines: &str, line: &str) -> (Option<String>, Vec<String>) {
     let text = format!("servers 3\n{lines}\nsay Here.\n{line}");
     let mut acted = Vec::new();
@@ -244,7 +244,7 @@ fn a_timeout_lists_refusals_in_the_meantime() {
         "line 4: timed out waiting until C1 answered: C1 is waiting. Refused in the meantime: \
          S1 is not the leader, so it turns client 1 away: It doesn't know of any leader.",
     );
-    // Refusals before the last instruction are not listed.
+    // Refusals from before the most recent instruction are not listed.
     fails(
         "servers 3\nelect S1\ntry add S4\ntimeout S2\nuntil S4 votes within 1ms",
         "line 5: timed out waiting until S4 votes: S4 is not a voter",
@@ -257,7 +257,7 @@ fn servers_can_be_named_by_role() {
     holds(
         "elect S4\nuntil not S1 is candidate and S1 term 1 and followers term 1\npause followers\nexpect S1 is paused",
     );
-    // The leader is on the side of the minority.
+    // `minority` includes the leader.
     holds(
         "elect S4\npartition minority | majority\nelect S2 with S3 S5\nexpect S4 leads term 1 and S2 leads term 2",
     );
@@ -305,7 +305,7 @@ fn each_server_has_its_own_view_of_the_configuration() {
         &format!("{changed}until S1 commit 2\nreplace S1 S4\nexpect S1 voters S1 S4"),
         "line 10: expected S1 voters S1 S4, but S1's voters are S1 S4, jointly with S1 S2 S3",
     );
-    // On a crashed server's disk, only the snapshot may contain the configuration.
+    // A crashed server's configuration may be stored only in the snapshot on its disk.
     holds(
         "servers 3\noption complete\noption compact-after 1\nelect S1\nuntil all commit 1\nadd S4 learner\nuntil all snapshot 2\ncrash S2\nexpect S2 learners S4 and S2 voters S1 S2 S3",
     );
@@ -362,7 +362,7 @@ fn messages_are_selected_by_sender_receiver_type_or_id() {
     holds(
         "elect S1\nuntil message leader->S2 Heartbeat\nduplicate leader->S2\ndelay leader->S2 1s\ndeliver S1->S2 Heartbeat",
     );
-    // The oldest match.
+    // The oldest message has the ID 1, and can only be dropped once.
     holds("timeout S1\nuntil message S1->S5\ndrop #1\nexpect refused drop #1");
 }
 
@@ -407,7 +407,7 @@ fn drop_rules_win_over_other_rules_and_delays_add_up() {
         "latency 10ms\ndisk 0us\nintercept delay from S1 10ms\nintercept delay to S2 20ms\nintercept delay RequestVote 30ms\n\
          timeout S1\nuntil S3 term 1 within 50ms\nexpect S2 term 0\nuntil S2 term 1 within 20ms",
     );
-    // A new rule for the same messages replaces the previous one.
+    // A new rule for the same messages replaces the previous rule.
     holds(
         "intercept drop S1->S2\nintercept delay S1->S2 1ms\nexpect refused intercept delay S1->S2 1ms\ntimeout S1\nuntil S2 term 1",
     );
@@ -443,7 +443,7 @@ fn the_number_of_held_messages_is_bounded() {
 #[test]
 fn a_client_gives_up_on_request_or_after_too_many_attempts() {
     let cut = "servers 3\nelect S1\nuntil S2 S3 term 1\npause S2 S3\nrequest S1 set x 1\nrequest set y 2\nuntil S1 log 1\n";
-    // The next request is sent at once, and the answer to the first one is ignored.
+    // After giving up, the client sends its next request at once, and ignores the answer to the abandoned request.
     holds(&format!(
         "{cut}give-up C1\nexpect C1 gave-up and C1 waits\nresume S2 S3\nuntil C1 answered\nuntil all value x 1 and all value y 2"
     ));
@@ -456,7 +456,7 @@ fn a_client_gives_up_on_request_or_after_too_many_attempts() {
         "crash all\nrequest get x\ngive-up C1\nexpect C1 answered",
         "line 4: expected C1 answered, but C1 gave up",
     );
-    // A new request resets this.
+    // A new request resets the client's `gave-up` condition.
     holds("crash all\nrequest get x\ngive-up C1\nrequest get x\nexpect not C1 gave-up");
 }
 
@@ -515,7 +515,7 @@ fn a_state_line_can_set_a_snapshot_a_commit_index_and_a_configuration() {
          expect S1 snapshot 2 and S1 log 3 and S1 commit 3 and S1 applied 3 and S1 entry 2 term 1 and S1 value i1 1 and S1 value i3 3\n\
          crash S1\nexpect S1 snapshot 2 and S1 commit 2\nrestart S1\nexpect S1 commit 2 and S1 value i2 1 and S1 value i3 none",
     );
-    // The snapshot has the same state as the entries that it replaces.
+    // The snapshot contains the same state that applying its entries would produce.
     holds(
         "servers 2\nstate S1 term 1 log 1 1 snapshot 2\nstate S2 term 1 log 1 1\nelect S1\nrequest set x 1\n\
          until all applied 3\nexpect S2 snapshot 0 and all value i1 1 and all value i2 1 and no violation",
@@ -567,7 +567,7 @@ fn a_torn_write_is_discarded_at_the_next_start() {
     holds(&format!(
         "{writing}crash S1 torn\nexpect S1 log 1 and S1 term 1\nrestart S1\nexpect S1 log 1\nuntil a leader\nuntil logs equal\nexpect no violation"
     ));
-    // Its term is written first, then its vote.
+    // The server writes its term first and then its vote, so the torn write loses only the vote.
     holds(
         "timeout S1\nexpect S1 term 1\ncrash S1 torn\nexpect S1 term 1 and S1 vote none\nrestart S1\nexpect S1 term 1",
     );
@@ -591,8 +591,8 @@ fn a_torn_write_is_discarded_at_the_next_start() {
     );
 }
 
-/// Figure 13 saves the snapshot first and then discards the log. If a crash tore the write in between, the
-/// log would be lost, although other servers count on it.
+/// In Figure 13, a server saves the snapshot first and then discards its log. If a crash tore the write between these two steps,
+/// the log would be lost, although other servers rely on it.
 #[test]
 fn a_snapshot_replaces_the_log_in_one_write() {
     holds(
@@ -604,19 +604,19 @@ fn a_snapshot_replaces_the_log_in_one_write() {
 
 #[test]
 fn a_disk_that_loses_durable_writes_breaks_raft_but_not_durability() {
-    // A vote.
+    // The disk loses a vote.
     holds(
         "timeout S1\nuntil message S2->S1\nexpect S2 vote S1\ncrash S2 lossy\nexpect S2 vote none and S2 term 0\nrestart S2\nwait 1s\nexpect no violation",
     );
     let twice = "servers 3\nelect S1 with S2\npause S1\ndrop all from S1\ncrash S2 lossy\nrestart S2\nelect S3 term 1 with S2\n";
     let outcome = outcome(&format!("{twice}expect violation election-safety"));
     assert!(outcome.is_success(), "{:?}", outcome.failures);
-    // One entry. The leader has its acknowledgement, and never sends it again.
+    // The disk loses one entry. The leader already has the acknowledgement, so it never resends the entry.
     holds(
         "servers 3\nelect S1\nrequest set x 1\nuntil all applied 1\nrequest set x 2\nuntil all applied 2\ncrash S3 lossy\nexpect S3 log 1\n\
          expect refused crash S3 lossy\nrestart S3\nwait 500ms\nexpect S3 log 1\nelect S2\nuntil S3 value x 2\nexpect no violation",
     );
-    // A snapshot. The entries that it covered are back.
+    // The disk loses a snapshot, so the entries that the snapshot covered are in the log again.
     holds(
         "servers 1\nelect S1\nrequest set x 1\nuntil S1 applied 1\ncompact S1\nuntil S1 snapshot 1\nwait 20ms\ncrash S1 lossy\nexpect S1 snapshot 0 and S1 log 1",
     );
@@ -689,7 +689,7 @@ fn a_violation_fails_the_scenario_unless_a_line_expects_it() {
     holds(&format!("{TWO_VOTES}expect violation election-safety and violation durability"));
     let goals = "goal violation durability\ngoal violation election-safety\nelect S1";
     holds(&TWO_VOTES.replace("elect S1", goals));
-    // Expecting that another property holds doesn't help.
+    // An expectation about a different property doesn't excuse these violations.
     assert_eq!(failures(&format!("{TWO_VOTES}expect not violation log-matching")), [durability, safety]);
     assert_eq!(
         failures(&format!("{TWO_VOTES}expect no violation"))[0],
@@ -728,7 +728,7 @@ fn options_and_flaws_can_change_during_a_run() {
 
 #[test]
 fn options_and_flaws_can_differ_between_servers() {
-    // In the setup, so that it applies to the first timer.
+    // The option is part of the setup, so it already applies to the server's first election timer.
     holds("option S3 election-timeout 60ms..70ms\nuntil a leader\nexpect S3 leads term 1");
     holds(
         "option S1 S2 S4 S5 election-timeout 2s..3s\nuntil a leader\nexpect S3 leads\n\
@@ -736,7 +736,7 @@ fn options_and_flaws_can_differ_between_servers() {
     );
     holds("flaw S2 vote-twice\nelect S1 with S2 S3\nuntil violation durability within 0us\nexpect S1 leads");
     holds("flaw S4 vote-twice\nelect S1 with S2 S3");
-    // The option survives a restart, until it is set for all servers.
+    // A server's own option survives a restart, and lasts until the option is set for all servers.
     holds(
         "option S2 pre-vote on\npartition S2\ncrash S2\nrestart S2\nuntil S2 said started-pre-vote\n\
          option pre-vote on\noption pre-vote off\nuntil S2 said started-election",
@@ -744,7 +744,7 @@ fn options_and_flaws_can_differ_between_servers() {
     holds(
         "option complete\noption S1 compact-after 1\nelect S1\nuntil all commit 1\nwait 1s\nexpect S1 snapshot 1 and S2 snapshot 0",
     );
-    // A server that is added later.
+    // An option can be set for a server that is only added later.
     holds(
         "servers 3\noption S4 compact-after 1\nelect S1\nrequest set x 1\nuntil S1 commit 1\nadd S4\nuntil S4 snapshot >= 1",
     );
@@ -803,7 +803,7 @@ fn an_at_line_goes_to_the_exact_moment() {
     assert_eq!(at.digest, straight.digest);
 }
 
-/// When the first event of the default world is due.
+/// The time of the first event in the default world, in milliseconds.
 fn first_event_ms() -> String {
     let world = sim::World::new(sim::Setup::default()).expect("the default works");
     let micros = world.next_event_at().expect("servers run").as_micros();
@@ -833,7 +833,7 @@ fn a_run_can_be_limited_to_a_number_of_steps() {
         assert_eq!(experiment.world().now(), now);
     }
     assert_eq!(experiment.director().line().map(|line| line.number), Some(3));
-    // Frames change nothing.
+    // Running in short slices, as the page does for each animation frame, gives the same outcome as running all at once.
     assert_eq!(experiment.outcome(), end);
 }
 

@@ -10,7 +10,7 @@ use sim::{
 };
 
 const S1: ServerId = ServerId::new(1);
-/// More messages than a step can send.
+/// An upper bound on the number of messages that one step can send.
 const A_STEP: usize = 100;
 
 fn busy(seed: u64) -> Experiment {
@@ -23,7 +23,7 @@ fn busy(seed: u64) -> Experiment {
     Experiment::bare(setup).expect("it can work")
 }
 
-/// An action that may be refused.
+/// A random action, which the world may refuse.
 fn some_action(experiment: &Experiment, dice: &mut Dice) -> Action {
     let server = ServerId::new(dice.below(5) as u8 + 1);
     let flights: Vec<MessageId> = experiment.world().flights().map(|(id, _)| id).collect();
@@ -46,10 +46,10 @@ fn some_action(experiment: &Experiment, dice: &mut Dice) -> Action {
     }
 }
 
-/// The messages of a run, according to its record.
+/// An independent record of a run's messages: the sender, the receiver, the time of sending and the outcome of each.
 type Record = BTreeMap<MessageId, (Endpoint, Endpoint, Time, Option<Ending>)>;
 
-/// A run with faults, its record, and a diagram that took in every step.
+/// Runs a cluster with random faults. Returns the experiment, the record of its messages, and a diagram built step by step.
 fn run(seed: u64, steps: usize) -> (Experiment, Record, SpaceTime) {
     let (mut experiment, mut dice, mut record) = (busy(seed), Dice::new(seed), Record::new());
     let mut diagram = SpaceTime::new(&experiment, Time::ZERO, Time::ZERO);
@@ -83,7 +83,7 @@ fn run(seed: u64, steps: usize) -> (Experiment, Record, SpaceTime) {
     (experiment, record, diagram)
 }
 
-/// A diagram of a range of time, built in several steps.
+/// Builds a diagram for a range of time, with repeated calls to `cover`.
 fn covered(experiment: &Experiment, from: Time, until: Time) -> SpaceTime {
     let mut diagram = SpaceTime::new(experiment, from, until);
     while !diagram.cover(experiment, from, until, 97) {}
@@ -121,7 +121,7 @@ fn a_strip_does_not_depend_on_how_it_was_built() {
         experiment.go(experiment::Destination::Time(middle)).expect("it was there");
         assert_eq!(content(&covered(&experiment, Time::ZERO, end.at)), content(&listened), "seed {seed}");
         assert_eq!((experiment.moment().at, experiment.end()), (middle, end), "to look changes nothing");
-        // It can be extended in parts, and by taking in new steps.
+        // A diagram of the first half can be extended with `note` and `cover` to give the same result.
         let mut growing = covered(&experiment, Time::ZERO, middle);
         assert!(growing.until() <= experiment.moment());
         while experiment.moment() < end {
@@ -150,10 +150,10 @@ fn a_partial_strip_matches_the_full_one() {
     let theirs: Vec<Passage> = whole.messages().filter(is_in).map(known).collect();
     assert!(100 < ours.len(), "{}", ours.len());
     assert_eq!(ours, theirs);
-    // It includes messages that were in flight at its start.
+    // The partial diagram includes the messages that were already in flight at its start.
     let flying = |message: &&Passage| message.sent < part.from() && message.is_flying_at(part.from());
     assert_eq!(part.messages().filter(flying).count(), whole.messages().filter(flying).count());
-    // Earlier, later, and back again.
+    // Move the range to an earlier time, to a later time and back again, and then cover the whole run.
     for span in [(at(1), at(2)), (at(8), at(9)), (at(6), at(7)), (at(0), at(10))] {
         while !part.cover(&experiment, span.0, span.1, 500) {}
         assert!(part.from() <= span.0 && span.1 <= part.until().at, "{span:?}");

@@ -1,4 +1,4 @@
-//! Manual lines have the same effect as the lines of a scenario.
+//! Tests that lines entered by hand have the same effect as the lines of a scenario.
 
 use experiment::{Experiment, Landmark, run};
 use raft::Duration;

@@ -1,9 +1,9 @@
-//! Why-not answers, and what a message would do, in typical situations.
+//! Tests the answers to "why not?" questions, and the predictions of what a message would do, in typical situations.
 //!
-//! They are in `why_not.txt`: the lines of a scenario, then each question with `?` before it, and its
-//! answer. `? S2 -> S1` asks what the first message from S2 to S1 would do if it arrived now.
+//! The cases are in `why_not.txt`. Each case has the lines of a scenario, followed by questions and their expected answers. A
+//! question starts with `?`. `? S2 -> S1` asks what the first message from S2 to S1 would do if it arrived now.
 //!
-//! `RENEW=1 cargo test -p raft-experiment --test native why_not` writes the answers anew. Read the changes.
+//! `RENEW=1 cargo test -p raft-experiment --test native why_not` regenerates the expected answers. Review the diff afterwards.
 
 use experiment::Experiment;
 use raft::{ClientId, LogIndex, ServerId, Time};
@@ -19,7 +19,7 @@ fn after(lines: &str) -> Experiment {
     experiment
 }
 
-/// All questions in the file.
+/// Every question that `why_not.txt` may ask.
 fn questions() -> impl Iterator<Item = Question> {
     let about = |server: ServerId| {
         let commits = (0..=4).map(move |index| Question::Commits(server, LogIndex(index)));
@@ -130,7 +130,7 @@ fn a_repair_of_a_follower_that_has_lost_entries_is_promised_only_if_it_comes() {
     assert!(0 < said[0] && 0 < said[1], "{said:?}");
 }
 
-/// The words with which a sentence says that no other server has an entry, if a leader knows better.
+/// Finds a phrase in `text` that says no other server has the entry at `index`, although the leader knows that another server does.
 fn false_claim(text: &str, leader: &sim::Host, index: LogIndex) -> Option<String> {
     let (state, knows) = leader.leading()?;
     let confirmed = knows.followers().filter(|(_, progress)| index <= progress.match_index);

@@ -7,7 +7,7 @@ use sim::{Action, ClusterAction, Operation, ServerAction, Setting, Setup, World}
 
 const S1: ServerId = ServerId::new(1);
 
-/// Runs the rerun, a few steps at a time.
+/// Reruns the current branch without its flaws, a few steps at a time.
 fn redo(experiment: &mut Experiment) -> Redo {
     let mut redo = experiment.set_out_without_flaws().expect("there was a flaw");
     while !experiment.redo(&mut redo, 7).expect("there is room") {}
@@ -21,7 +21,7 @@ fn ended(text: &str) -> Experiment {
     experiment
 }
 
-/// Every library scenario with a flaw has a violation, and none without the flaw.
+/// Every library scenario with a flaw has a violation, and its rerun without the flaw has no violation.
 #[test]
 fn a_rerun_without_the_flaw_breaks_nothing() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios");
@@ -30,7 +30,7 @@ fn a_rerun_without_the_flaw_breaks_nothing() {
         let path = file.expect("it can be read").path();
         let Ok(text) = std::fs::read_to_string(&path) else { continue };
         let mut flaws = text.lines().filter(|line| line.starts_with("flaw ")).peekable();
-        // Some lessons turn a flaw off themselves, because it breaks no property.
+        // Skip scenarios without a flaw, and lessons that turn their flaw off themselves because it breaks no property.
         if flaws.peek().is_none() || flaws.any(|line| line.ends_with(" off")) {
             continue;
         }
@@ -59,7 +59,7 @@ fn a_rerun_without_the_flaw_breaks_nothing() {
 fn a_rerun_repeats_actions_at_the_same_moments() {
     let mut experiment = Experiment::bare(Setup::default()).expect("it works");
     experiment.run_until(raft::Time::from_micros(1_000_000), 100_000);
-    // A flaw in membership changes, in a run without any.
+    // This flaw only affects membership changes, and the run has no membership changes.
     let flaw = Flaw::ChangeTwoServersAtOnce;
     experiment.act(Action::Set(Setting::Flaw(flaw, true))).expect("it is off");
     let operation = Operation::parse("set x 1").expect("it is one");
@@ -85,7 +85,7 @@ fn a_rerun_repeats_actions_at_the_same_moments() {
     assert_eq!((compared.difference, compared.gave_up), (None, false));
 }
 
-/// A cursor in the middle ends at the same time on the new branch.
+/// If the cursor is in the middle of the original branch, it ends up at the same time on the new branch.
 #[test]
 fn a_rerun_ends_at_the_time_of_the_cursor() {
     let text = include_str!("../../../scenarios/regressions/forgotten-vote.raft");

@@ -1,57 +1,61 @@
-//! Who has won, and why others couldn't.
+//! Tracks the outcomes of elections: which server won, and why other candidates couldn't win.
 
 use raft::{ElectionCause, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
 use sim::{Host, Moment, Setup, Status, World};
 
 use super::feat::{Feat, Feats};
 
-/// The latest outcome of each kind, with its moment.
+/// The most recent election outcome of each kind (a win, a split vote and so on), with the moment when it happened.
 #[derive(Clone, Default, Debug)]
 #[non_exhaustive]
 pub struct Elections {
-    /// This server has won this term, the highest that has a winner.
+    /// The election win in the highest term that has a winner: the moment, the winner and the term.
     pub win: Option<(Moment, ServerId, Term)>,
-    /// The vote has split between these candidates.
+    /// The latest split vote: the moment, the candidates and the term.
     pub split: Option<(Moment, ServerSet, Term)>,
-    /// This candidate's log was too old for a majority.
+    /// The latest time that a candidate's log was too out of date to get a majority of votes: the moment, the candidate and the term.
     pub rejection: Option<(Moment, ServerId, Term)>,
-    /// This leader has heard of a higher term. If it had a majority, the other server has come back with that term.
+    /// The latest time that a leader stepped down because it saw a higher term: the moment, the leader, and possibly a second
+    /// server. The second server is set if the leader could still reach a majority: it is the server that was cut off and came
+    /// back with the higher term.
     pub step_down: Option<(Moment, ServerId, Option<ServerId>)>,
-    /// A server that can't hear the leader has deposed it.
+    /// The latest time that a leader was deposed by a server that can't receive the leader's messages.
     pub disruption: Option<Disruption>,
-    /// Whether the winner was told to stand, and didn't wait for its timer.
+    /// Whether the winner in `win` was told to start its election, by a command or a leadership transfer, instead of timing out.
     pub was_winner_told: bool,
     campaigns: [Campaign; Setup::MAX_SERVERS as usize],
     were_all_down: bool,
 }
 
-/// A leader with a majority has stepped down for the term of a candidate that can't hear it (thesis 9.6).
+/// A disruptive election (thesis 9.6): a leader that could still reach a majority stepped down, because a candidate that can't
+/// receive the leader's messages started a higher term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Disruption {
-    /// When it stepped down.
+    /// When the leader stepped down.
     pub moment: Moment,
     /// The former leader.
     pub leader: ServerId,
-    /// The server that has begun the term.
+    /// The candidate that started the higher term.
     pub candidate: ServerId,
-    /// The server whose message has brought the term.
+    /// The server whose message told the leader about the higher term.
     pub messenger: ServerId,
-    /// When a leader was deposed like this before.
+    /// The moment of the previous disruption, if there was one.
     pub previous: Option<Moment>,
 }
 
-/// The latest campaign of a server.
+/// The latest election that a server started.
 #[derive(Clone, Copy, Default, Debug)]
 struct Campaign {
     term: Term,
-    /// Whether it has won, and still leads.
+    /// Whether the server won this election and is still the leader.
     leads: bool,
-    /// Whether it began out of reach of a majority, or follows directly on one that did.
+    /// Whether the server was cut off from a majority when it started this election. Also true if this election directly follows
+    /// such an election, which had no winner.
     was_cut_off: bool,
-    /// Whether it began without a timeout.
+    /// Whether a command or a leadership transfer started this election, instead of a timeout.
     was_told: bool,
-    /// The servers that have refused it for its log.
+    /// The servers that refused their vote because the candidate's log was out of date.
     refusers: ServerSet,
 }
 
@@ -161,7 +165,8 @@ impl Elections {
         self.win.is_none_or(|(.., won)| won < term)
     }
 
-    /// The vote has split if several candidates reach a majority, and none can get one even with the votes that are left (§5.2).
+    /// Records a split vote (§5.2) if there is one: several candidates can communicate with a majority, but none of them can win,
+    /// even with all the votes that haven't been cast yet.
     fn find_split(&mut self, term: Term, world: &World, feats: &mut Feats) {
         let stands = |host: &Host| {
             host.status() == Status::Candidate && host.term() == term && world.reaches_majority(host.id())
@@ -170,7 +175,7 @@ impl Elections {
             let peers = world.peers(candidate);
             let may_be_for_it = |host: &Host| match host.vote() {
                 Some(vote) if host.term() == term => vote == candidate,
-                // A server in a later term has forgotten its vote.
+                // A server in a later term has forgotten its vote in this term, so assume that it may have voted for this candidate.
                 _ => term < host.term() || peers.contains(host.id()),
             };
             is_quorum(candidate, world.servers_where(&may_be_for_it), world)

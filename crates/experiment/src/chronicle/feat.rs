@@ -1,28 +1,28 @@
-//! The classic experiments.
+//! Feats: classic Raft situations that a visitor can try to bring about, such as a split vote.
 
-/// A classic experiment, by what happens when it succeeds.
+/// A classic Raft situation that a visitor can try to bring about. Each variant describes what must happen to achieve it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Feat {
-    /// A write is answered as done.
+    /// A client receives the confirmation of a write.
     Commit,
-    /// A server wins while the previous leader is down.
+    /// A server wins an election while the previous leader is down.
     NewLeader,
-    /// Two running servers lead.
+    /// Two running servers are leaders at the same time.
     TwoLeaders,
-    /// A write is overwritten, and a server has deleted its entry.
+    /// A write is overwritten: a server has deleted the write's entry, and the write can never be committed.
     Overwritten,
-    /// All have voted, and no candidate has a majority (§5.2).
+    /// The votes are split so that no candidate can get a majority (§5.2).
     SplitVote,
-    /// So many refuse a candidate for its log that no majority is left (§5.4.1).
+    /// A candidate can't get a majority, because too many servers refuse to vote for its out-of-date log (§5.4.1).
     CannotWin,
     /// All servers were down at once, and a later leader has the last committed entry.
     CrashAll,
-    /// A leader with a majority steps down for a term that a server began while it was cut off (thesis 9.6).
+    /// A leader that can still reach a majority steps down, because another server started a higher term while it was cut off (thesis 9.6).
     Deposed,
     /// One request is executed at two indexes (§8).
     RunsTwice,
-    /// An uncommitted entry that a majority had is deleted from a log (Figure 8).
+    /// An entry that was stored on a majority of servers, but not committed, is deleted from a log (Figure 8).
     FigureEight,
     /// A confirmed write is lost.
     LostWrite,
@@ -31,7 +31,7 @@ pub enum Feat {
 }
 
 impl Feat {
-    /// All of them, the easiest first.
+    /// All feats, the easiest first.
     pub const ALL: &[Feat] = &[
         Feat::Commit,
         Feat::NewLeader,
@@ -47,7 +47,7 @@ impl Feat {
         Feat::StaleRead,
     ];
 
-    /// Its name in saved progress.
+    /// The name under which this feat is stored in the visitor's saved progress.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -67,29 +67,29 @@ impl Feat {
     }
 }
 
-/// A set of experiments.
+/// A set of feats.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Feats(u32);
 
 impl Feats {
-    /// Whether it has this one.
+    /// Whether the set contains `feat`.
     #[must_use]
     pub const fn contains(self, feat: Feat) -> bool {
         self.0 & 1 << feat as u32 != 0
     }
 
-    /// Adds one if it has succeeded.
+    /// Adds `feat` to the set if `has_succeeded` is true.
     pub const fn insert_if(&mut self, feat: Feat, has_succeeded: bool) {
         self.0 |= (has_succeeded as u32) << feat as u32;
     }
 
-    /// Those in either set.
+    /// The feats that are in either set.
     #[must_use]
     pub const fn union(self, other: Feats) -> Feats {
         Feats(self.0 | other.0)
     }
 
-    /// Its experiments, the easiest first.
+    /// The feats in the set, the easiest first.
     pub fn iter(self) -> impl Iterator<Item = Feat> {
         Feat::ALL.iter().copied().filter(move |feat| self.contains(*feat))
     }

@@ -1,4 +1,4 @@
-//! A request and its fate. A real client knows less: without an answer, it can't tell what has become of a write.
+//! Records what happened to each client request. A real client knows less: without an answer, it can't tell whether its write took effect.
 
 use check::Judges;
 use raft::{ClientId, LogIndex, ServerId, ServerSet, Term};
@@ -6,25 +6,25 @@ use sim::{Answer, Client, Host, Moment, Operation, Packet, World};
 
 use super::feat::{Feat, Feats};
 
-/// What has become of a request.
+/// The current outcome of a client request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Fate {
-    /// An answer can still come.
+    /// The client may still get an answer.
     Waiting,
-    /// It has its answer.
+    /// The client got its answer.
     Done,
-    /// It had no effect, and never will.
+    /// The request was refused. It had no effect and never will.
     Refused,
-    /// No answer will come. A write may yet be committed.
+    /// The client will get no answer. If the request is a write, it may still be committed.
     NoAnswer,
-    /// It is committed, but no answer will come: a leader answers only the entries of its own term.
+    /// The request is committed, but the client will get no answer, because a leader only answers for entries of its own term.
     Untold,
-    /// No log has it any more, and it can never be committed.
+    /// The request's entries are no longer in any log, and can never be committed.
     Overwritten,
-    /// It was answered as done, and a later leader goes on without it.
+    /// The write was confirmed to the client, but a later leader doesn't have it.
     Lost,
-    /// The read was answered without a write that was done before it.
+    /// The read returned a stale value: it missed a write that was confirmed before the read was sent.
     Stale,
 }
 
@@ -34,65 +34,65 @@ impl Fate {
     }
 }
 
-/// The record of a request. [`Asked`](crate::Asked) can't stand in for it: that has no entries, and a busy load soon pushes it out of
-/// its list.
+/// The record of a client request and its outcome. This is separate from [`Asked`](crate::Asked), which doesn't track log
+/// entries, and which is soon dropped from its list if the background load sends many requests.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Receipt {
-    /// Its number among the receipts of the run, from 1.
+    /// The position of this receipt among all receipts of the run, starting at 1.
     pub number: u64,
-    /// Its client.
+    /// The client that sent the request.
     pub client: ClientId,
-    /// What it asks for.
+    /// The operation that the client requested.
     pub operation: Operation,
-    /// Whether the scenario has sent it.
+    /// Whether the scenario sent the request, rather than the visitor.
     pub is_scripted: bool,
-    /// When it was sent, or repeated by hand.
+    /// When the request was sent, or when it was last repeated manually.
     pub asked: Moment,
-    /// The server that it went to last.
+    /// The server that the request was most recently sent to.
     pub server: ServerId,
-    /// The server that has sent the client there.
+    /// The server that redirected the client to `server`, if any.
     pub redirected_by: Option<ServerId>,
-    /// Its entries. A repeated write can have several.
+    /// The log entries created for the request. A write that was sent more than once can have several.
     pub entries: Vec<RequestEntry>,
-    /// Its answer, and when that arrived.
+    /// When the answer arrived at the client, and the answer itself.
     pub answer: Option<(Moment, Answer)>,
-    /// The confirmed write that the server of a read hadn't applied.
+    /// For a stale read: the confirmed write that the answering server hadn't applied yet.
     pub missed: Option<Operation>,
-    /// What has become of it.
+    /// The current outcome of the request.
     pub fate: Fate,
-    /// When its fate last changed, or an entry was deleted or executed again.
+    /// When `fate` last changed, one of the entries was deleted, or the request was executed again.
     pub changed: Moment,
     pub(super) serial: u64,
     pub(super) called: Moment,
-    /// The leaders that have taken it and are yet to answer, each with its term.
+    /// The servers that received the request and haven't answered yet, each with its term at that time.
     pub(super) takers: Vec<(ServerId, Term)>,
 }
 
-/// An entry of a request.
+/// A log entry that was created for a client request.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]
 pub struct RequestEntry {
-    /// Its index.
+    /// The entry's log index.
     pub index: LogIndex,
-    /// Its term.
+    /// The term in which the entry was created.
     pub term: Term,
-    /// The servers that have deleted it for a leader's entry (§5.3).
+    /// The servers that deleted this entry because it conflicted with a leader's entry (§5.3).
     pub deleted_by: ServerSet,
-    /// Whether it was in a majority of the logs at once.
+    /// Whether a majority of the servers ever stored this entry at the same time.
     pub had_majority: bool,
-    /// Whether a commit index has reached it.
+    /// Whether any server's commit index has reached this entry.
     pub is_committed: bool,
-    /// Whether a state machine has executed it.
+    /// Whether any server's state machine has executed this entry.
     pub is_executed: bool,
     pub(super) holders: ServerSet,
-    /// The client and the serial number of its command. With a flaw or a wiped disk, a term can have two leaders, and then the index and
-    /// the term no longer identify an entry.
+    /// The client and the serial number of the entry's command. Index and term aren't always enough to identify an entry: with a
+    /// flaw or a wiped disk, a term can have two leaders.
     pub(super) origin: Option<(ClientId, u64)>,
 }
 
 impl RequestEntry {
-    /// Whether a server's log has it. What a snapshot has replaced is unknown.
+    /// Whether a server's log contains this entry. The log doesn't show which entries a snapshot has replaced.
     #[must_use]
     pub fn is_in(self, host: &Host) -> bool {
         let is_other_request = |entry: &raft::Entry| matches!(&entry.command, raft::Command::Client(command) if self.origin.is_some_and(|origin| origin != (command.client, command.serial)));
@@ -100,8 +100,9 @@ impl RequestEntry {
             && !host.log().entry(self.index).is_some_and(is_other_request)
     }
 
-    /// Whether it can't be committed after this [commit](super::Chronicle::committed): another entry is committed at its index, or
-    /// one of a later term before it. Until then it can return, even from a single crashed server.
+    /// Whether this entry can no longer be committed, given the latest [commit](super::Chronicle::committed). That is the case if
+    /// a different entry is committed at this index, or an entry of a later term is committed at a lower index. Until then, this
+    /// entry can come back, even if only one crashed server still stores it.
     #[must_use]
     pub fn is_superseded(self, (term, index): (Term, LogIndex)) -> bool {
         !self.is_committed && (self.index <= index || self.term < term)
@@ -135,26 +136,26 @@ impl Receipt {
         }
     }
 
-    /// How often it was executed.
+    /// How many times the request was executed.
     #[must_use]
     pub fn runs(&self) -> usize {
         self.entries.iter().filter(|entry| entry.is_executed).count()
     }
 
-    /// The value in its answer.
+    /// The value that the answer returned, if any.
     #[must_use]
     pub fn value(&self) -> Option<i64> {
         if let Some((_, Answer::Done { value })) = self.answer { value } else { None }
     }
 
-    /// Whether its client still waits for it.
+    /// Whether the client is still waiting for the answer to this request.
     #[must_use]
     pub fn is_open(&self, world: &World) -> bool {
         let client = world.clients().iter().find(|client| client.id() == self.client);
         client.and_then(Client::call).is_some_and(|call| call.serial == self.serial)
     }
 
-    /// Whether a majority had it, and yet a server has deleted it before it was committed (Figure 8).
+    /// Whether an entry of this request was stored on a majority, but a server deleted the entry before it was committed (Figure 8).
     #[must_use]
     pub fn has_lost_majority(&self) -> bool {
         self.entries
@@ -162,7 +163,8 @@ impl Receipt {
             .any(|entry| entry.had_majority && !entry.is_committed && !entry.deleted_by.is_empty())
     }
 
-    /// A client that retries by itself can fill a log, so only its first and its latest entries are kept.
+    /// Adds an entry. Only the first few and the latest few entries are kept, because a client that retries automatically can
+    /// create any number of them.
     pub(super) fn add_entry(&mut self, entry: RequestEntry) {
         const MAX_ENTRIES: usize = 8;
         if self.entries.len() == MAX_ENTRIES {
@@ -182,7 +184,7 @@ impl Receipt {
                 || judges.is_committed(entry.index, entry.term) && world.hosts().iter().any(has_committed);
             let is_majority = |host: &Host| entry.is_in(host) && host.membership().is_quorum(entry.holders);
             if !entry.had_majority && world.hosts().iter().any(is_majority) {
-                // It has come back, so earlier deletions no longer count.
+                // The entry has just reached a majority, so deletions from before this point no longer count.
                 (entry.had_majority, entry.deleted_by) = (true, ServerSet::EMPTY);
             }
         }
@@ -213,7 +215,7 @@ impl Receipt {
                 || world.flights().any(|(_, flight)| self.owns(&flight.packet)))
     }
 
-    /// Whether a message is about this request, or about the session that it needs.
+    /// Whether a packet belongs to this request, or to opening the client session that the request needs.
     pub(super) fn owns(&self, packet: &Packet) -> bool {
         let (Packet::Request { client, serial, .. } | Packet::Answer { client, serial, .. }) = *packet else {
             return false;
@@ -221,7 +223,7 @@ impl Receipt {
         client == self.client && (serial == self.serial || serial == 0)
     }
 
-    /// Whether a later leader lacks it.
+    /// Whether the write was executed, but the leader of a later term doesn't have it in its log.
     fn is_lost(&self, world: &World) -> bool {
         let was_lost = self.fate == Fate::Lost;
         let Some(leader) = world.leader().and_then(|leader| world.host(leader)) else { return was_lost };
@@ -238,7 +240,7 @@ impl Receipt {
             return feats;
         }
         let was_deleted = self.entries.iter().any(|entry| !entry.deleted_by.is_empty());
-        // The page itself writes as the first client, before the visitor does anything.
+        // The first client's writes don't count, because the page itself writes as that client before the visitor does anything.
         feats.insert_if(
             Feat::Commit,
             self.fate == Fate::Done && 0 < self.runs() && self.client != World::VISITOR,

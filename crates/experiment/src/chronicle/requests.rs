@@ -1,4 +1,4 @@
-//! Enters the events of a run into the receipts.
+//! Updates the receipts (the records of client requests) from the events of a run.
 
 use std::sync::Arc;
 
@@ -7,18 +7,19 @@ use sim::{Action, Answer, Client, ClusterAction, EventKind, Moment, Operation, P
 
 use super::receipt::{Fate, Receipt, RequestEntry};
 
-/// More than all clients can have open.
+/// The number of receipts to keep. It exceeds the number of requests that all clients together can have pending.
 const MAX_RECEIPTS: usize = 64;
 
 #[derive(Clone, Default, Debug)]
 pub(super) struct Requests {
     pub(super) receipts: Vec<Arc<Receipt>>,
-    /// Whether the scenario has sent the latest request. One that waits in a queue is called in a later step.
+    /// Whether the latest request came from the scenario. This must be remembered, because a request that waits in a client's
+    /// queue only gets its `Called` event in a later step.
     is_scripted: bool,
 }
 
 impl Requests {
-    /// Returns whether the event may change a fate.
+    /// Updates the receipts for one event. Returns whether the event may change the `Fate` of a request.
     pub(super) fn note(&mut self, event: &EventKind, is_scripted: bool, world: &World) -> bool {
         let now = Moment::of(world);
         match *event {
@@ -116,8 +117,8 @@ impl Requests {
         Some(())
     }
 
-    /// The latest write that was done before a read was sent, if the server answers the read with another value, and without having
-    /// applied that write.
+    /// Detects a stale read. Takes the latest write to the same key that was confirmed before the read was sent. Returns that
+    /// write if the answering server hasn't applied it and `answer` contains a different value.
     fn missed_write(&self, answer: &Packet, world: &World) -> Option<Operation> {
         let Packet::Answer { from, answer: Answer::Done { value }, .. } = *answer else { return None };
         let read = self.receipts.iter().rfind(|read| read.owns(answer) && read.operation.is_read())?;

@@ -9,40 +9,42 @@ use sim::{BranchId, Moment, ServerAction, Target};
 use super::{SavedBranch, Session, SessionError};
 use crate::{Arrival, Destination, Experiment, Extension, Ran};
 
-/// An incremental loader that restores a session. [`Opening::go_on`] continues it.
+/// An incremental loader that restores a session. Call [`Opening::go_on`] until it returns true.
 ///
-/// Everything is replayed in a new experiment. If Raft was corrected since the session was saved, the
-/// events may differ. Then actions are replayed at their virtual times, and those that no longer apply are
+/// The whole session is replayed in a new experiment. If the Raft implementation was corrected after the session was saved, the
+/// events may differ. In that case, actions are replayed at their virtual times, and actions that are no longer possible are
 /// skipped.
 pub struct Opening {
     session: Session,
     experiment: Experiment,
-    /// The watcher to add if the replay has to begin again.
+    /// The extension to attach again if the replay has to restart.
     extension: Option<Box<dyn Extension>>,
     tasks: vec::IntoIter<OpeningTask>,
     /// The current task.
     task: Option<OpeningTask>,
     /// The branches restored so far.
     branches: Vec<BranchId>,
-    /// The number of events replayed, and the total.
+    /// The number of events replayed so far. `all` is the total.
     done: u64,
     all: u64,
-    /// The rules of earlier versions that are still to be tried, the last ones first.
+    /// The behaviors of earlier versions that are still to be tried if the replay differs from the session. They are tried from
+    /// the end of the list.
     earlier: Vec<Rules>,
-    /// Whether actions are replayed at their times instead of their events.
+    /// Whether actions are replayed at their virtual times, instead of at their event counts.
     by_time: bool,
-    /// For each branch, the actions up to its end: the event count then, and the moment now.
+    /// For each branch, the position of each action up to the branch's end: its event count in the saved session, and its moment
+    /// in this replay.
     moved: Vec<Vec<(u64, Moment)>>,
     has_changed: bool,
     skipped: Vec<(Time, Instruction)>,
 }
 
-/// How earlier versions differ.
+/// The ways in which an earlier version behaved differently from this version.
 #[derive(Clone, Copy, Default)]
 struct Rules {
-    /// Lines of the scenario can take effect in part.
+    /// A scenario line can take effect partially, instead of completely or not at all.
     in_parts: bool,
-    /// There are no [safeguards](sim::Setup::safeguards).
+    /// The [safeguards](sim::Setup::safeguards) are turned off.
     unguarded: bool,
 }
 
@@ -51,15 +53,15 @@ struct Rules {
 enum OpeningTask {
     /// Start a seek to a moment on a branch.
     BeginSeek(usize, Moment),
-    /// Finish the seek to that moment.
+    /// Finish the seek that `BeginSeek` started.
     FinishSeek(usize, Moment),
     /// Run to a moment.
     RunTo(Moment),
-    /// Execute a line.
+    /// Execute a saved action. The fields are its branch, its line in the session text, its moment and its instruction.
     Do(usize, u32, Moment, Instruction),
-    /// Register the cursor's branch.
+    /// Record that the cursor's branch is the restored branch with this index.
     Register(usize),
-    /// Compare the digest.
+    /// Compare the world's digest with the digest in the session.
     Compare,
 }
 
@@ -91,13 +93,14 @@ impl Opening {
         })
     }
 
-    /// Adds a watcher to the experiment. Before [`Opening::go_on`], this saves the second replay of [`Experiment::attach`].
+    /// Attaches an extension (an extra watcher) to the experiment. Call this before [`Opening::go_on`] to avoid the second replay
+    /// that [`Experiment::attach`] would need afterwards.
     pub fn attach(&mut self, extension: Box<dyn Extension>) {
         self.experiment.attach(extension.clone());
         self.extension = Some(extension);
     }
 
-    /// Continues by about `max_steps` events. True when it is done.
+    /// Replays about `max_steps` more events. Returns true once the session is fully restored.
     ///
     /// # Errors
     ///
@@ -127,19 +130,19 @@ impl Opening {
         100 * self.done.min(self.all) / self.all.max(1)
     }
 
-    /// Whether the run differs from the saved one, because Raft was corrected since.
+    /// Whether the restored run differs from the saved run, because the Raft implementation was corrected after the session was saved.
     #[must_use]
     pub fn has_changed(&self) -> bool {
         self.has_changed
     }
 
-    /// The actions that no longer apply, with their times.
+    /// The saved actions that were skipped because they are no longer possible, with their times.
     #[must_use]
     pub fn skipped(&self) -> &[(Time, Instruction)] {
         &self.skipped
     }
 
-    /// The experiment. It is complete once [`Opening::go_on`] has returned true.
+    /// Returns the restored experiment, which is only complete once [`Opening::go_on`] has returned true.
     #[must_use]
     pub fn finish(self) -> Experiment {
         self.experiment
@@ -171,7 +174,7 @@ impl Opening {
                         return Err(SessionError::LeadsElsewhere);
                     }
                 }
-                // Each rest ends when a line of the scenario runs out of time.
+                // `rest_until` stops early whenever a scenario line runs out of time, so repeat it until the cursor stops moving.
                 let mut rested = None;
                 while rested != Some(self.experiment.moment()) {
                     rested = Some(self.experiment.moment());
@@ -208,7 +211,8 @@ impl Opening {
 
     // ── Replay by time ──
 
-    /// Restarts the replay: first with the rules of earlier versions, and then by time.
+    /// Restarts the replay after a mismatch. Each restart tries the behavior of another earlier version. When none is left, the
+    /// replay falls back to virtual times.
     fn restart(&mut self) -> Result<bool, SessionError> {
         let rules = self.earlier.pop();
         self.by_time = rules.is_none();
@@ -250,8 +254,8 @@ impl Opening {
         Ok(true)
     }
 
-    /// The starting point for a moment on a branch: just before its time, or, if there was a later action
-    /// at the same time, the moment before that action.
+    /// Where to seek to in order to reach a saved moment on a branch. Normally, this is just before the moment's time. If a later
+    /// action was replayed at that same time, it is the moment before that action.
     fn target(&self, index: usize, moment: Moment) -> Target {
         let later =
             self.moved.get(index).into_iter().flatten().filter(|(events, _)| moment.events <= *events);
@@ -259,7 +263,7 @@ impl Opening {
         next.map_or(Target::Time(just_before(moment.at)), Target::Moment)
     }
 
-    /// The actions up to the end of a branch, including those on its parent before it split off.
+    /// The positions of the replayed actions on a branch, including the actions on its parent from before the branch split off.
     fn moved_actions(&mut self, index: usize) -> &mut Vec<(u64, Moment)> {
         while self.moved.len() <= index {
             let SavedBranch { parent, actions, .. } = &self.session.branches[self.moved.len()];
@@ -271,8 +275,8 @@ impl Opening {
         &mut self.moved[index]
     }
 
-    /// Runs to the time of a moment. If the number of earlier events is the same as then, it also takes the
-    /// same number of events at this time. Otherwise, it takes them all.
+    /// Runs to the time of a saved moment. Several events can have that same time. If the number of earlier events is the same as
+    /// in the saved run, the run stops at the saved event count. Otherwise, the run takes all events at that time.
     fn run_to(&mut self, moment: Moment, left: &mut u64) -> Result<bool, SessionError> {
         let before = self.experiment.world().events();
         let mut ran = self.experiment.run(just_before(moment.at), *left, |_| false);
@@ -286,8 +290,8 @@ impl Opening {
         }
         let went = self.experiment.world().events() - before;
         (self.done, *left) = (self.done + went, left.saturating_sub(went));
-        // No correction doubles the number of events. These times are made up, and the run could take
-        // forever.
+        // No correction to the Raft implementation doubles the number of events. So the times in this session must be made up,
+        // and replaying up to them could take forever.
         if 2 * self.all + 10_000 < self.done {
             return Err(SessionError::LeadsElsewhere);
         }
@@ -305,7 +309,7 @@ impl Opening {
         self.experiment.world().digest() == self.session.digest
     }
 
-    /// Executes an instruction. None if it is impossible.
+    /// Executes an instruction. Returns `None` if the instruction is impossible.
     fn act(&mut self, instruction: &Instruction) -> Option<()> {
         for action in instruction.actions(self.experiment.world()).ok()? {
             self.experiment.act(action).ok()?;
@@ -313,7 +317,8 @@ impl Opening {
         Some(())
     }
 
-    /// Registers the cursor's branch at an index. It gets its name if that is free.
+    /// Records the cursor's branch as the restored branch with this index. Gives the branch its saved name, unless the branch is
+    /// already registered.
     fn register(&mut self, index: usize) {
         let branch = self.experiment.branch().id();
         if !self.branches.contains(&branch) {
@@ -330,7 +335,7 @@ fn just_before(time: Time) -> Time {
 }
 
 impl Session {
-    /// The rules that it may have been saved with, the least likely first.
+    /// The behaviors of earlier versions that may have saved this session, the least likely first.
     fn earlier_rules(&self) -> Vec<Rules> {
         let in_scenario = self.scenario.lines.iter().filter_map(|line| match &line.statement {
             Statement::Do(instruction) | Statement::Try(instruction) => Some(instruction),

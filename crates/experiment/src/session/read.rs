@@ -15,7 +15,7 @@ impl Session {
         if Session::MAX_BYTES < text.len() {
             return Err(SessionError::TooLong);
         }
-        // An editor may have changed the line ends.
+        // An editor may have changed the line endings.
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
         let format = first.strip_prefix(MAGIC).ok_or(SessionError::NotASession)?;
@@ -33,19 +33,19 @@ impl Session {
         session(&sections(body)?)
     }
 
-    /// Whether a text looks like a session, even if something is before it.
+    /// Whether a text seems to contain a session, even if other lines come before the session's first line.
     #[must_use]
     pub fn is_meant(text: &str) -> bool {
         text.trim_start_matches('\u{feff}').lines().any(|line| line.starts_with(MAGIC))
     }
 }
 
-/// A section: a line in brackets, and the lines after it.
+/// A section of a session's text: a header line that starts with brackets, and the lines after the header.
 struct SessionSection<'a> {
-    /// The text within the brackets, and the text after them.
+    /// The words inside the header's brackets. `tail` is the text after the brackets.
     head: Vec<&'a str>,
     tail: &'a str,
-    /// The number of the line in brackets.
+    /// The line number of the header.
     number: u32,
     lines: Vec<&'a str>,
 }
@@ -100,7 +100,7 @@ fn session(sections: &[SessionSection<'_>]) -> Result<Session, SessionError> {
     })
 }
 
-/// Parses a number from 1 as an index, if that is below `end`.
+/// Converts a 1-based number to a 0-based index. `None` unless the index is below `end`.
 fn parse_index(number: &str, end: usize) -> Option<usize> {
     let number: usize = number.parse().ok()?;
     number.checked_sub(1).filter(|index| *index < end)
@@ -125,7 +125,7 @@ impl SessionSection<'_> {
         if setup == Setup::default() { Ok(lines) } else { Err(self.unknown()) }
     }
 
-    /// The moment, which must be the only content.
+    /// Parses a section that must contain exactly one `at` line, and returns that line's moment.
     fn moment(&self) -> Result<Moment, SessionError> {
         match self.statements()?[..] {
             [Line { statement: Statement::At { time: at, event: Some(events) }, .. }] => {
@@ -150,7 +150,7 @@ impl SessionSection<'_> {
                 _ => return Err(SessionError::UnknownLine(number)),
             }
         }
-        // A branch starts with an action.
+        // Every branch except the first must start with an action.
         if parent.is_some() && actions.is_empty() {
             return Err(self.unknown());
         }

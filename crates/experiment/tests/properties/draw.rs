@@ -1,8 +1,8 @@
-//! Random scenarios: a cluster under faults, as lines that anyone can run again.
+//! Generates random scenarios of a cluster with faults. They are plain scenario text, so anyone can rerun them.
 
 use raft::Dice;
 
-/// Logs that five servers can have after some terms. The first is Figure 8 (c) of the paper without S1's last entry.
+/// Sets of logs that five servers can have after a few terms. The first set is Figure 8 (c) of the paper without S1's last entry.
 const PASTS: [&[&str]; 4] = [
     &["S1 S2 S3 term 4 log 1 2", "S4 term 4 log 1", "S5 term 4 log 1 3"],
     &["S1 term 4 log 1 2 4", "S2 S3 term 4 log 1 2", "S4 term 4 log 1", "S5 term 4 log 1 3"],
@@ -10,7 +10,7 @@ const PASTS: [&[&str]; 4] = [
     &["S1 term 5 log 1 4", "S2 S3 term 5 log 1 2 5", "S4 S5 term 5 log 1 2"],
 ];
 
-/// What operators meet and do. `#` is a server.
+/// Faults that operators run into, and the commands that they use. `#` is a placeholder for a server.
 const OPERATIONS: [&str; 14] = [
     "resign leader",
     "prefer #",
@@ -28,18 +28,18 @@ const OPERATIONS: [&str; 14] = [
     "force-new-cluster #",
 ];
 
-/// From this seed on, disks also fill up.
+/// Seeds from this value up also generate full disks.
 pub(super) const FULL_DISKS: u64 = 1 << 32;
-/// From this seed on, there are also the faults and cures of operators.
+/// Seeds from this value up also generate the faults and commands in `OPERATIONS`.
 pub(super) const OPERATORS: u64 = 1 << 33;
 
-/// From this seed on, the cluster is like etcd, or has some of its options. A snapshot can be corrupt, and a new cluster can have
-/// several voters.
+/// Seeds from this value up generate clusters that behave like etcd, or have some of etcd's options. They can also corrupt a
+/// snapshot, and force a new cluster with several voters.
 pub(super) const LIKE_ETCD: u64 = 1 << 34;
-/// From this seed on, it is like hashicorp/raft instead.
+/// Seeds from this value up generate clusters that behave like hashicorp/raft instead of etcd.
 pub(super) const LIKE_HASHICORP: u64 = 1 << 35;
 
-/// The lines of a scenario. It ends at the moment that the questions are about.
+/// Generates the lines of a random scenario. The tests ask their questions about the moment when the scenario ends.
 pub(super) fn scenario(seed: u64) -> Vec<String> {
     let dice = &mut Dice::keyed(seed, &[61]);
     let disks = &mut Dice::keyed(seed, &[62]);
@@ -119,7 +119,7 @@ fn pick<T: Clone>(dice: &mut Dice, of: &[T]) -> T {
     of[dice.below(of.len() as u64) as usize].clone()
 }
 
-/// An action that may be impossible. Then, it has no effect.
+/// A line with a random action. The line uses `try`, so an impossible action has no effect.
 fn line(dice: &mut Dice, servers: u64) -> String {
     let [one, other, third] = [(); 3].map(|()| format!("S{}", 1 + dice.below(servers)));
     let way = pick(dice, &["->", "->", "<->"]);

@@ -1,4 +1,4 @@
-//! Plays on from a moment, to see whether what was said about it is true.
+//! Continues the simulation from a moment, to check whether the predictions made at that moment come true.
 
 use std::ops::ControlFlow::{self, Break, Continue};
 
@@ -13,12 +13,12 @@ use sim::{
     World,
 };
 
-/// What refutes a prediction, if anything does.
+/// A description of what contradicts a prediction, or `None` if nothing does.
 type Refutation = Option<String>;
 
-/// How long runs go on.
+/// How much virtual time to simulate when checking a prediction.
 const LONG: Duration = Duration::from_millis(1_500);
-/// A server's own clock is rounded.
+/// The tolerance for timer deadlines in microseconds. It is needed because a server's local clock is rounded.
 const ROUNDED: u64 = 20;
 
 pub(super) fn refute(world: &World, prediction: Prediction) -> Refutation {
@@ -84,7 +84,7 @@ pub(super) fn refute(world: &World, prediction: Prediction) -> Refutation {
                 Reason::StartedElection { .. } if *acts == server => {
                     Break(Some(format!("it starts an election at {}", at(event.at))))
                 }
-                // Then, it is a follower with a timer.
+                // The server is no longer the leader. As a follower it has an election timer, so the prediction no longer applies.
                 _ if world.host(server).is_none_or(|host| host.leading().is_none()) => Break(None),
                 _ => Continue(()),
             }
@@ -195,7 +195,7 @@ pub(super) fn refute(world: &World, prediction: Prediction) -> Refutation {
     }
 }
 
-/// Whether a packet answers what a client is waiting for, and not an earlier request.
+/// Whether a packet answers the client's pending request, rather than an earlier request.
 fn answers(world: &World, packet: &Packet, client: ClientId) -> bool {
     let known = world.clients().iter().find(|known| known.id() == client);
     let serial = known.and_then(|client| client.call()).map(|call| call.serial);
@@ -207,7 +207,7 @@ fn answers(world: &World, packet: &Packet, client: ClientId) -> bool {
     }
 }
 
-/// The answer to why a follower isn't the leader must say so if it can't win.
+/// Checks that an explanation is complete: if a follower can't win an election, the answer to "why isn't it the leader?" must say so.
 pub(super) fn find_missing(world: &World, server: ServerId, sentences: &[Sentence]) -> Refutation {
     let says_so = |prediction: &Prediction| match prediction {
         Prediction::CannotWin(who) | Prediction::Rests(who) => *who == server,
@@ -217,9 +217,11 @@ pub(super) fn find_missing(world: &World, server: ServerId, sentences: &[Sentenc
     if !is_follower || sentences.iter().flat_map(|sentence| &sentence.predictions).any(says_so) {
         return None;
     }
-    // With a slow disk, it takes luck. A candidate may be about to win, and a new configuration to take effect.
+    // Skip the unclear cases. With a slow disk, winning takes luck. A candidate may be about to win, and a new configuration may
+    // be about to take effect.
     let shortest = world.setup().config.election_timeout_min;
-    // A full disk can only repeat a vote that the server has forgotten asking for, which takes luck, too.
+    // A voter with a full disk can only repeat a vote that it already gave to `server`, in a term that `server` has forgotten.
+    // Winning with that vote also takes luck.
     let (membership, term) = (world.host(server)?.membership(), world.host(server)?.term());
     let is_unclear = |host: &Host| {
         host.disk_latency().is_some_and(|latency| shortest <= latency.max)
@@ -237,7 +239,8 @@ pub(super) fn find_missing(world: &World, server: ServerId, sentences: &[Sentenc
     (!can_win).then(|| format!("{server} can't win, and nothing says why"))
 }
 
-/// A server that is said to be able to win must hear from a majority. This doesn't ask the code that says so.
+/// Checks the claim that a server could win an election: the server must be able to reach a majority. This check is independent
+/// of the code that makes the claim.
 pub(super) fn refute_winner(world: &World, server: ServerId) -> Refutation {
     let host = world.host(server)?;
     let answers = |other: &ServerId| {
@@ -246,9 +249,9 @@ pub(super) fn refute_winner(world: &World, server: ServerId) -> Refutation {
     };
     let Membership { voters, outgoing, .. } = host.membership();
     let reached: ServerSet = voters.union(outgoing).iter().filter(answers).collect();
-    // A candidate may have got its votes before, and messages in flight may bring another configuration.
+    // A candidate may have received its votes before the links were cut, and messages in flight may bring a new configuration.
     let is_candidate = host.server().is_some_and(|server| matches!(server.role(), Role::Candidate(_)));
-    // After a joint configuration, fewer servers may be enough.
+    // Once a joint configuration ends, fewer servers may be enough for a majority.
     let is_certain = !is_candidate
         && outgoing.is_empty()
         && world.hosts().iter().all(|other| other.membership() == host.membership());
@@ -257,7 +260,8 @@ pub(super) fn refute_winner(world: &World, server: ServerId) -> Refutation {
         .then(|| format!("{server} reaches only {reached:?}"))
 }
 
-/// Whether no disk has forgotten so many votes for a leader that its term could have a second one.
+/// Whether a majority still remembers its vote for `leader` or has moved to a later term. If too many disks have lost the vote,
+/// the term could get a second leader.
 fn has_votes(world: &World, leader: ServerId) -> bool {
     let Some(leading) = world.host(leader) else { return false };
     let remembers = |host: &&Host| {
@@ -270,7 +274,7 @@ fn at(time: Time) -> String {
     format!("{} µs", time.as_micros())
 }
 
-/// Runs a copy of the world until `see` has seen enough.
+/// Runs a copy of the world, and passes each event to `see`. Stops when `see` returns `Break`, or at the time `end`.
 fn play<T>(
     world: &World,
     end: Time,
@@ -290,7 +294,7 @@ fn play<T>(
 }
 
 fn act(world: &mut World, action: Action) {
-    // Some are impossible, such as resuming a server that isn't paused.
+    // Ignore errors: some actions are impossible, such as resuming a server that isn't paused.
     let _ = world.act(action, &mut Vec::new());
 }
 
@@ -308,7 +312,8 @@ fn without_messages(world: &World, such: impl Fn(&Packet) -> bool) -> World {
     world
 }
 
-/// A copy of the world in which logs stay as they are: nothing is in flight, and only this server may replicate.
+/// A copy of the world without log replication: all messages in flight are dropped, and only the server `except` may send entries
+/// or snapshots.
 fn silent(world: &World, except: Option<ServerId>) -> World {
     let mut world = without_messages(world, |_| true);
     for from in world.hosts().iter().map(Host::id).filter(|id| Some(*id) != except).collect::<Vec<_>>() {
@@ -320,7 +325,7 @@ fn silent(world: &World, except: Option<ServerId>) -> World {
     world
 }
 
-/// Unless it hears something, a server's next deadline comes at this time, and not before.
+/// Checks that the server's timer fires at `due`, and not earlier, if the server receives no messages.
 fn times_out(world: &World, server: ServerId, due: Time) -> Refutation {
     let mut deaf = without_messages(world, |packet| packet.to() == Endpoint::Server(server));
     intercept(&mut deaf, MessagePattern { to: Some(Endpoint::Server(server)), ..MessagePattern::default() });
@@ -331,7 +336,7 @@ fn times_out(world: &World, server: ServerId, due: Time) -> Refutation {
     });
     let is_exact =
         ends.is_some_and(|ends| ends.since(due).as_micros().max(due.since(ends).as_micros()) <= ROUNDED);
-    // A candidate that needs no other votes wins.
+    // A candidate that needs no other votes wins the election before its timer fires.
     let wins = deaf.server(server).is_some_and(|running| matches!(running.role(), Role::Candidate(_)))
         && deaf.host(server).is_some_and(|host| host.membership().is_quorum([server].into_iter().collect()));
     (!is_exact && !wins).then(|| format!("its timer runs out at {ends:?} instead of {due:?}"))
@@ -339,14 +344,15 @@ fn times_out(world: &World, server: ServerId, due: Time) -> Refutation {
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Heard {
-    /// A message sent from now on.
+    /// A message that was sent after the starting moment arrived.
     Message,
     Nothing,
-    /// The sender's role, term or configuration, or the receiver's term, has changed first.
+    /// Before any such message arrived, the sender's role, term or configuration changed, or the receiver's term changed.
     Changed,
 }
 
-/// Whether a server gets a message that its leader sends from now on, after which something is true.
+/// Runs on to see whether `to` receives an AppendEntries or InstallSnapshot message that `from` sends after this moment. A
+/// message only counts if `is_true` holds once it has arrived.
 fn next_from(world: &World, from: ServerId, to: ServerId, is_true: impl Fn(&World) -> bool) -> Heard {
     let role = |world: &World| {
         let server = world.server(from)?;
@@ -369,7 +375,8 @@ fn next_from(world: &World, from: ServerId, to: ServerId, is_true: impl Fn(&Worl
     heard.unwrap_or(Heard::Nothing)
 }
 
-/// A server with or without an entry that could win, once everything is repaired.
+/// Repairs all faults, and then finds a server that could win an election. `such` selects the servers to try: its argument is
+/// whether a server has the entry with this index and term.
 fn winner(world: &World, such: impl Fn(bool) -> bool, index: LogIndex, term: Term) -> Option<ServerId> {
     let mut world = world.clone();
     act(&mut world, Action::Links(Links::ALL, LinkAction::Heal));
@@ -388,7 +395,7 @@ fn winner(world: &World, such: impl Fn(bool) -> bool, index: LogIndex, term: Ter
             act(&mut world, Action::Server(*id, action));
         }
     }
-    // What a snapshot covers is committed, but it doesn't show the terms.
+    // Skip a server whose snapshot covers the entry: such entries are committed, but the snapshot doesn't show their terms.
     let fits = |id: &ServerId| {
         world.host(*id).is_some_and(|host| {
             let log = host.log();
@@ -398,7 +405,7 @@ fn winner(world: &World, such: impl Fn(bool) -> bool, index: LogIndex, term: Ter
     ids.iter().copied().filter(fits).find(|id| could_win(&silent(&world, None), *id) == Some(true))
 }
 
-/// Lets a server stand now, and delivers its request at once.
+/// Checks that `voter` would ignore `candidate`: makes the candidate time out now, and delivers its vote request at once.
 fn would_ignore(world: &World, voter: ServerId, candidate: ServerId) -> Refutation {
     let mut world = without_messages(world, |_| true);
     act(&mut world, Action::Server(candidate, ServerAction::TimeOut));
@@ -409,7 +416,7 @@ fn would_ignore(world: &World, voter: ServerId, candidate: ServerId) -> Refutati
         }
         _ => false,
     };
-    // Its disk may have held back earlier requests.
+    // Take the last request, because the candidate's disk may have held back requests from earlier elections.
     let (request, _) = world.flights().filter(|(_, flight)| asks(&flight.packet)).last()?;
     let mut record = Vec::new();
     world.act(Action::Message(request, MessageAction::Deliver), &mut record).ok()?;
@@ -420,7 +427,7 @@ fn would_ignore(world: &World, voter: ServerId, candidate: ServerId) -> Refutati
     record.iter().any(votes).then(|| format!("{voter} votes for {candidate}"))
 }
 
-/// The servers that a leader knows to have an entry. `None` if it doesn't lead.
+/// The leader's term, its configuration, and the servers that it knows to have the entry at `index`. `None` if it isn't the leader.
 fn acknowledged(world: &World, leader: ServerId, index: LogIndex) -> Option<(Term, Membership, ServerSet)> {
     let (state, progress) = world.host(leader)?.leading()?;
     let followers = progress.followers().filter(|(_, progress)| index <= progress.match_index);
@@ -431,7 +438,7 @@ fn acknowledged(world: &World, leader: ServerId, index: LogIndex) -> Option<(Ter
     Some((state.current_term(), state.membership(), voters))
 }
 
-/// The leader commits an entry exactly when enough servers have acknowledged it.
+/// Checks that the leader commits an entry exactly when enough servers have acknowledged the entry.
 fn needs(
     world: &World,
     leader: ServerId,
@@ -451,7 +458,8 @@ fn needs(
     })
 }
 
-/// A client keeps asking the leader, so that its log grows.
+/// Checks that `server` no longer has the entry with this index and term once it has acknowledged that index to the leader.
+/// Clients send requests to the leader, so that the leader's log grows.
 fn replaces(world: &World, leader: ServerId, server: ServerId, index: LogIndex, term: Term) -> Refutation {
     let mut world = world.clone();
     let leads = world.host(leader)?.term();
