@@ -1,7 +1,8 @@
-//! Runs beside a scenario's own: the detour after a wrong answer (`if`), and the replay of a task (`again`).
+//! Asides: extra runs derived from a scenario. An aside is the detour after a wrong answer (`if`) or the replay of a task
+//! (`again`).
 //!
-//! Each is an ordinary scenario, which repeats the beginning without its words. So the director knows nothing about them, and
-//! they can't change the run that they belong to.
+//! Each aside is an ordinary scenario that starts by repeating the original's actions, without the text for the reader. The
+//! director therefore needs no special code for asides, and an aside can't change the original run.
 
 use raft::Duration;
 use sim::{ServerAction, Setting};
@@ -18,7 +19,7 @@ impl Statement {
         }
     }
 
-    /// Whether an aside repeats it: it changes the run or the picture.
+    /// Whether an aside repeats this statement. Only statements that change the run or the picture are repeated.
     fn sets_the_scene(&self) -> bool {
         use Statement::{At, Do, Elect, End, Name, Repeat, Show, Try, Until, Wait, You};
         matches!(
@@ -37,7 +38,7 @@ impl Statement {
         )
     }
 
-    /// The flaw that it switches, for some or all servers, and whether it switches it on.
+    /// If this statement switches a flaw for some or all servers, returns the flaw and whether it is switched on.
     #[must_use]
     pub fn switched_flaw(&self) -> Option<(raft::Flaw, bool)> {
         let Statement::Do(Instruction::Set(setting) | Instruction::Servers(ServerAction::Set(setting), _)) =
@@ -50,7 +51,7 @@ impl Statement {
 }
 
 impl Scenario {
-    /// All statements, with those inside an `if` or an `again`.
+    /// All statements, including those inside an `if` or an `again` block.
     pub fn statements(&self) -> impl Iterator<Item = &Statement> {
         let lines = self
             .lines
@@ -59,11 +60,12 @@ impl Scenario {
         lines.map(|line| &line.statement)
     }
 
-    /// The longest pause between two moves of a replay. A reader who has thought for a minute shouldn't wait for it again.
+    /// The longest pause between two moves of a replay. A reader who thought for a minute before a move shouldn't have to wait
+    /// that long in the replay.
     pub const MAX_PAUSE: Duration = Duration::from_millis(500);
 
-    /// What happens if the reader gives this answer to the question in a line, if it has an `if` for it. Its first step is
-    /// at the moment of the question.
+    /// The scenario to play if the reader gives `answer` to the question in line `asked`. `None` if the question has no `if`
+    /// block for that answer. The detour's first step is at the moment when the question is asked.
     #[must_use]
     pub fn detour(&self, asked: u32, answer: QuizAnswer) -> Option<Scenario> {
         let mut question = self.lines.iter().skip_while(|line| line.number != asked);
@@ -82,8 +84,9 @@ impl Scenario {
         Some(aside)
     }
 
-    /// The task once more, with the settings of its `again` from the beginning, if it has one. `moves` has what the reader
-    /// did, each with the pause before it. They follow the first line of the block.
+    /// A scenario that replays the task, with the settings of the `again` line in effect from the start. `None` if there is no
+    /// `again` line. `moves` lists the reader's actions, each with the pause before it. The moves are inserted after the first
+    /// line of the `again` block.
     #[must_use]
     pub fn replay(&self, moves: &[(Duration, Instruction)]) -> Option<Scenario> {
         let Line { number, statement: Statement::Again(settings, Block(block)) } = self.lines.last()? else {
@@ -99,7 +102,7 @@ impl Scenario {
             aside.setup.set(*setting);
         }
         aside.lines.push(first.clone());
-        // A move may be impossible now.
+        // The new settings may make a move impossible, so each move becomes a `try` line.
         let moves = moves.iter().flat_map(|(pause, instruction)| {
             [Statement::Wait(Scenario::MAX_PAUSE.min(*pause)), Statement::Try(instruction.clone())]
         });
@@ -108,7 +111,7 @@ impl Scenario {
         Some(aside)
     }
 
-    /// The run up to a line, without a step.
+    /// A scenario that repeats the run up to line `number`, without any steps for the reader.
     fn scene_before(&self, number: u32) -> Scenario {
         let is_kept = |line: &&Line| {
             line.number < number && line.statement.sets_the_scene()
@@ -116,7 +119,8 @@ impl Scenario {
         };
         let (mut lines, later): (Vec<Line>, Vec<Line>) =
             self.lines.iter().filter(is_kept).cloned().partition(|line| line.number < number);
-        // Names hold for the whole scenario, and the numbers of lines never decrease.
+        // A `name` line applies to the whole scenario, so later `name` lines are kept too. They are renumbered, because line
+        // numbers must never decrease.
         lines.extend(later.into_iter().map(|line| Line { number: number - 1, ..line }));
         Scenario { title: self.title.clone(), setup: self.setup.clone(), lines }
     }

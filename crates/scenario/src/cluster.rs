@@ -3,7 +3,7 @@
 use raft::{Membership, ServerId, ServerSet};
 use sim::{Host, World};
 
-/// The leader's configuration; without a leader, the latest one in any log.
+/// The leader's configuration. If there is no leader, the configuration of the server with the most up-to-date log.
 #[must_use]
 pub fn latest_membership(world: &World) -> Membership {
     let leader = world.leader().and_then(|leader| world.host(leader));
@@ -11,7 +11,7 @@ pub fn latest_membership(world: &World) -> Membership {
     leader.or_else(latest).map(Host::membership).unwrap_or_default()
 }
 
-/// All servers that are connected with this one, directly or through others.
+/// All servers that are connected to `first`, directly or through other servers.
 #[must_use]
 pub fn connected_with(world: &World, first: ServerId) -> ServerSet {
     let mut reached: ServerSet = [first].into_iter().collect();

@@ -11,12 +11,12 @@ use crate::print::ClientName;
 pub struct Completion {
     /// The start of the word to replace, in bytes.
     pub from: usize,
-    /// The end of that word. All [`words`](Completion::words) start with its part before the cursor.
+    /// The end of the word to replace. All [`words`](Completion::words) start with the text between `from` and the cursor.
     pub to: usize,
-    /// The words that are allowed there, if there is a fixed set.
+    /// The words that are allowed at this position, if there is a fixed set.
     pub words: Vec<String>,
-    /// The error if the word is none of these: *expected a time with its unit*. An error before that position
-    /// names the word. None if any text is allowed.
+    /// The error to show if the typed word is not in `words`, such as *expected a time with its unit*. If the error is earlier
+    /// in the line, the message also quotes the word that caused it. `None` if any text is allowed.
     pub problem: Option<String>,
 }
 
@@ -30,11 +30,11 @@ const SCENARIO_ONLY: [&str; 22] = [
     "ask", "choice", "reply", "decide", "repeat", "end", "name", "you", "if", "button", "again",
 ];
 
-/// The completions at the cursor, which is a position in the line, in bytes.
+/// The completions at `cursor`, which is a byte offset into `line`.
 ///
-/// With a world, the line is a single command for it: suggestions include the world's servers and messages,
-/// and leave out statements that only make sense in a scenario. Without one, it is a line of a scenario, in
-/// the setup or later.
+/// If `world` is given, the line is a single command for that world. The suggestions then include the world's servers and
+/// messages, and omit statements that only make sense in a scenario. Otherwise the line is part of a scenario, either in the
+/// setup or after it.
 #[must_use]
 pub fn complete(line: &str, cursor: usize, world: Option<&World>) -> Completion {
     let cursor = char_boundary(line, cursor);
@@ -62,7 +62,7 @@ pub fn complete(line: &str, cursor: usize, world: Option<&World>) -> Completion 
     completion
 }
 
-/// Whether the parser accepts a word after the text before it.
+/// Whether the parser accepts `word` after the text `beginning`.
 fn is_accepted(beginning: &str, word: &str, in_setup: bool) -> bool {
     let longer = format!("{beginning}{word} ");
     let after = 1 + longer.chars().count() as u32;
@@ -92,12 +92,13 @@ fn suggestions(expectations: &[Expected], world: Option<&World>) -> impl Iterato
     servers.chain(words).chain(clients).chain(messages)
 }
 
-/// Where the last word of a text starts: after a space, or after an operator that is its own word.
+/// The byte offset at which the last word of `text` starts. Words are separated by spaces and operators, and an operator counts
+/// as a word.
 fn last_word_start(text: &str) -> usize {
     if text.ends_with("->") || text.ends_with(['|', ':', '：']) {
         return text.len();
     }
-    // Some other operators are prefixes of longer ones.
+    // Any other operator may be the start of a longer one (`<` of `<=`), so it counts as the word being typed.
     let after_operator = text.ends_with(is_operator_char);
     text.trim_end_matches(|c: char| if after_operator { is_operator_char(c) } else { !ends_word(c) }).len()
 }

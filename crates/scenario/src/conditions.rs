@@ -12,7 +12,7 @@ use crate::{
     ServerRole, Servers, Who,
 };
 
-/// The context for evaluating conditions: everything that they can refer to.
+/// Everything that a condition can refer to while it is evaluated.
 #[derive(Clone, Copy)]
 pub(crate) struct View<'a> {
     pub(crate) world: &'a World,
@@ -20,7 +20,7 @@ pub(crate) struct View<'a> {
     pub(crate) excerpt: &'a RecordExcerpt,
 }
 
-/// The parts of the record that conditions refer to.
+/// The facts from past events that conditions can refer to.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecordExcerpt {
     /// The reasons that each server gave since the last instruction started, as a bit set of kinds.
@@ -29,7 +29,7 @@ pub(crate) struct RecordExcerpt {
     answers: Vec<(ClientId, Answer)>,
     /// The clients that gave up since their last `request`.
     gave_up: Vec<ClientId>,
-    /// The latest refusals by servers since the last instruction started.
+    /// The most recent refusals by servers, counted from the start of the last instruction.
     refusals: Vec<(ServerId, Reason)>,
 }
 
@@ -84,7 +84,7 @@ impl RecordExcerpt {
         self.refusals.push((server, reason));
     }
 
-    /// A sentence about refusals since the last instruction started, or an empty text.
+    /// A sentence that lists the refusals since the last instruction started. Empty if there were no refusals.
     pub(crate) fn refused_meanwhile(&self) -> String {
         let sentences: Vec<String> =
             self.refusals.iter().map(|(server, reason)| describe_refusal(*server, reason)).collect();
@@ -133,8 +133,8 @@ pub(crate) fn describe_refusal(server: ServerId, reason: &Reason) -> String {
     tr!("{headline}: {detail}")
 }
 
-/// The leader's configuration. Without a leader, that of the running server with the most up-to-date log.
-/// Without a running server, all servers are voters.
+/// The leader's configuration. If there is no leader, the configuration of the running server with the most up-to-date log. If
+/// no server is running, a configuration in which all servers are voters.
 pub(crate) fn membership(world: &World) -> Membership {
     let newest = || {
         let running = world.hosts().iter().filter_map(Host::server);
@@ -146,7 +146,7 @@ pub(crate) fn membership(world: &World) -> Membership {
 }
 
 impl Condition {
-    /// Whether it refers to past events, and not only to the current state.
+    /// Whether the condition depends on past events, and not only on the current state.
     #[must_use]
     pub fn asks_what_was_said(&self) -> bool {
         self.0.iter().any(|claim| match claim.fact {
@@ -162,7 +162,8 @@ impl<'a> View<'a> {
         condition.0.iter().all(|claim| self.is_true(*claim))
     }
 
-    /// See [`Director::count`](crate::Director::count). A count of a later claim would jump as earlier ones come true.
+    /// See [`Director::count`](crate::Director::count). Only the first claim is counted. If later claims were counted too, the
+    /// count would jump whenever an earlier claim became true.
     pub(crate) fn count(self, condition: &Condition) -> Option<(u32, u32)> {
         let [Claim { not, fact: Fact::Servers(servers, fact) }, rest @ ..] = &condition.0[..] else {
             return None;
@@ -172,7 +173,7 @@ impl<'a> View<'a> {
             (Servers::These(_) | Servers::All | Servers::Members, false) => {
                 (self.named(*servers), self.named(*servers).len())
             }
-            // A joint configuration has two majorities.
+            // A joint configuration needs two majorities, so a single count can't describe it.
             (Servers::Majority, _) if members.is_joint() => return None,
             (Servers::Majority, false) => (members.voters, raft::majority(members.voters)),
             (Servers::Majority, true) => (members.voters, members.voters.len().div_ceil(2)),
@@ -180,18 +181,19 @@ impl<'a> View<'a> {
         };
         let hosts = among.iter().filter_map(|id| self.world.host(id));
         let have = hosts.filter(|host| self.is_true_of(host, *fact) != *not).count() as u32;
-        // Next to “committed”, a count would suggest that copies decide it (§5.4.2).
+        // Don't count a claim about commits. A count would wrongly suggest that the number of copies alone commits an entry
+        // (§5.4.2).
         let is_clear = 1 < needed && have < needed && !matches!(fact, ServerFact::Commit(..));
         (is_clear && rest.iter().all(|claim| self.is_true(*claim))).then_some((have, needed))
     }
 
-    /// Describes the actual state behind the first false claim.
+    /// Describes the actual state that makes the first false claim false.
     pub(crate) fn found(self, condition: &Condition) -> String {
         let wrong = condition.0.iter().find(|claim| !self.is_true(**claim));
         wrong.map_or_else(String::new, |claim| self.describe(claim.fact))
     }
 
-    /// The question that explains the first claim that is not true, if there is one.
+    /// The *why not?* question whose answer explains the first false claim, if there is such a question.
     pub(crate) fn question(self, condition: &Condition) -> Option<Question> {
         let Claim { not: false, fact } = *condition.0.iter().find(|claim| !self.is_true(**claim))? else {
             return None;
@@ -290,7 +292,7 @@ impl<'a> View<'a> {
         }
     }
 
-    /// A number that a server has. None if it isn't known.
+    /// The value of `measure` on `host`, or `None` if the value isn't known.
     pub(crate) fn measure(self, host: &Host, measure: Measure) -> Option<u64> {
         let fact = measure.compared(Compare::Equal, 0);
         match measure {
@@ -371,7 +373,7 @@ impl<'a> View<'a> {
             .count() as u64
     }
 
-    /// What a leader knows of another server.
+    /// The replication progress that `host` tracks for the server `of`. `None` unless `host` is a leader.
     fn progress(self, host: &Host, of: Who) -> Option<&'a Progress> {
         let of = of.find(self.world).ok()?;
         let Role::Leader(leader) = self.world.server(host.id())?.role() else { return None };
@@ -419,7 +421,7 @@ impl<'a> View<'a> {
         })
     }
 
-    // ── What is found ──
+    // ── Describing the actual state ──
 
     fn describe(self, fact: Fact) -> String {
         match fact {
@@ -560,7 +562,7 @@ fn join(parts: impl Iterator<Item = String>) -> String {
     parts.collect::<Vec<_>>().join(translated("; "))
 }
 
-/// Whether exactly these are the voters, outside of a joint configuration.
+/// Whether `membership` has exactly these voters and is not a joint configuration.
 fn are_voters(voters: ServerSet, membership: Membership) -> bool {
     membership.voters == voters && !membership.is_joint()
 }
@@ -609,7 +611,7 @@ impl Compare {
     }
 }
 
-/// The number that a fact compares. For a crashed server, it comes from the disk.
+/// The server's actual value for the number that `fact` tests. For a crashed server, the value comes from the disk.
 fn number(host: &Host, fact: ServerFact) -> Option<u64> {
     let (log, state) = (host.log(), host.server().map(Server::state));
     let snapshot = host.snapshot().map_or(LogIndex::ZERO, raft::Snapshot::index);

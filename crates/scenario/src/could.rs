@@ -1,4 +1,4 @@
-//! What could happen from here, tried in copies of the world.
+//! Answers questions such as *could this server win an election?* by simulating ahead in copies of the world.
 
 use raft::{Duration, Role, ServerId, ServerSet};
 use sim::{
@@ -16,24 +16,24 @@ pub(crate) struct Lookahead {
 #[derive(Debug)]
 pub(crate) struct OutOfEvents;
 
-/// Whether a server could win an election from here, if its rivals didn't stand. `None` if that takes too long to find
-/// out.
+/// Whether `server` could win an election from the current state, if no other server ran as a candidate. `None` if the
+/// simulation needs too many events to find out.
 #[must_use]
 pub fn could_win(world: &World, server: ServerId) -> Option<bool> {
     Lookahead::new().could_win(world, server).ok()
 }
 
 impl Lookahead {
-    /// The maximum number of events in all copies.
+    /// The maximum number of events to simulate, summed over all copies of the world.
     pub(crate) const MAX_EVENTS: u32 = 200_000;
-    /// How many of its election timeouts a server has to win.
+    /// The time that a server gets to win an election, as a multiple of its election timeout.
     const MAX_TIMEOUTS: u64 = 10;
 
     pub(crate) fn new() -> Lookahead {
         Lookahead { left: Lookahead::MAX_EVENTS }
     }
 
-    /// The servers that could win an election, each tried in its own copy.
+    /// The servers that could win an election. Each server is tried in a separate copy of the world.
     pub(crate) fn winners(&mut self, world: &World) -> Result<ServerSet, OutOfEvents> {
         let mut winners = ServerSet::EMPTY;
         for server in world.hosts().iter().map(Host::id) {
@@ -44,8 +44,8 @@ impl Lookahead {
         Ok(winners)
     }
 
-    /// How many voters could crash, one after another and the leader first, so that one of the others could
-    /// still win.
+    /// The number of voters that could crash while a remaining server could still win an election. The voters crash one at a
+    /// time, starting with the leader.
     pub(crate) fn losses(&mut self, world: &World) -> Result<u8, OutOfEvents> {
         let (mut world, mut lost) = (world.clone(), 0);
         let mut winners = self.winners(&world)?;
@@ -65,14 +65,15 @@ impl Lookahead {
         }
     }
 
-    /// Whether a server could win an election. Its rivals' vote requests are dropped, and it stands again
-    /// whenever it learns of a higher term.
+    /// Whether `server` could win an election. The vote requests of all other servers are dropped, and `server` starts a new
+    /// election whenever it learns of a higher term.
     fn could_win(&mut self, world: &World, server: ServerId) -> Result<bool, OutOfEvents> {
         let (mut world, mut record) = (world.clone(), Vec::new());
         let Some(host) = world.host(server).filter(|host| !host.is_paused()) else {
             return Ok(false);
         };
-        // A leader has won before. What counts is whether it could win again, without what it only knows as the leader.
+        // For a leader, the question is whether it could win again. Restart it, so that it loses the state that it only has as
+        // the leader.
         if host.leading().is_some() {
             for action in [ServerAction::CrashSynced, ServerAction::Restart] {
                 let _ = world.act(Action::Server(server, action), &mut record);
@@ -82,20 +83,20 @@ impl Lookahead {
         let rivals = rivals.flat_map(|rival| {
             [MessageKind::RequestVote, MessageKind::PreVote].map(|kind| (Some(Endpoint::Server(rival)), kind))
         });
-        // A client that asks again would give an earlier leader entries that it doesn't have now.
+        // Drop client requests too. Otherwise a client's retry could add new entries to the log of an earlier leader.
         for (from, kind) in rivals.chain([(None, MessageKind::Request)]).collect::<Vec<_>>() {
             let pattern = MessagePattern { from, to: None, kind: Some(kind) };
             let drop = ClusterAction::Intercept(pattern, Interception::Drop);
-            // If there are too many rules already, rivals only make it take longer.
+            // This fails if there are too many intercept rules already. That is harmless: rival candidates only delay the result.
             let _ = world.act(Action::Cluster(drop), &mut record);
         }
-        // A candidate ignores entries of earlier terms, so those on their way arrive first.
+        // A candidate ignores entries from earlier terms, so let the messages in flight arrive before the election starts.
         let arrived = world.flights().map(|(_, flight)| flight.arrives).max();
         while world.next_event_at().is_some_and(|due| Some(due) <= arrived) {
             self.step(&mut world, &mut record)?;
         }
         let timeout = world.setup().of(server).config.election_timeout_max;
-        // A slow clock makes each of them longer.
+        // A slow clock makes each election timeout longer.
         let rate = world.host(server).map_or(1_000, |host| host.clock_rate().get().min(1_000));
         let timeout = timeout.as_micros() * 1_000 / u64::from(rate);
         let deadline = world.now() + Duration::from_micros(timeout * Lookahead::MAX_TIMEOUTS);
@@ -103,7 +104,8 @@ impl Lookahead {
             if running.is_leader() {
                 return Ok(true);
             }
-            // A rival that has voted for itself in this term would make it wait until both try again.
+            // If a rival has voted for itself in this term, start the next election at once instead of waiting for both to time
+            // out.
             let term = running.state().current_term();
             let is_split = || {
                 let rivals =

@@ -16,11 +16,11 @@ impl From<OutOfEvents> for String {
 }
 
 impl View<'_> {
-    /// The right answer to a question now.
+    /// The right answer to `question` in the current state of the world.
     ///
     /// # Errors
     ///
-    /// If not exactly one of the choices is true, or several servers are, where one is expected.
+    /// If none or several of the choices are true, or if the question asks for one server but several servers match.
     pub(crate) fn answer(
         self,
         question: &QuizQuestion,
@@ -77,7 +77,7 @@ impl View<'_> {
         Ok(self.world.hosts().iter().filter(fits).map(Host::id).collect())
     }
 
-    /// The last entry that the logs of some servers have in common.
+    /// The index of the last entry that the logs of all `servers` have in common.
     fn shared(self, servers: Servers) -> Option<u64> {
         let logs: Vec<_> =
             self.named(servers).iter().filter_map(|id| self.world.host(id)).map(Host::log).collect();

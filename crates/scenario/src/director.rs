@@ -17,13 +17,13 @@ use crate::{
     QuizQuestion, Scenario, Sentence, Statement, why_not_after,
 };
 
-/// The interpreter of a scenario. It owns no world, so that it also works with one that keeps its history.
+/// The interpreter of a scenario. The caller owns the world, so that the director also works with a world that records its history.
 ///
-/// Call [`Director::next`] repeatedly and do what it returns. After each action or event, call
-/// [`Director::saw`] with the world, its judges and the new events in the record.
+/// Call [`Director::next`] repeatedly and do what it returns. After each action or event, call [`Director::saw`] with the
+/// world, the world's `Judges` (the property checkers) and the newly recorded events.
 #[derive(Clone, Debug)]
 pub struct Director {
-    /// Shared with its clones: there is one for each keyframe of a history.
+    /// Shared between clones of the director, because a history keeps one clone for each keyframe.
     scenario: Arc<Scenario>,
     /// The index of the next line.
     next: usize,
@@ -42,7 +42,7 @@ pub struct Director {
     /// The warnings, each with its time.
     warnings: Vec<(Time, Failure)>,
     begun: u32,
-    /// The last action returned, until it is done, and what its refusal would mean.
+    /// The last action that `next` returned, and how to treat a refusal of it. Cleared when the action is done.
     asked: Option<(Action, OnRefusal)>,
     /// The event count at which to check the number of messages in flight again.
     next_flight_check: u64,
@@ -54,7 +54,7 @@ pub struct Director {
 pub enum Next {
     /// A line begins. There is nothing to do.
     Begin(Line),
-    /// Do this to the world, and report with [`Director::acted`] whether the world refused.
+    /// Apply this action to the world, then call [`Director::acted`] to report whether the world refused it.
     Act(Action),
     /// Run the next event.
     Step,
@@ -66,20 +66,20 @@ pub enum Next {
     Finish,
 }
 
-/// The current task.
+/// What the director is currently doing.
 #[derive(Clone, Debug)]
 enum DirectorTask {
     /// The next line can start.
     Ready,
     /// A line has begun.
     Begun(Statement),
-    /// Do the remaining actions; with what a refusal means.
+    /// Do the remaining actions of the line, and treat a refusal as specified.
     Act(vec::IntoIter<Action>, OnRefusal),
     /// Run until this time.
     Wait(Time),
-    /// Run until the condition holds, at most until this time.
+    /// Run until the condition holds. Fail if the deadline passes first.
     Until(Condition, Time),
-    /// Run until this many events have happened, then until this time.
+    /// Run until the event count is reached, if one is given, and then until the given time.
     At(Time, Option<u64>),
     Elect(Election),
     Ended,
@@ -142,14 +142,14 @@ impl Director {
         }
     }
 
-    /// Lets a line take effect until the world refuses one of its actions, as in earlier versions. Stored sessions may
-    /// rely on it.
+    /// Lets a line take effect partially: its actions are applied until the world refuses one. Sessions stored by earlier
+    /// versions may rely on this behavior.
     #[must_use]
     pub fn in_parts(self) -> Director {
         Director { allows_partial: true, ..self }
     }
 
-    /// The scenario.
+    /// The scenario that the director runs.
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
@@ -173,8 +173,8 @@ impl Director {
         &self.nevers
     }
 
-    /// How many servers fulfill a condition, and how many have to. None unless that count is all that is missing, and is
-    /// about the first claim.
+    /// Progress towards a condition: how many servers satisfy its first claim, and how many must. `None` if the first claim
+    /// can't be counted or is already true, or if another claim is false.
     #[must_use]
     pub fn count(&self, condition: &Condition, world: &World, judges: &Judges) -> Option<(u32, u32)> {
         View { world, judges, excerpt: &self.excerpt }.count(condition)
@@ -207,7 +207,7 @@ impl Director {
         self.warnings.iter().map(|(_, warning)| warning)
     }
 
-    /// Why the failed line's condition does not hold, if [`why_not_after`] has an answer.
+    /// Explains why the condition of the failed line does not hold, if [`why_not_after`] can tell.
     #[must_use]
     pub fn why(&self, world: &World, judges: &Judges) -> Option<(Question, Vec<Sentence>)> {
         let failed = self.failure.as_ref()?.line;
@@ -221,7 +221,7 @@ impl Director {
         Some((question, why_not_after(world, judges, question)))
     }
 
-    /// Why an answer to a question is wrong now, if [`why_not_after`] has an answer.
+    /// Explains why `answer` is wrong in the current state, if [`why_not_after`] can tell.
     #[must_use]
     pub fn why_wrong(
         &self,
@@ -245,14 +245,14 @@ impl Director {
         matches!(self.task, DirectorTask::Ended)
     }
 
-    /// Whether it still needs calls to [`Director::saw`].
+    /// Whether the caller must keep calling [`Director::saw`].
     #[must_use]
     pub fn is_attentive(&self) -> bool {
         !self.has_ended() || !self.nevers.is_empty() || self.goals.iter().any(|goal| !goal.reached)
     }
 
-    /// The properties that a line expects to be broken: `expect`, `until` or `goal violation …`, or a question
-    /// about it.
+    /// The properties that the scenario expects to be broken. These are the properties named by a `violation …` claim in an
+    /// `expect`, `until` or `goal` line, or in a question.
     #[must_use]
     pub fn expected_violations(&self) -> Vec<Property> {
         let mut expected = Vec::new();
@@ -325,7 +325,8 @@ impl Director {
             election.watch(record);
         }
         let view = View { world, judges, excerpt: &self.excerpt };
-        // A `never` is a rule of the task: breaking it reaches no goal, and it ends with the task.
+        // A `never` line is a rule of the reader's task. No goal counts as reached after the rule is broken, and the rule stops
+        // applying once the task is solved.
         let is_solved =
             self.has_ended() && !self.goals.is_empty() && self.goals.iter().all(|goal| goal.reached);
         let broken = self.nevers.iter().find(|(_, condition)| !is_solved && view.holds(condition));
@@ -371,7 +372,7 @@ impl Director {
         Some(Next::Begin(line))
     }
 
-    /// Starts a statement. One that takes no time is also finished.
+    /// Starts executing a statement. A statement that takes no virtual time is finished at once.
     fn execute(&mut self, statement: Statement, world: &World, judges: &Judges) -> Option<Next> {
         let now = world.now();
         match statement {
@@ -447,7 +448,8 @@ impl Director {
         if self.allows_partial { instruction.actions(world) } else { instruction.whole(world) }
     }
 
-    /// Asks the world in advance, without acting. A server can only refuse an actual request.
+    /// Executes `expect refused`. The world's refusals are checked without acting. A membership change or a leadership transfer
+    /// has to be sent, because a server can only refuse a request that it receives.
     fn expect_refused(&mut self, instruction: &Instruction, world: &World) {
         // An instruction that matches no server counts as refused.
         let Ok(actions) = self.actions(instruction, world) else {
@@ -469,9 +471,10 @@ impl Director {
         Next::Act(action)
     }
 
-    /// Checks whether a server refused at once, and whether a state that was set is possible.
+    /// After the requested action is done, checks whether a server refused it immediately. After a `state` line, also checks
+    /// whether the new state is possible.
     fn judge_outcome(&mut self, world: &World, record: &[Event]) {
-        // The visitor may act before the scenario's action is done.
+        // These events may come from an action of the visitor, while the scenario's own action is still pending.
         let is_done = |asked: &mut (Action, OnRefusal)| {
             let first = record.first().map(|event| &event.kind);
             matches!(first, Some(EventKind::Acted(action)) if *action == asked.0)
@@ -497,8 +500,8 @@ impl Director {
         }
     }
 
-    /// Warns if a state that was set is impossible. `state` lines at the same moment describe one cluster, so a later
-    /// line can resolve the contradiction of an earlier one.
+    /// Warns if a `state` line has put the cluster into an impossible state. All `state` lines at the same moment describe one
+    /// cluster together, so a later line can resolve a contradiction that an earlier line caused.
     fn warn_of_clash(&mut self, world: &World) {
         let now = world.now();
         let earlier = self.warnings.pop_if(|(at, _)| *at == now);
@@ -523,7 +526,7 @@ impl Director {
             self.fail(tr!("this must never happen, but it is already the case: {condition}"));
         }
         let line = self.line_number();
-        // A repeated block adds it only once.
+        // Inside a `repeat` block, the same line runs several times. Add its condition only once.
         if !self.nevers.iter().any(|(known, _)| *known == line) {
             self.nevers.push((line, condition));
         }
@@ -561,7 +564,7 @@ impl Director {
 
     // ── Time ──
 
-    /// The next event, or [`Next::Rest`], until a moment. None once it has come.
+    /// Runs the next event that is due by `until`, or else advances time with [`Next::Rest`]. `None` once `until` is reached.
     fn wait(&mut self, until: Time, world: &World) -> Option<Next> {
         let next = advance_until(until, world)?;
         self.task = DirectorTask::Wait(until);
@@ -654,7 +657,7 @@ impl Director {
             ));
             return None;
         }
-        // A candidate of an earlier term starts another election.
+        // If the server is a candidate in a term below the requested term, it must start another election.
         let too_early = matches!(running.role(), Role::Candidate(candidate) if !candidate.is_pre_vote())
             && election.term.is_some_and(|wanted| term < wanted);
         if !election.has_campaigned || too_early {
@@ -691,7 +694,7 @@ impl Director {
     }
 }
 
-/// The next event up to a moment, or [`Next::Rest`]. None once the moment has come.
+/// Requests the next event if it is due by `until`, and [`Next::Rest`] otherwise. `None` once `until` is reached.
 fn advance_until(until: Time, world: &World) -> Option<Next> {
     if world.next_event_at().is_some_and(|due| due <= until) {
         return Some(Next::Step);

@@ -4,25 +4,25 @@ use std::fmt;
 
 use language::tr;
 
-/// The errors in a scenario's text, in line order: one for each line, and at most
-/// [`ScenarioErrors::MAX`].
+/// The errors in a scenario's text, in line order. There is one error for each faulty line, and at most [`ScenarioErrors::MAX`]
+/// in total.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScenarioErrors(pub Vec<ScenarioError>);
 
 /// An error with its position.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScenarioError {
-    /// The line, from 1.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// The character in the line, from 1.
+    /// The column in characters, starting at 1.
     pub column: u32,
-    /// The word at that position, shortened if it is long. Empty at the end of a line.
+    /// The word at the error's position, shortened if it is long. Empty at the end of a line.
     pub found: String,
-    /// What is wrong with it: *expected a server, such as S1*.
+    /// What is wrong with the word: *expected a server, such as S1*.
     pub problem: String,
-    /// The words that are allowed there, if there is a fixed set.
+    /// The words that are allowed at the error's position, if there is a fixed set.
     pub words: Vec<&'static str>,
-    /// The allowed word that is most similar to the one found, if one is similar.
+    /// The allowed word that is most similar to `found`, if any is similar enough.
     pub nearest: Option<&'static str>,
 }
 

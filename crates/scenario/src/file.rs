@@ -6,11 +6,11 @@ use crate::Scenario;
 
 /// The text of a UTF-8 or UTF-16 file, with `\n` line ends and without a byte-order mark.
 ///
-/// UTF-16 is also detected without the mark, because a scenario starts with an ASCII character.
+/// UTF-16 is detected even without a byte-order mark, because a scenario starts with an ASCII character.
 ///
 /// # Errors
 ///
-/// If the file is no text, is too large, or has a different encoding.
+/// If the file is not a text file, is too large, or has another encoding.
 pub fn text_of(bytes: &[u8]) -> Result<String, String> {
     if !is_text(bytes) {
         return Err("it is not a text file".to_owned());
@@ -29,10 +29,10 @@ pub fn text_of(bytes: &[u8]) -> Result<String, String> {
     Ok(with_newlines(text.trim_start_matches('\u{feff}')))
 }
 
-/// Whether a file can be a text. Pictures, PDFs, archives and office documents have control characters.
+/// Whether `bytes` could be a text file. Images, PDFs, archives and office documents are recognized by their control characters.
 #[must_use]
 pub fn is_text(bytes: &[u8]) -> bool {
-    // Logs have tabs and colors.
+    // Allow whitespace and the escape character, because log files contain tabs and ANSI color codes.
     let is_control = |byte: &u8| *byte < 32 && !matches!(byte, 9..=13 | 27);
     !utf16::decode(bytes).as_ref().map_or(bytes, String::as_bytes).iter().any(is_control)
 }

@@ -1,8 +1,9 @@
 //! The `# focus` comments, which say what the picture of a step shows. `docs/scenario-language.md` is the reference.
 //!
-//! They are comments, so older versions can still read the scenario, and completion codes don't depend on them. A mistake in one is
-//! only a warning. [`Comments::parse`] reads them, and [`Names::in_sentence`] finds the exact names in a step's own text. Nothing
-//! else is read from a sentence, so a scenario has the same pictures in every language.
+//! Because they are comments, older versions can still read the scenario, and completion codes don't depend on them. A mistake
+//! in a `# focus` comment only causes a warning. [`Comments::parse`] reads the comments, and [`Names::in_sentence`] finds names
+//! such as *S3* in a step's own text. Nothing else in that text affects the picture, so a scenario has the same pictures in
+//! every language.
 
 mod group;
 mod keywords;
@@ -21,23 +22,23 @@ pub use keywords::{Keyword, Need, Variable, Word};
 pub use names::{NamedVariable, Names, Owner};
 pub use places::{Placed, placed_in, with_comments};
 
-/// Begins each of these comments.
+/// The prefix of every `# focus` comment.
 pub const PREFIX: &str = "# focus ";
 
-/// Stands for the count in the label of a group.
+/// The placeholder for the number of servers in a group's label.
 pub const COUNT: &str = "{count}";
 
 /// All `# focus` comments of a scenario.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]
 pub struct Comments {
-    /// Those that belong to a step, in the order of the text.
+    /// The comments that belong to a step, in the order in which they appear.
     pub of_steps: Vec<Comment>,
-    /// Whether the scenario asks for the ticket shop.
+    /// Whether the scenario has a `# focus shop` comment, which asks for the ticket shop.
     pub has_shop: bool,
-    /// The author's replacements for the words around a question.
+    /// The author's replacements for the fixed words that the page adds, such as *Yes* and *Not quite*.
     pub words: Vec<(Word, String)>,
-    /// What was ignored, each with its line. [`Comments::warnings`] puts it into words.
+    /// The mistakes that the parser skipped, each with its line number. [`Comments::warnings`] turns them into messages.
     mistakes: Vec<(u32, Mistake)>,
 }
 
@@ -45,35 +46,36 @@ pub struct Comments {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Comment {
-    /// Its line, from 1.
+    /// The comment's line number, starting at 1.
     pub line: u32,
-    /// The line of its step.
+    /// The line number of the step that the comment belongs to.
     pub step: u32,
-    /// What it asks for.
+    /// What the comment asks the picture to show.
     pub focus: Focus,
 }
 
-/// What one comment asks for.
+/// What a single `# focus` comment asks the picture to show.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Focus {
-    /// `S2 entry 1, vote`: what to emphasize, instead of what the sentence names.
+    /// `S2 entry 1, vote`: what to emphasize. This overrides the names in the step's text.
     Subjects(Names, Vec<Keyword>),
-    /// `S2 S3: Voted`: the author's words.
+    /// `S2 S3: Voted`: a label in the author's own words, and what it points at.
     Label(Vec<Target>, Label),
-    /// `group voted S3: {count} voted`: a drawing of the step's argument.
+    /// `group voted S3: {count} voted`: a drawing that illustrates the step's reasoning, with an optional label.
     Mark(Mark, Option<Label>),
-    /// `sentence 2 needs logs`: sentences of the step, counted from 1, that a figure may have to leave out.
+    /// `sentence 2 needs logs`: the step's second sentence only makes sense next to the table of logs, so a figure may have to
+    /// omit the sentence. Sentences are counted from 1.
     Sentences(Vec<usize>, Need),
 }
 
-/// The text after the colon.
+/// A label: the text after the colon of a `# focus` comment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Label {
-    /// True after ✓, and false after ✕.
+    /// `Some(true)` if the label starts with ✓, and `Some(false)` if it starts with ✕.
     pub sign: Option<bool>,
-    /// The rest, in any language.
+    /// The text of the label without the sign, in any language.
     pub words: String,
 }
 
@@ -87,7 +89,7 @@ pub enum Target {
     Message(Actor, Actor),
     /// `100ms` or `150ms..300ms`, which is drawn as a bar.
     Duration(Span),
-    /// `cluster`, for a rule of all servers.
+    /// `cluster`: the whole cluster, for a rule that applies to all servers.
     Cluster,
 }
 
@@ -105,7 +107,7 @@ pub enum Actor {
     Client(ClientId),
 }
 
-/// A drawing of an argument.
+/// A drawing that illustrates the reasoning of a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Mark {
@@ -115,7 +117,7 @@ pub enum Mark {
     Comparison(Compared, [Actor; 2]),
     /// `value S1 x`: the key's value on each server. The named servers stand out.
     Value(Vec<Actor>, Key),
-    /// `ghost S3 log 1 2 3`: a log with these terms, to compare with that of the server.
+    /// `ghost S3 log 1 2 3`: an imaginary log whose entries have these terms, to compare with the server's real log.
     Ghost(Actor, Vec<Term>),
     /// `ghost S3 before`: the entries that these servers have deleted.
     Deleted(Vec<Actor>),
@@ -125,23 +127,23 @@ pub enum Mark {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Compared {
-    /// `last`: the end of its log (§5.4.1).
+    /// `last`: the last entry of the server's log (§5.4.1).
     Last,
     /// `entry 2`: the term of this entry (§5.3).
     Entry(u64),
-    /// `term`: its current term (§5.1).
+    /// `term`: the server's current term (§5.1).
     Term,
 }
 
 impl Comments {
-    /// The comments after the step in a line.
+    /// The comments that belong to the step in the given line.
     pub fn of_step(&self, line: u32) -> impl Iterator<Item = &Comment> {
         self.of_steps.iter().filter(move |comment| comment.step == line)
     }
 }
 
 impl Actor {
-    /// The server that it stands for at this moment, if there is one.
+    /// The server that this actor currently refers to, if there is one.
     #[must_use]
     pub fn host(self, world: &World) -> Option<&Host> {
         match self {
@@ -155,7 +157,7 @@ impl Actor {
         }
     }
 
-    /// The server or the client that it stands for at this moment.
+    /// The server or client that this actor currently refers to.
     #[must_use]
     pub fn endpoint(self, world: &World) -> Option<Endpoint> {
         match self {
@@ -164,7 +166,7 @@ impl Actor {
         }
     }
 
-    /// The servers that some actors stand for at this moment.
+    /// The servers that `actors` currently refer to.
     #[must_use]
     pub fn servers(actors: &[Actor], world: &World) -> ServerSet {
         actors.iter().filter_map(|actor| actor.host(world)).map(Host::id).collect()

@@ -1,4 +1,4 @@
-//! What a message in flight would do if it arrived now. A copy of the world receives it to find out.
+//! Predicts what a message in flight would do if it arrived now, by delivering it in a copy of the world.
 
 use language::{gap, tr, translated};
 use raft::{Body, Message, Reason, Role, Server, ServerId};
@@ -12,8 +12,7 @@ use crate::narrate::words::{
 };
 use crate::narrate::{Sentence, narrate, narrate_reason, narrate_refusal, plain};
 
-/// What a message in flight would do if it arrived now, or what keeps it from arriving. None if it is not
-/// in flight. `world` does not change.
+/// Describes what a message would do if it arrived now, or what keeps it from arriving. `None` if the message is not in flight.
 #[must_use]
 pub fn foresee(world: &World, message: MessageId) -> Option<Sentence> {
     let packet = &world.flight(message)?.packet;
@@ -33,7 +32,7 @@ pub fn foresee(world: &World, message: MessageId) -> Option<Sentence> {
     if !world.link(from, to).cut {
         return Some(sentence);
     }
-    // Delivery by hand ignores cut links.
+    // The forced delivery above ignores cut links, so add that the message won't actually arrive.
     Some(Sentence {
         detail: tr!("If it did arrive: {}. {}", sentence.headline, sentence.detail),
         headline: tr!("It won't arrive: the link from {from} to {to} is cut"),
@@ -55,7 +54,7 @@ fn refusal(refused: Refused) -> Sentence {
     plain(headline, detail)
 }
 
-/// Handles disk writes of the receiver that complete at once.
+/// Completes the receiver's disk writes that take no time.
 fn finish_writes(world: &mut World, receiver: Endpoint, happened: &mut Vec<Event>) {
     while world.next_event_at() == Some(world.now()) {
         let (mut next, mut events) = (world.clone(), Vec::new());
@@ -89,7 +88,7 @@ fn at_server(before: &World, after: &World, s: ServerId, packet: &Packet, happen
     }
     let index = (0..sentences.len()).max_by_key(|index| sentences[*index].weight);
     let main = count.or_else(|| index.map(|index| sentences.remove(index)));
-    // Sending entries is routine; that the leader took the request matters more.
+    // For a client request, skip routine sentences such as *sends entries*. It matters more that the leader accepted the request.
     let says_nothing = |main: &Sentence| main.is_routine() && matches!(packet, Packet::Request { .. });
     let Some(main) = main.filter(|main| !says_nothing(main)) else {
         return Sentence { server: Some(s), ..unexplained(s, packet) };
@@ -113,7 +112,7 @@ fn at_server(before: &World, after: &World, s: ServerId, packet: &Packet, happen
     Sentence { detail: details.join(gap()), ..main }
 }
 
-/// For a message that led to no decision, and so to no reason.
+/// The sentence for a message that led to no decision, so that the server recorded no `Reason`.
 fn unexplained(s: ServerId, packet: &Packet) -> Sentence {
     match packet {
         Packet::Request { client, ask: Ask::Session, .. } => plain(
@@ -140,14 +139,15 @@ fn waits_for_disk(s: ServerId, packet: &Packet, happened: &[Event]) -> bool {
     is_asked && happened.iter().any(writes) && !happened.iter().any(answers)
 }
 
-/// The new count after a vote or an acknowledgement. None if the message is neither, or changes
-/// nothing.
+/// A sentence with the server's new count of votes or acknowledgements. `None` if the message is neither a vote nor an
+/// acknowledgement, or if it changes nothing.
 fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
     let server = after.server(s)?;
     let (state, membership) = (server.state(), server.state().membership());
     let narrated = narrate_reason(s, reason);
     let (headline, detail) = match (reason, server.role()) {
-        // After this commit, the leader may already have left the joint configuration in which it counted.
+        // Use the configuration stored in the reason. The commit may have made the leader leave the joint configuration in
+        // which it counted the copies.
         (Reason::Committed { index, holders, membership, .. }, _) => {
             (tr!("{s} counts {} and commits entry {index}", tally(*membership, *holders)), narrated.detail)
         }
@@ -175,7 +175,7 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
             if state.commit_index() < *match_index =>
         {
             let holders = counted_holders(state, leader, *match_index);
-            // A majority that can't commit yet has its own sentence (Figure 8).
+            // An entry that is on a majority but can't be committed yet (Figure 8) is described by a separate sentence.
             if membership.is_quorum(holders) {
                 return None;
             }

@@ -7,18 +7,18 @@ use crate::Condition;
 /// Something that the visitor should make happen.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Goal {
-    /// The line that sets it.
+    /// The number of the `goal` line.
     pub line: u32,
     /// The condition to reach.
     pub condition: Condition,
-    /// Whether the condition has held at some moment since.
+    /// Whether the condition has held at any moment since the goal was set.
     pub reached: bool,
 }
 
 /// A line that could not be executed, or an expectation that failed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
-    /// The line, from 1, or 0 for a violation that no line expects.
+    /// The line number, starting at 1. It is 0 if the failure is a property violation that no line expects.
     pub line: u32,
     /// What went wrong.
     pub message: String,

@@ -5,9 +5,10 @@ use sim::{Action, ClusterAction, Endpoint, Links, MessagePattern, Setup};
 
 use crate::{Instruction, MemberChange, Party, Pick, Route, Scenario, Selection, Servers, Statement, Who};
 
-/// The scenario that repeats actions at the same moments, and ends at `end`.
+/// Builds a scenario that repeats `actions` at their original moments, and ends at `end`.
 ///
-/// A moment is the number of events before it, and its time. Running the scenario gives the same digest.
+/// A moment is a pair of the number of earlier events and the virtual time. Running the scenario gives the same digest as the
+/// original run.
 #[must_use]
 pub fn scenario_of(setup: &Setup, actions: &[(u64, Time, Action)], end: (u64, Time)) -> Scenario {
     let mut statements = Vec::new();
@@ -22,8 +23,8 @@ pub fn scenario_of(setup: &Setup, actions: &[(u64, Time, Action)], end: (u64, Ti
     Scenario::new(None, setup.clone(), statements)
 }
 
-/// The statement that repeats an action. Requests that a server may have refused become `try` lines, so that a refusal
-/// repeats, too.
+/// The statement that repeats an action. Requests that a server may have refused become `try` lines, so that the scenario
+/// continues if the server refuses again.
 fn statement_of(action: &Action) -> Statement {
     let instruction = Instruction::from(action);
     match instruction {

@@ -6,9 +6,9 @@ use sim::{Host, World};
 /// The servers that have an entry.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Holders {
-    /// Servers that have it on disk.
+    /// The servers that have the entry on disk.
     pub on_disk: ServerSet,
-    /// Servers that have it in memory while their disk is still writing it.
+    /// The servers that have the entry only in memory, because their disk is still writing it.
     pub in_memory: ServerSet,
 }
 
@@ -31,8 +31,8 @@ pub(crate) fn holds(host: &Host, index: LogIndex, term: Term) -> bool {
     index <= log.last_index() && (index < log.base_index() || log.term_at(index) == Some(term))
 }
 
-/// The voters that a leader counts for an entry: those that acknowledged it, and itself if the entry is on
-/// its own disk.
+/// The voters that a leader counts as having an entry: the followers that acknowledged the entry, and the leader itself if the
+/// entry is on its own disk.
 pub(crate) fn counted_holders(state: &State, leader: &Leader, index: LogIndex) -> ServerSet {
     let mut holders: ServerSet = leader
         .followers()

@@ -11,12 +11,13 @@ use crate::conditions::membership;
 use crate::{Instruction, MemberChange, Party, Pick, Route, Selection, Servers, Who};
 
 impl Instruction {
-    /// The actions of a statement that takes effect as a whole or not at all. A group, such as `all`, stands for those of
-    /// its servers that can do it now. If the world refuses the first action, there are no others.
+    /// The actions for this instruction, chosen so that it takes effect completely or not at all. A group such as `all` means
+    /// only the servers in the group that can perform the action now. If the world would refuse the action for an explicitly
+    /// named server or for the whole group, only the first refused action is returned.
     ///
     /// # Errors
     ///
-    /// If it names something that does not exist now: a leader, a follower, a message in flight.
+    /// If the instruction refers to a leader, a follower or a message in flight that does not currently exist.
     pub fn whole(&self, world: &World) -> Result<Vec<Action>, String> {
         let mut actions = self.actions(world)?;
         if let Instruction::Servers(_, servers) = self {
@@ -25,7 +26,7 @@ impl Instruction {
             let is_group = !matches!(servers, Servers::These(_)) && actions.iter().any(can);
             match first_refused {
                 Some(_) if is_group => actions.retain(can),
-                // Let the world say why.
+                // Return only the refused action, so that the world reports the reason and nothing else happens.
                 Some(index) => actions = vec![actions.swap_remove(index)],
                 None => {}
             }
@@ -33,11 +34,11 @@ impl Instruction {
         Ok(actions)
     }
 
-    /// Its actions in the current world, to be done in order. The world may refuse any of them.
+    /// The actions for this instruction in the current world, in execution order. The world may refuse any of them.
     ///
     /// # Errors
     ///
-    /// If it names something that does not exist now: a leader, a follower, a message in flight.
+    /// If the instruction refers to a leader, a follower or a message in flight that does not currently exist.
     pub fn actions(&self, world: &World) -> Result<Vec<Action>, String> {
         let one = match self {
             Instruction::Servers(action, servers) => {
@@ -97,7 +98,7 @@ impl Instruction {
 // ── Servers ──
 
 impl Who {
-    /// The server with this number or role now.
+    /// The server that currently has this number or role.
     pub(crate) fn find(self, world: &World) -> Result<ServerId, String> {
         match self {
             Who::Server(server) => Ok(server),
@@ -111,7 +112,7 @@ fn find(who: Option<Who>, world: &World) -> Result<Option<ServerId>, String> {
 }
 
 impl Servers {
-    /// The servers with these numbers or roles now.
+    /// The servers that currently have these numbers or roles.
     fn find(self, world: &World) -> Result<ServerSet, String> {
         let ids = || world.hosts().iter().map(sim::Host::id);
         let found = match self {
@@ -126,7 +127,7 @@ impl Servers {
         if found.is_empty() { Err(tr!("“{}” matches no server at the moment", self)) } else { Ok(found) }
     }
 
-    /// The servers as ends of links. They need not exist yet, and `all` includes future servers.
+    /// Resolves the servers as endpoints of links. The servers need not exist yet, and `all` includes servers that are added later.
     fn find_ends(self, world: &World) -> Result<ServerSet, String> {
         match self {
             Servers::All => Ok(Links::ALL.from),
@@ -140,7 +141,7 @@ fn is_follower(world: &World, id: ServerId) -> bool {
     world.server(id).is_some_and(|server| matches!(server.role(), Role::Follower(_)))
 }
 
-/// The leader and the first of the other voters, so that the rest is a majority.
+/// The largest minority of the voters. It consists of the leader and the lowest-numbered other voters.
 fn minority(world: &World) -> ServerSet {
     let voters = membership(world).voters;
     let limit = (voters.len() as usize).saturating_sub(1) / 2;
@@ -174,7 +175,7 @@ impl Route {
 // ── Messages ──
 
 impl Pick {
-    /// The actions on the selected messages that are possible: a held message is not held again.
+    /// The actions on the selected messages. Impossible actions are skipped: for example, a held message is not held again.
     fn find(self, action: MessageAction, world: &World) -> Result<Vec<Action>, String> {
         let (selection, limit) = match self {
             Pick::Exactly(id) => return Ok(vec![Action::Message(id, action)]),
@@ -187,7 +188,7 @@ impl Pick {
         };
         let sensible = matching.into_iter().filter(|action| world.check(action).is_ok());
         let picked: Vec<Action> = sensible.take(limit).collect();
-        // If no action is possible, let the world say why.
+        // If no action is possible, return the first one anyway, so that the world reports why it is refused.
         Ok(if picked.is_empty() { vec![first] } else { picked })
     }
 }
@@ -199,7 +200,7 @@ impl Selection {
         world.flights().filter(move |(_, flight)| fits(flight)).map(|(id, _)| id)
     }
 
-    /// The pattern for new messages. `leader` is the current leader.
+    /// Converts the selection to a pattern for intercepting new messages. `leader` is resolved to the current leader.
     fn pattern(self, world: &World) -> Result<MessagePattern, String> {
         let Selection { from, to, kind } = self;
         let end = |party: Option<Party>| party.map(|party| party.find(world)).transpose();

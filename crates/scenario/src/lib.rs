@@ -10,20 +10,20 @@
 //! * `syntax` defines the statements, and `parse` and `print` convert them from and to text. The parser records which words
 //!   it expected, for error messages and for completion (`complete`).
 //! * `instruction` turns a line into actions, and `conditions` evaluates conditions. `director` runs a scenario: it returns
-//!   the next action and is given the result.
+//!   the next action, and the caller reports the result.
 //! * [`focus`] reads the comments that say what the picture of a step shows.
-//! * `aside` makes a scenario of its own from an `if` block, or from `again`.
+//! * `aside` builds a separate scenario from an `if` block or an `again` block.
 //! * `crates/trace` reads the `trace` lines. A [`sim::Trace`] keeps its lines, so that links and sessions contain them.
 //! * `narrate` turns events into sentences. [`weigh`] rates how important an event is, and [`Topic`] groups events.
 //! * `why_not` explains why something hasn't happened, with the deciding reason first. `why_not/facts.rs` knows which
-//!   servers reach each other, and `could` which could still win.
+//!   servers reach each other, and `could` finds out which servers could still win an election.
 //! * `foresee` predicts what a message would do, by delivering it in a copy of the world.
 //!
 //! # Invariants
 //!
 //! * The page, the terminal and screen readers use the same sentences, so that each fact is worded once.
-//! * A sentence of [`why_not()`] has a [`Prediction`] for what it says about the future, because a false reason is worse
-//!   than none. `crates/experiment/tests/properties.rs` continues the run and tries to refute it.
+//! * When a sentence from [`why_not()`] makes a claim about the future, it includes that claim as a [`Prediction`], because a
+//!   false reason is worse than none. `crates/experiment/tests/properties.rs` continues the run and tries to refute each prediction.
 //! * A line fails if the server refuses its request, except after `try` or `expect refused`, because a scenario must not
 //!   continue on a wrong assumption.
 //! * No input can cause a panic, a hang, or memory use beyond the limits of [`Scenario`] and [`Director`], because scenarios

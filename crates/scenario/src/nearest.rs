@@ -1,7 +1,7 @@
-//! The word that was probably meant.
+//! Finds the word that a misspelled word probably stands for.
 
-/// The most similar word. At most a third of the characters, or one, may be wrong, missing, extra or swapped
-/// with a neighbor, and at least one must be right. Case does not matter.
+/// The word in `words` that is most similar to `found`, ignoring case. Up to a third of the characters may be wrong, missing,
+/// extra or swapped with a neighbor. Short words may have one such error, but at least one character must be right.
 #[must_use]
 pub fn nearest(found: &str, words: &[&'static str]) -> Option<&'static str> {
     let found: Vec<char> = found.chars().map(|c| c.to_ascii_lowercase()).collect();
@@ -41,10 +41,10 @@ mod tests {
         let words = ["crash", "restart", "election-timeout", "cut"];
         let check = |found, expected| assert_eq!(nearest(found, &words), expected, "{found}");
         check("crash", Some("crash"));
-        check("crahs", Some("crash")); // two exchanged
-        check("crsh", Some("crash")); // one missing
-        check("crassh", Some("crash")); // one too many
-        check("Crush", Some("crash")); // one wrong, and a capital
+        check("crahs", Some("crash")); // two letters swapped
+        check("crsh", Some("crash")); // one letter missing
+        check("crassh", Some("crash")); // one extra letter
+        check("Crush", Some("crash")); // one wrong letter, and different case
         check("restrat", Some("restart"));
         check("election_timeout", Some("election-timeout"));
         check("elect", None);

@@ -18,7 +18,7 @@ use crate::{
 };
 
 impl Scenario {
-    /// A scenario of these statements, with the line numbers that it has when printed.
+    /// Builds a scenario from `statements`. Each statement gets the line number that it will have when the scenario is printed.
     #[must_use]
     pub fn new(title: Option<Text>, setup: Setup, statements: Vec<Statement>) -> Scenario {
         let mut scenario = Scenario { title, setup, lines: Vec::new() };
@@ -34,7 +34,7 @@ impl Scenario {
         let Scenario { title, setup, .. } = self;
         let default = Setup::default();
         let mut lines: Vec<String> = title.iter().map(|title| line("title", title)).collect();
-        // A trace may name fewer servers than there are.
+        // Always print `servers` for a trace, because the trace may mention fewer servers than the cluster has.
         if setup.servers != default.servers || setup.trace.is_some() {
             lines.push(line("servers", setup.servers));
         }
@@ -68,7 +68,8 @@ impl Scenario {
     }
 }
 
-/// The log of a trace. A line has its number in the log if that isn't the next one.
+/// The `trace` lines for a trace. A line includes its number in the original log, unless that number directly follows the
+/// previous one.
 fn trace(trace: &Trace) -> Vec<String> {
     let Some(log) = trace.lines() else {
         return vec!["# The log of this run is too long for a scenario.".to_owned()];
@@ -82,7 +83,7 @@ fn trace(trace: &Trace) -> Vec<String> {
     log.iter().map(event).collect()
 }
 
-/// Whether the parser would take it for a part of the setup.
+/// Whether the parser would mistake the first statement for a setup line, so that a `start` line must come before it.
 fn needs_start(first: &Statement) -> bool {
     matches!(
         first,
@@ -90,12 +91,12 @@ fn needs_start(first: &Statement) -> bool {
     )
 }
 
-/// A verb and what follows it, in columns.
+/// Formats a line, with the verb padded so that the rest of all lines is aligned.
 fn line(verb: &str, rest: impl Display) -> String {
     format!("{verb:<8} {rest}")
 }
 
-/// An instruction in columns.
+/// Formats an instruction as a line, with the verb padded for alignment.
 fn instruction_line(instruction: &Instruction) -> String {
     let text = instruction.to_string();
     match text.split_once(' ') {
@@ -124,7 +125,7 @@ impl Display for Scenario {
     }
 }
 
-/// Writes a statement at this depth of blocks, and returns the depth of the next one.
+/// Writes a statement, indented for the nesting level `depth`. Returns the nesting level of the next statement.
 fn write_indented(statement: &Statement, depth: usize, f: &mut Formatter<'_>) -> Result<usize, fmt::Error> {
     let depth = depth.saturating_sub(usize::from(matches!(statement, Statement::End)));
     write!(f, "{:width$}{statement}", "", width = 2 * depth)?;
@@ -140,7 +141,7 @@ fn write_block(Block(lines): &Block, depth: usize, f: &mut Formatter<'_>) -> fmt
     Ok(())
 }
 
-/// Statements in one line, with semicolons between them.
+/// Formats statements on one line, separated by semicolons.
 fn in_one_line(statements: impl Iterator<Item = Statement>) -> String {
     let words = |statement: Statement| statement.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
     statements.map(words).collect::<Vec<_>>().join("; ")
@@ -319,7 +320,7 @@ fn write_state(state: &PlacedState, servers: Servers, f: &mut Formatter<'_>) -> 
     Ok(())
 }
 
-/// A setting for some servers, or for all.
+/// Writes a setting for the servers in `whose`, or for all servers if `whose` is `None`.
 fn write_setting(setting: Setting, whose: Option<Servers>, f: &mut Formatter<'_>) -> fmt::Result {
     let whose = whose.map_or(String::new(), |servers| format!("{servers} "));
     if let Setting::Flaw(flaw, on) = setting {
@@ -483,7 +484,7 @@ impl Display for ClientFact {
     }
 }
 
-/// Nothing for `=`. Otherwise, the operator and a space.
+/// Writes the operator and a space. Writes nothing for `=`, which is the default.
 impl Display for Compare {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         if *self == Compare::Equal { Ok(()) } else { write!(f, "{} ", name_of(&COMPARISONS, *self)) }
@@ -558,7 +559,7 @@ impl Display for Traits {
     }
 }
 
-/// The fact without its number.
+/// Writes the corresponding `ServerFact` without its number: `commit` instead of `commit 0`.
 impl Display for Measure {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let fact = self.compared(Compare::Equal, 0).to_string();
@@ -568,7 +569,7 @@ impl Display for Measure {
 
 // ── Values ──
 
-/// A duration in the largest unit in which it is at least 1.
+/// Displays a duration in the largest unit in which its value is at least 1.
 pub(crate) struct Length(pub(crate) Duration);
 struct Range(Span);
 struct Percent(u64);

@@ -10,23 +10,23 @@ use crate::{
 /// A question of a scenario, with the lines that belong to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuizQuestion {
-    /// The line that asks it.
+    /// The number of the `ask` line.
     pub line: u32,
-    /// The question.
+    /// The text of the question.
     pub text: Text,
     /// The kind of answer.
     pub kind: AnswerKind,
-    /// The answers to choose from, with their conditions, if it has any.
+    /// The answers to choose from, each with the condition that makes it right. Empty unless the question is multiple-choice.
     pub choices: Vec<(Condition, Text)>,
-    /// The replies to certain answers, each with its line.
+    /// The replies to specific answers, each with its line number.
     pub replies: Vec<(u32, QuizAnswer, Text)>,
-    /// The reply to all other wrong answers.
+    /// The reply to any wrong answer that has no entry in `replies`.
     pub other_reply: Option<Text>,
     /// Why the right answer is right.
     pub reason: Option<Text>,
-    /// The wrong answers that play on, each with the line of its `if`.
+    /// The wrong answers that have an `if` block to play, each with the number of the `if` line.
     pub detours: Vec<(u32, QuizAnswer)>,
-    /// How the run decides the answer, and the line where it does.
+    /// The number of the `decide` line, and how the run determines the answer.
     pub decision: (u32, Decision),
     /// The right answer, once it is decided.
     pub answer: Option<QuizAnswer>,
@@ -41,19 +41,19 @@ pub enum AnswerKind {
     Number,
     /// A server, or none.
     Server,
-    /// Several servers, one or none.
+    /// Any number of servers, including none.
     Servers,
-    /// One of some sentences.
+    /// One of the question's choices.
     Choice,
 }
 
 impl Scenario {
-    /// Its questions, without their answers.
+    /// The scenario's questions, without their answers.
     pub fn questions(&self) -> impl Iterator<Item = QuizQuestion> {
         (0..self.lines.len()).filter_map(|index| QuizQuestion::at(&self.lines, index))
     }
 
-    /// Whether nothing happens between one of its questions and the line that decides it.
+    /// Whether nothing happens between the `ask` line of `question` and its `decide` line.
     #[must_use]
     pub fn is_decided_at_once(&self, question: &QuizQuestion) -> bool {
         let mut between =
@@ -63,7 +63,7 @@ impl Scenario {
 }
 
 impl QuizQuestion {
-    /// The question that a line asks, if it is an `ask` line with a `decide` line.
+    /// The question that `lines[index]` asks. `None` unless that line is an `ask` line with a matching `decide` line.
     pub(crate) fn at(lines: &[Line], index: usize) -> Option<QuizQuestion> {
         let Line { number: line, statement: Statement::Quiz(QuizLine::Ask(text)) } = lines.get(index)? else {
             return None;
@@ -106,7 +106,7 @@ impl QuizQuestion {
         })
     }
 
-    /// Whether this can be an answer, right or wrong.
+    /// Whether `answer` is a possible answer to this question, whether right or wrong.
     #[must_use]
     pub fn accepts(&self, answer: QuizAnswer) -> bool {
         match answer {
@@ -128,8 +128,8 @@ impl QuizQuestion {
         own.or(self.other_reply.as_ref()).filter(|_| self.answer != Some(answer))
     }
 
-    /// Whether the answer depends on which entries the servers know to be committed. A picture of the cluster
-    /// must not show that before the reader has answered.
+    /// Whether the answer depends on which entries the servers know to be committed. If so, a picture of the cluster must not
+    /// show which entries are committed until the reader has answered.
     #[must_use]
     pub fn reads_commits(&self) -> bool {
         let is_one = |fact: &ServerFact| matches!(fact, ServerFact::Commit(..) | ServerFact::Applied(..));
@@ -164,7 +164,7 @@ impl QuizQuestion {
 }
 
 impl Decision {
-    /// The kind of answer that it gives.
+    /// The kind of answer that this decision gives.
     #[must_use]
     pub fn kind(&self) -> AnswerKind {
         match self {

@@ -2,7 +2,8 @@
 
 use raft::Reason;
 
-/// Generates [`ReasonKind`] from the variants of [`Reason`], so that a missing one does not compile.
+/// Generates [`ReasonKind`] from a list of the variants of [`Reason`]. A variant that is missing from the list causes a compile
+/// error.
 macro_rules! reason_kinds {
     ($($kind:ident $name:literal,)*) => {
         /// A [`Reason`] without its data. The variants have the same names.
@@ -16,7 +17,7 @@ macro_rules! reason_kinds {
             /// All kinds.
             pub const ALL: &[ReasonKind] = &[$(ReasonKind::$kind,)*];
 
-            /// Its name, as a scenario writes it.
+            /// The name of this kind in the scenario language.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self {

@@ -6,7 +6,7 @@ use trace::Run;
 use crate::Statement;
 use crate::narrate::link_mistakes;
 
-/// The setup of a world that replays a run from a log, with the faults around its servers.
+/// The setup of a world that replays a run from a log, including the faults, such as crashes, that the log reports.
 #[must_use]
 pub fn replayed(run: &Run) -> Setup {
     link_mistakes();
@@ -34,7 +34,8 @@ mod tests {
 
     use super::*;
 
-    /// S1 and S2 start, and S1 gets an entry. Then S1 crashes. Its disk has one entry more than it has logged.
+    /// S1 and S2 start, and S1 becomes the leader and gets an entry. Then S1 crashes. It restarts with that entry on its disk,
+    /// although none of its earlier trace lines shows the entry.
     const LOG: &str = r#"{"run":"a","servers":2}
 {"server":1,"time":0,"number":1,"event":"start","state":"follower","currentTerm":0,"votedFor":null,"log":[],"commitIndex":0}
 {"server":2,"time":0,"number":2,"event":"start","state":"follower","currentTerm":0,"votedFor":null,"log":[],"commitIndex":0}

@@ -1,4 +1,4 @@
-//! The words for what happens to a server. Parsing, printing, completion and narration all read them here.
+//! The keywords and sentences for actions on servers. Parsing, printing, completion and narration all use this table.
 
 use language::{gap, tr, translatable, translated};
 use raft::{DiskWrite, Duration, LogIndex, ServerId};
@@ -6,24 +6,24 @@ use sim::{EventKind, ServerAction};
 
 use crate::narrate::words::{list, range};
 
-/// An action that needs nothing but servers, and at most one value.
+/// A row of `VERBS`: an action whose only arguments are servers and at most one value.
 pub(crate) struct Verb {
     pub(crate) operand: Operand,
-    /// The statement: the word before the servers, and the one after them, if any. The value comes last.
+    /// The keyword before the servers and the keyword after them, which may be empty: `crash S1 torn`. The value comes last.
     pub(crate) words: [&'static str; 2],
-    /// The headline, with holes for the server and the value, and the detail. Both are in English.
+    /// The headline and the detail, both in English. The headline has placeholders for the server and the value.
     pub(crate) sentence: [&'static str; 2],
 }
 
-/// The value that an action needs, with the action's constructor.
+/// The type of value that an action takes, with the action's constructor.
 pub(crate) enum Operand {
     None(ServerAction),
     Duration(fn(Duration) -> ServerAction),
-    /// `entry 3`, or nothing for the last one.
+    /// An entry, written as `entry 3`. If it is omitted, the action applies to the last entry.
     Entry(fn(Option<LogIndex>) -> ServerAction),
 }
 
-/// The value that an action has.
+/// The actual operand of an action.
 #[derive(Clone, Copy)]
 pub(crate) enum OperandValue {
     None,
@@ -37,7 +37,7 @@ macro_rules! verbs {
             &[$(Verb { operand: verbs!(@operand $action $($kind)?), words: $words, sentence: $sentence }),*];
 
         impl Verb {
-            /// The row of an action, and its value. None if the action has a parser and a printer of its own.
+            /// The action's row in `VERBS`, and its operand. `None` if the action is parsed and printed by separate code.
             pub(crate) fn of(action: &ServerAction) -> Option<(&'static Verb, OperandValue)> {
                 use ServerAction::*;
                 let (words, value): ([&str; 2], _) = match action {
@@ -104,7 +104,7 @@ verbs! {
     Resign = ["resign", ""], [translatable("{server} is told to resign"), ""];
 }
 
-/// What a fault leads to: the server, the headline and the detail. None for other events.
+/// Describes an event that results from a fault. Returns the server, the headline and the detail, or `None` for any other event.
 pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, String)> {
     match *event {
         EventKind::CutOff { server, ref torn } => Some((
@@ -141,7 +141,7 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
                 Some((first, last)) if first == last => tr!("It lacks entry {last} of the newest log."),
                 Some((first, last)) => tr!("It lacks entries {first} to {last} of the newest log."),
             };
-            // A loss has its own sentence.
+            // If committed entries were lost, the `LostCommitted` event reports that separately.
             if lost.is_none() {
                 detail += gap();
                 detail += translated("No committed entry is lost.");
@@ -183,7 +183,7 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
     }
 }
 
-/// What a write changes. A server writes a new term first, and its vote in that term afterwards.
+/// Describes what a disk write stores. A server writes a new term first, and its vote in that term in a separate write.
 fn written(write: &DiskWrite) -> String {
     match write {
         DiskWrite::Vote { term, voted_for: None } => tr!("term {term}"),

@@ -12,7 +12,7 @@ use crate::ReasonKind;
 /// A scenario: the setup of a world, and the statements to execute in it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scenario {
-    /// Its title.
+    /// The text of the `title` line, if there is one.
     pub title: Option<Text>,
     /// The setup of the world.
     pub setup: Setup,
@@ -21,15 +21,16 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// The index of the line at which the solution begins, or the number of lines if there is none. A reader does the
-    /// rest.
+    /// The index of the `solution` line, or the number of lines if there is no solution. From this index on, the reader acts
+    /// instead of the scenario.
     #[must_use]
     pub fn solution(&self) -> usize {
         let is_solution = |line: &Line| matches!(line.statement, Statement::Solution);
         self.lines.iter().position(is_solution).unwrap_or(self.lines.len())
     }
 
-    /// Whether it includes a solution. A scenario that is opened for a reader doesn't, until they ask for it.
+    /// Whether the scenario includes a solution. When a scenario is opened for a reader, the solution is left out until the
+    /// reader asks for it.
     #[must_use]
     pub fn has_solution(&self) -> bool {
         self.solution() < self.lines.len()
@@ -40,7 +41,7 @@ impl Scenario {
         self.lines.iter().filter(|line| !line.statement.is_annotation())
     }
 
-    /// Everything that a `name` line names, with its name.
+    /// The subject and the name of each `name` line.
     pub fn names(&self) -> impl Iterator<Item = (Subject, &Text)> {
         self.lines.iter().filter_map(|line| match &line.statement {
             Statement::Name(subject, name) => Some((*subject, name)),
@@ -54,7 +55,7 @@ impl Scenario {
         self.names().find(|(named, _)| *named == subject).map(|(_, name)| name)
     }
 
-    /// The actions of the solution that have a label, which the reader gets as buttons.
+    /// The labeled actions of the solution. The reader gets a button for each.
     pub fn buttons(&self) -> impl Iterator<Item = (&Instruction, &Text)> {
         self.lines.windows(2).filter_map(|pair| match (&pair[0].statement, &pair[1].statement) {
             (Statement::Do(instruction), Statement::Label(label)) => Some((instruction, label)),
@@ -62,7 +63,8 @@ impl Scenario {
         })
     }
 
-    /// All buttons of its task, each with what it does: those of `button` lines, and then [`Scenario::buttons`].
+    /// All buttons of the scenario's task, each with its label and statements. The buttons of `button` lines come first,
+    /// followed by [`Scenario::buttons`].
     pub fn all_buttons(&self) -> impl Iterator<Item = (&Text, Vec<Statement>)> {
         let own = self.lines.iter().filter_map(|line| match &line.statement {
             Statement::Button(label, actions) => Some((label, actions.clone())),
@@ -71,7 +73,7 @@ impl Scenario {
         own.chain(self.buttons().map(|(action, label)| (label, vec![Statement::Do(action.clone())])))
     }
 
-    /// The label of the `goal`, `never` or action in a line, if it has one.
+    /// The label of the `goal`, `never` or action in the given line, if a `label` line follows it.
     #[must_use]
     pub fn label_of(&self, line: u32) -> Option<&Text> {
         let next = self.lines.iter().find(|next| line < next.number)?;
@@ -92,7 +94,7 @@ pub struct Line {
 #[derive(Clone, Eq, Default, Debug)]
 pub struct Block(pub Vec<Line>);
 
-/// Line numbers don't count, because they change when a scenario is printed.
+/// Ignores line numbers, because they change when a scenario is printed.
 impl PartialEq for Block {
     fn eq(&self, other: &Block) -> bool {
         self.0.iter().map(|line| &line.statement).eq(other.0.iter().map(|line| &line.statement))
@@ -130,9 +132,9 @@ pub enum Statement {
     Elect {
         /// The server.
         server: ServerId,
-        /// The term that it must win. None for any.
+        /// The term that the server must win. `None` allows any term.
         term: Option<Term>,
-        /// The servers that get its vote requests. None for all.
+        /// The servers that receive the candidate's vote requests. `None` means all servers.
         with: Option<ServerSet>,
     },
 
@@ -149,30 +151,30 @@ pub enum Statement {
     At {
         /// The moment.
         time: Time,
-        /// The number of events up to then, which distinguishes events at the same time.
+        /// The number of events up to that moment. It distinguishes between events that happen at the same time.
         event: Option<u64>,
     },
 
     /// `say …`: a sentence for the reader.
     Say(Text),
-    /// `show timers`: from the next step on, the picture has this symbol.
+    /// `show timers`: the picture shows this symbol from the next step on.
     Show(Symbol),
     /// `expect S1 leads`: a condition must hold now.
     Expect(Condition),
     /// `expect refused crash S1`: the world or a server must refuse an instruction.
     ExpectRefused(Instruction),
-    /// `never S2 leads`: from now on, a condition must not hold. For a reader, the rule ends when the scenario has
-    /// ended and all goals are reached.
+    /// `never S2 leads`: from this line on, the condition must not hold. In a reader's task, the rule stops applying once the
+    /// scenario has ended and all goals are reached.
     Never(Condition),
     /// `goal S2 leads`: something that the visitor should make happen.
     Goal(Condition),
-    /// `label …`: the `goal`, `never` or action in the line before, in plain words.
+    /// `label …`: describes the `goal`, `never` or action of the previous line in plain words.
     ///
-    /// After an action, it makes a button, which a host page locks with the controls of that action. A request also
-    /// appears on each server's card, and then goes to that server. Its button is disabled after the same `cas` has
-    /// succeeded.
+    /// A label after an action creates a button. A host page that locks the controls for that action also locks the button. If
+    /// the action is a request, the button also appears on each server's card, where it sends the request to that server. The
+    /// button for a `cas` request is disabled once the same `cas` has succeeded.
     Label(Text),
-    /// `hint …`: help with the goals. A page shows one after another, if the visitor asks.
+    /// `hint …`: help with the goals. The page shows the hints one at a time, when the visitor asks for them.
     Hint(Text),
     /// `solution`: the following lines show one way to reach the goals. A page runs them only if the visitor asks.
     Solution,
@@ -185,25 +187,27 @@ pub enum Statement {
     /// `end`: the end of a `repeat` block.
     End,
 
-    /// `name C1 Ana`: what the page calls something, in the whole scenario.
+    /// `name C1 Ana`: the name that the page shows for a client, a value or an answer. It applies to the whole scenario.
     Name(Subject, Text),
 
-    /// `you S3`, `you none`: from the next step on, the reader is this server.
+    /// `you S3`, `you none`: from the next step on, the reader plays the role of this server, or of no server.
     You(Option<ServerId>),
     /// `button Power outage: crash all; restart all`: a button of the task. Its statements are actions and `wait`.
     Button(Text, Vec<Statement>),
-    /// `never S2 leads: S2 has won.`: a `never` that the reader only hears of when it happens, with what has happened.
+    /// `never S2 leads: S2 has won.`: a `never` rule that is hidden from the reader until it is broken. The text then explains
+    /// what happened.
     DeadEnd(Condition, Text),
-    /// `again flaw vote-twice off`, with all lines after it: see [`Scenario::replay`].
+    /// `again flaw vote-twice off`: replays the task with these settings. The block consists of all remaining lines. See
+    /// [`Scenario::replay`].
     ///
-    /// Until the block's second `say`, the page names each move by its button. It stops at the first kind of decision
-    /// that a server makes in a term only with the new settings, and gives the reason. A host page that sets `panels`
-    /// gets only the block's own steps.
+    /// Until the block's second `say`, the page names each of the reader's moves by its button. The page stops at the first
+    /// decision that is new, and gives the reason for it. A decision is new if the server made no decision of that kind in that
+    /// term under the old settings. A host page that sets `panels` gets only the block's own steps.
     Again(Vec<Setting>, Block),
 }
 
 impl Statement {
-    /// The text that the line shows to the reader: that of `say` and `ask`.
+    /// The text that a `say` or `ask` line shows to the reader. `None` for other statements.
     #[must_use]
     pub fn prose(&self) -> Option<&Text> {
         if let Statement::Say(text) | Statement::Quiz(QuizLine::Ask(text)) = self { Some(text) } else { None }
@@ -215,8 +219,9 @@ impl Statement {
         self.prose().is_some() || matches!(self, Statement::Quiz(QuizLine::Decide(_)))
     }
 
-    /// Whether the line is `show`, `name`, `label`, `you`, `reply other` or `reply right`. These change no run, step or answer, so a lesson that
-    /// gains one is still the same lesson for completion codes, sessions and host pages.
+    /// Whether the line is `show`, `name`, `label`, `you`, `reply other` or `reply right`. These lines don't change the run,
+    /// the steps or the answers. Completion codes, sessions and host pages therefore treat a lesson as unchanged when such a
+    /// line is added.
     #[must_use]
     pub fn is_annotation(&self) -> bool {
         matches!(
@@ -237,7 +242,7 @@ pub enum Subject {
     Client(ClientId),
     /// `seat 1`: a value of a key.
     Value(Key, i64),
-    /// `answered 0`: what a client holds after a request has succeeded with this answer.
+    /// `answered 0`: the thing that a client holds after its request succeeded with this answer.
     Answer(i64),
 }
 
@@ -254,9 +259,9 @@ pub enum Symbol {
     Delays,
     /// `logs`: the logs, in a lesson for beginners.
     Logs,
-    /// `disks`: what each server has in memory, and what on its disk.
+    /// `disks`: what each server has in memory and what it has on disk.
     Disks,
-    /// `matches`: which of the reader's entries are equal to the leader's.
+    /// `matches`: which entries of the server that the reader plays are equal to the leader's.
     Matches,
     /// `majorities`: which servers have the latest entry, and which have voted for the latest candidate.
     Majorities,
@@ -281,13 +286,13 @@ pub enum Instruction {
     Message(MessageAction, Pick),
     /// `intercept drop S1->S3 AppendEntries`: a rule for new messages.
     Intercept(Selection, Interception),
-    /// `intercept off`: ends all rules, or the one for these messages.
+    /// `intercept off`: removes all intercept rules, or only the rule for the selected messages.
     StopIntercepting(Option<Selection>),
     /// `request C2 leader set x 1`.
     Request {
         /// The client.
         client: ClientId,
-        /// The server that it asks first.
+        /// The server that the client asks first.
         via: Option<Who>,
         /// The operation.
         operation: Operation,
@@ -354,10 +359,10 @@ pub enum Servers {
     Leader,
     /// `followers`: all running followers.
     Followers,
-    /// `minority`: the leader and the first of the other servers, so that the rest is a majority. In a
-    /// condition: at least one server, but no majority.
+    /// `minority`: in an instruction, the largest minority, made up of the leader and the lowest-numbered other voters. In a
+    /// condition, at least one server but not a majority.
     Minority,
-    /// `majority`: all servers not in `minority`. In a condition: at least a majority.
+    /// `majority`: in an instruction, all servers that are not in `minority`. In a condition, at least a majority.
     Majority,
     /// `members`: the voters and learners in the leader's configuration.
     Members,
@@ -365,12 +370,12 @@ pub enum Servers {
     All,
 }
 
-/// `S1 S2 -> S3` or `S1 <-> S2`: the links from each of some servers to each of others.
+/// `S1 S2 -> S3` or `S1 <-> S2`: the links from each server in `from` to each server in `to`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Route {
-    /// The servers where they start.
+    /// The servers at which the links start.
     pub from: Servers,
-    /// The servers where they end.
+    /// The servers at which the links end.
     pub to: Servers,
     /// Whether the links in the other direction are included.
     pub both_ways: bool,
@@ -379,7 +384,7 @@ pub struct Route {
 /// Selects messages in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Pick {
-    /// `#17`: this one.
+    /// `#17`: the message with this number.
     Exactly(MessageId),
     /// `S1->S3 AppendEntries`: the oldest match.
     Oldest(Selection),
@@ -414,7 +419,7 @@ pub struct Condition(pub Vec<Claim>);
 /// A fact, or its negation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Claim {
-    /// Whether it starts with `not`.
+    /// Whether the claim starts with `not`.
     pub not: bool,
     /// The fact.
     pub fact: Fact,
@@ -423,7 +428,7 @@ pub struct Claim {
 /// A fact about the world.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fact {
-    /// `S1 leads`: a fact about each of some servers, or about a majority or minority.
+    /// `S1 leads`: a fact that holds for each of the named servers, or for a majority or minority of the servers.
     Servers(Servers, ServerFact),
     /// `C1 waits`: a fact about a client.
     Client(ClientId, ClientFact),
@@ -457,50 +462,50 @@ pub enum Fact {
 /// has committed and applied only what the snapshot covers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ServerFact {
-    /// `leads term 2`: it is a leader, in this term if one is given.
+    /// `leads term 2`: the server is a leader, in this term if a term is given.
     Leads(Option<Term>),
     /// `is follower`.
     Is(ServerRole),
-    /// `term >= 2`: its current term.
+    /// `term >= 2`: the server's current term.
     Term(Compare, u64),
-    /// `log 3`: the index of its last entry.
+    /// `log 3`: the index of the server's last entry.
     Log(Compare, u64),
-    /// `last term 2`: the term of its last entry.
+    /// `last term 2`: the term of the server's last entry.
     LastTerm(Compare, u64),
     /// `entry 3 term 2`: the term of an entry. False if there is no such entry.
     Entry(u64, Compare, u64),
-    /// `commit >= 3`: its commit index.
+    /// `commit >= 3`: the server's commit index.
     Commit(Compare, u64),
     /// `applied 3`: the index of the last applied entry.
     Applied(Compare, u64),
-    /// `snapshot 3`: the last index that its snapshot covers, or 0 without a snapshot.
+    /// `snapshot 3`: the last index that the server's snapshot covers, or 0 without a snapshot.
     Snapshot(Compare, u64),
-    /// `vote S1`, `vote none`: its vote in its current term.
+    /// `vote S1`, `vote none`: the server's vote in its current term.
     Vote(Option<ServerId>),
-    /// `value x 1`: the value of a key in its state machine. False if there is none.
+    /// `value x 1`: the value of a key in the server's state machine. False if the key has no value.
     Value(Key, Compare, i64),
-    /// `value x none`: its state machine has no value for a key.
+    /// `value x none`: the server's state machine has no value for the key.
     NoValue(Key),
-    /// `votes`: it is a voter in the leader's configuration.
+    /// `votes`: the server is a voter in the leader's configuration.
     Votes,
-    /// `voters S1 S2 S3`: exactly these are the voters in its own configuration.
+    /// `voters S1 S2 S3`: the server's own configuration has exactly these voters.
     Voters(ServerSet),
-    /// `learners S4`: exactly these are the learners in its own configuration.
+    /// `learners S4`: the server's own configuration has exactly these learners.
     Learners(ServerSet),
-    /// `joint`: its own configuration is a joint one.
+    /// `joint`: the server's own configuration is a joint configuration.
     Joint,
-    /// `lease`: it is a leader with a valid read lease.
+    /// `lease`: the server is a leader with a valid read lease.
     Lease,
-    /// `next S2 4`: it is a leader, and this is its next index for a follower.
+    /// `next S2 4`: the server's next index for a follower. False unless the server is a leader.
     Next(Who, Compare, u64),
-    /// `match S2 >= 3`: it is a leader, and this is its match index for a follower.
+    /// `match S2 >= 3`: the server's match index for a follower. False unless the server is a leader.
     Match(Who, Compare, u64),
-    /// `in-flight S2 < 4`: it is a leader, and this is the number of AppendEntries to a follower without an
-    /// answer, as far as it knows.
+    /// `in-flight S2 < 4`: the number of AppendEntries to a follower that are unanswered, as far as the server knows. False
+    /// unless the server is a leader.
     InFlight(Who, Compare, u64),
-    /// `said withheld-commit`: it has given this reason since the last instruction started.
+    /// `said withheld-commit`: the server has given this reason for a decision since the last instruction started.
     Said(ReasonKind),
-    /// `reaches >= 3`: the number of running servers with which it can exchange messages, itself included.
+    /// `reaches >= 3`: the number of running servers that this server can exchange messages with, including itself.
     Reaches(Compare, u64),
 }
 
@@ -513,7 +518,7 @@ pub enum ServerRole {
     Candidate,
     /// `leader`.
     Leader,
-    /// `running`: it is not crashed.
+    /// `running`: the server is not crashed.
     Running,
     /// `crashed`.
     Crashed,
@@ -524,19 +529,19 @@ pub enum ServerRole {
 /// A fact about a client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ClientFact {
-    /// `waits`: it is waiting for an answer.
+    /// `waits`: the client is waiting for an answer.
     Waits,
-    /// `idle`: it is not waiting for an answer.
+    /// `idle`: the client is not waiting for an answer.
     Idle,
-    /// `gave-up`: it has given up since its last `request`.
+    /// `gave-up`: the client has given up since its last `request`.
     GaveUp,
-    /// `answered`: it has got an answer since its last `request`.
+    /// `answered`: the client has received an answer since its last `request`.
     Answered,
     /// `answered 5`: the answer was this value.
     AnsweredValue(i64),
     /// `answered none`: the answer was that the key has no value.
     AnsweredNone,
-    /// `answered no-session`: the answer was that it has no session.
+    /// `answered no-session`: the answer was that the client has no session.
     AnsweredNoSession,
 }
 
@@ -560,20 +565,20 @@ pub enum Compare {
 pub enum QuizLine {
     /// `ask Does S1 win?`: a question for the reader. A later `decide` line answers it.
     Ask(Text),
-    /// `choice S1 leads: S1 stays the leader`: a possible answer, and when it is right.
+    /// `choice S1 leads: S1 stays the leader`: a possible answer, with the condition that makes it right.
     Choice(Condition, Text),
     /// `reply no: S2 and S3 are a majority`: a reply to a reader who gave this answer.
     Reply(QuizAnswer, Text),
-    /// `reply other: It takes three`: a reply to each wrong answer that has none of its own.
+    /// `reply other: It takes three`: the reply to any wrong answer that has no `reply` line of its own.
     OtherReply(Text),
     /// `decide S1 leads`: the run answers the question.
     Decide(Decision),
-    /// `reply right: It takes three`: why the right answer is right. Every reader gets it.
+    /// `reply right: It takes three`: explains why the right answer is right. Every reader sees it, whatever they answered.
     Reason(Text),
-    /// `if yes`, with the lines up to its `end`: see [`Scenario::detour`].
+    /// `if yes`: the lines up to `end` are played if the reader gives this answer. See [`Scenario::detour`].
     ///
-    /// A first answer that has such a block doesn't come back for review as a missed question, but homework still
-    /// counts it.
+    /// If the reader's first answer has such a block, the question doesn't come back for review as a missed question. The
+    /// answer still counts in homework.
     If(QuizAnswer, Block),
 }
 
@@ -599,12 +604,12 @@ impl QuizAnswer {
     pub const MAX_CHOICES: usize = 8;
 }
 
-/// How the run answers a question.
+/// How the run determines the answer to a question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Decision {
     /// `decide`: the choice whose condition is true.
     Choice,
-    /// `decide S1 leads`: yes if the condition is true, or no.
+    /// `decide S1 leads`: yes if the condition is true, and no otherwise.
     Condition(Condition),
     /// `decide S1 commit`: this number, or none.
     Number(Quantity),
@@ -614,12 +619,12 @@ pub enum Decision {
     Servers(Traits),
 }
 
-/// A number that the run gives.
+/// A number that is read from the run to answer a question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Quantity {
     /// `S1 commit`.
     Server(Who, Measure),
-    /// `S1 value x`: the value of a key in its state machine.
+    /// `S1 value x`: the value of a key in the server's state machine.
     Value(Who, Key),
     /// `C1 answer`: the value that a client got since its last `request`.
     Answer(ClientId),
@@ -627,17 +632,17 @@ pub enum Quantity {
     Shared(Servers),
     /// `how many servers vote S1`.
     HowMany(Traits),
-    /// `how many servers could crash`: one after another, the leader first, while one of the others could
-    /// still win an election.
+    /// `how many servers could crash`: the number of servers that could crash while a remaining server could still win an
+    /// election. The servers crash one at a time, starting with the leader.
     CouldCrash,
 }
 
 /// A predicate that selects servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Traits {
-    /// `is running and not leads`: facts that must be true, or false after `not`.
+    /// `is running and not leads`: facts that must all hold for the server. The flag is true if a fact is negated with `not`.
     Are(Vec<(bool, ServerFact)>),
-    /// `could win`: it wins an election if no other server stands.
+    /// `could win`: the server would win an election if no other server ran as a candidate.
     CouldWin,
 }
 
@@ -667,7 +672,7 @@ pub enum Measure {
 }
 
 impl Measure {
-    /// The fact that it compares to a number in this way.
+    /// The fact that compares this measure to `n` with the operator `how`.
     pub(crate) fn compared(self, how: Compare, n: u64) -> ServerFact {
         match self {
             Measure::Term => ServerFact::Term(how, n),

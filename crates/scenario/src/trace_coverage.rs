@@ -1,10 +1,10 @@
-//! What the replay of a log leaves unchecked, and the verdict that it allows.
+//! What the replay of a log leaves unchecked, and how that limits the verdict.
 
 use check::{Judges, Unjudged};
 use sim::{Event, EventKind, Key, Setup, World};
 use trace::Run;
 
-/// What a verdict about a run from a log covers. The run's remarks name the rest of what it doesn't.
+/// How much of a run from a log was checked. The run's own remarks list anything else that wasn't checked.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct TraceCoverage {
@@ -17,7 +17,7 @@ pub struct TraceCoverage {
 }
 
 impl TraceCoverage {
-    /// The coverage of this run. It can take as long as reading all its reports.
+    /// Computes the coverage of `run`. This can take as long as reading all of the run's reports.
     #[must_use]
     pub fn of(run: &Run) -> TraceCoverage {
         let is_complete = run.trace.has_decisions() && !run.trace.is_partly_checked();
@@ -45,7 +45,7 @@ impl TraceCoverage {
     }
 }
 
-/// The votes that weren't compared with the voter's log, if there are any.
+/// Describes the votes for which the candidate's log wasn't compared with the voter's log, if there are any.
 fn unchecked_votes(run: &Run) -> Option<String> {
     let votes = run.trace.unchecked_votes();
     let (voter, term) = votes.first()?;
@@ -60,7 +60,8 @@ fn unchecked_votes(run: &Run) -> Option<String> {
     )))
 }
 
-/// The keys for which the check of the clients' answers reaches a limit. That doesn't depend on the servers.
+/// The keys for which the linearizability check of the clients' answers reaches one of its limits. The result doesn't depend on
+/// the servers, so only the other events are replayed.
 fn unjudged_keys(run: &Run) -> Vec<Key> {
     let surroundings = run.trace.surroundings();
     if surroundings.is_empty() {

@@ -6,15 +6,15 @@ use sim::{Host, World};
 use super::Actor;
 use crate::{connected_with, holders, latest_membership};
 
-/// `group has entry 2 of S1 old`
+/// A group of servers as a `# focus` comment describes it, such as `group has entry 2 of S1 old`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Group {
-    /// Which servers are in it.
+    /// Which servers are in the group.
     pub members: Members,
-    /// `of S1`: the server whose entry and whose list of voters are meant.
+    /// `of S1`: use this server's version of the entry, and this server's configuration.
     pub of: Option<Actor>,
-    /// The only list of a joint configuration that counts (§6).
+    /// In a joint configuration, whether to count only the old or only the new voters (§6).
     pub half: Option<Half>,
 }
 
@@ -24,21 +24,21 @@ pub struct Group {
 pub enum Members {
     /// `S1 S2`
     Named(Vec<Actor>),
-    /// `voted S3`: those whose vote it has in its term, including its own.
+    /// `voted S3`: the servers that voted for S3 in its current term, including S3 itself.
     Voted(Actor),
-    /// `side S1`: the running servers on its side of a partition.
+    /// `side S1`: the running servers on the same side of a partition as S1.
     Side(Actor),
-    /// `reaches S1`: the running servers that it can exchange messages with, including itself.
+    /// `reaches S1`: the running servers that S1 can exchange messages with, including S1 itself.
     Reached(Actor),
-    /// `has entry 2`, perhaps followed by `term 3`.
+    /// `has entry 2`, optionally followed by `term 3`: the servers that have this entry.
     Holders(u64, Option<Term>),
-    /// `voters S1`: the voters in its latest configuration.
+    /// `voters S1`: the voters in S1's latest configuration.
     Voters(Actor),
     /// `running`
     Running,
 }
 
-/// One list of a joint configuration.
+/// The old or the new voters of a joint configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Half {
@@ -48,24 +48,24 @@ pub enum Half {
     New,
 }
 
-/// A group at one moment.
+/// The servers that are in a group at one moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Count {
-    /// Its servers, even those that aren't voters.
+    /// The servers in the group, including non-voters.
     pub servers: ServerSet,
-    /// The voters among which it is counted.
+    /// The configuration that decides whether the group is a majority.
     pub among: Membership,
 }
 
 impl Count {
-    /// Its servers that are voters.
+    /// The servers in the group that are voters.
     #[must_use]
     pub fn voters(self) -> ServerSet {
         self.servers.intersection(self.among.voters.union(self.among.outgoing))
     }
 
-    /// Whether it is a majority. In a joint configuration, that takes a majority of each list (§6).
+    /// Whether the group is a majority. A joint configuration requires a majority of both the old and the new voters (§6).
     #[must_use]
     pub fn is_majority(self) -> bool {
         self.among.is_quorum(self.servers)
@@ -73,13 +73,15 @@ impl Count {
 }
 
 impl Group {
-    /// A group that is counted as the server in its members would count it, or else as the leader would.
+    /// Creates a group without an `of` server. If `members` is relative to a server, as in `voted S3`, the group is counted in
+    /// that server's configuration. Otherwise it is counted in the leader's configuration.
     #[must_use]
     pub fn new(members: Members, half: Option<Half>) -> Group {
         Group { members, of: None, half }
     }
 
-    /// Its servers now. `None` if there are none, or if it asks for the old list of a configuration that isn't joint.
+    /// The servers that are currently in the group. `None` if the group is empty, or if it asks for the old voters of a
+    /// configuration that isn't joint.
     #[must_use]
     pub fn count(&self, world: &World) -> Option<Count> {
         let viewer = match self.viewer() {
@@ -129,7 +131,8 @@ impl Group {
     }
 }
 
-/// The servers with an intact copy of an entry. Without a term, it is the viewer's entry, the leader's, or else the latest one.
+/// The servers with an intact copy of the entry at `index`. If `term` is `None`, the term comes from the log of `viewer`, or
+/// from the leader's log if there is no viewer. The fallback is the highest term that any log has at `index`.
 fn holders_of(
     index: LogIndex,
     term: Option<Term>,

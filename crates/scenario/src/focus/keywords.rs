@@ -11,17 +11,17 @@ macro_rules! keywords {
         }
 
         impl $name {
-            /// How each is written.
+            /// The spellings of all variants, in declaration order.
             pub const WORDS: &'static [&'static str] = &[$($word,)*];
 
-            /// The one that is written like this.
+            /// The variant that is spelled `word`, if there is one.
             #[must_use]
             pub fn named(word: &str) -> Option<$name> {
                 let index = Self::WORDS.iter().position(|known| *known == word)?;
                 Some([$($name::$variant,)*][index])
             }
 
-            /// How it is written.
+            /// The spelling of this variant.
             #[must_use]
             pub fn word(self) -> &'static str {
                 Self::WORDS[self as usize]
@@ -35,17 +35,17 @@ keywords! {
     Keyword {
         /// The votes that were given.
         Vote = "vote",
-        /// The requests and the counts of candidates.
+        /// The vote requests and vote counts of candidates.
         Candidate = "candidate",
         /// The refusals.
         Refuse = "refuse",
-        /// Entries on their way or just copied, and the replies.
+        /// Entries that are in flight or were just replicated, and the replies to them.
         Send = "send",
         /// The heartbeats.
         Heartbeat = "heartbeat",
         /// The latest answer to a client.
         Answer = "answer",
-        /// The request of a client, even if it is only about to be sent.
+        /// A client's request, even if the client is only about to send it.
         Client = "client",
         /// Lost messages and values.
         Lost = "lost",
@@ -57,7 +57,7 @@ keywords! {
         Restart = "restart",
         /// A leader that has stepped down.
         StepDown = "steps down",
-        /// A server that has sent a client elsewhere.
+        /// A server that has redirected a client.
         Redirect = "redirect",
         /// A server's election timer.
         Timer = "timer",
@@ -73,15 +73,15 @@ keywords! {
         Stored = "stored",
         /// The range of election timeouts.
         ElectionTimeout = "election-timeout",
-        /// The length of each server's running timer.
+        /// The length of the timer that is running on each server.
         TimerLengths = "timer-lengths",
         /// The time between heartbeats.
         HeartbeatInterval = "heartbeat-interval",
-        /// The time of one message.
+        /// The time that one message takes to arrive.
         Latency = "latency",
-        /// The time of a message and its reply.
+        /// The time that a message and its reply take together.
         RoundTrip = "round-trip",
-        /// The time of a disk write.
+        /// The time that a disk write takes.
         DiskTime = "disk-time",
         /// The time to apply an entry.
         ApplyTime = "apply-time",
@@ -111,13 +111,13 @@ keywords! {
     Variable {
         /// A server's term.
         CurrentTerm = "currentTerm",
-        /// Its vote in that term.
+        /// The candidate that a server voted for in its current term.
         VotedFor = "votedFor",
-        /// The last entry that it knows to be committed.
+        /// The index of the last entry that a server knows to be committed.
         CommitIndex = "commitIndex",
-        /// The commitIndex at which a read arrives (thesis 6.4).
+        /// The leader's commitIndex at the moment when a read arrives (thesis 6.4).
         ReadIndex = "ReadIndex",
-        /// The last entry that it has applied.
+        /// The index of the last entry that a server has applied.
         LastApplied = "lastApplied",
         /// The last entry that a leader knows a follower to have.
         MatchIndex = "matchIndex",
@@ -125,23 +125,23 @@ keywords! {
         NextIndex = "nextIndex",
         /// The commitIndex in an AppendEntries.
         LeaderCommit = "leaderCommit",
-        /// The entry before those of an AppendEntries.
+        /// The index of the entry just before the new entries in an AppendEntries.
         PrevLogIndex = "prevLogIndex",
-        /// The term of that entry.
+        /// The term of the entry at prevLogIndex.
         PrevLogTerm = "prevLogTerm",
-        /// A candidate's last entry.
+        /// The index of a candidate's last entry.
         LastLogIndex = "lastLogIndex",
-        /// The term of that entry.
+        /// The term of a candidate's last entry.
         LastLogTerm = "lastLogTerm",
-        /// The last entry in a snapshot.
+        /// The index of the last entry that a snapshot covers.
         LastIncludedIndex = "lastIncludedIndex",
-        /// The term of that entry.
+        /// The term of the last entry that a snapshot covers.
         LastIncludedTerm = "lastIncludedTerm",
     }
 }
 
 keywords! {
-    /// Words that the page adds to a scenario, and that `# focus word yes: Ja` replaces.
+    /// Fixed words that the page adds to a scenario. A comment such as `# focus word yes: Ja` replaces one of them.
     Word {
         /// The answer *Yes*.
         Yes = "yes",
@@ -163,7 +163,7 @@ keywords! {
 }
 
 keywords! {
-    /// What a sentence makes no sense without.
+    /// What the reader must be able to see for a sentence to make sense.
     Need {
         /// The live page: the sentence tells the reader what to do, or points at something that no figure has.
         Page = "page",

@@ -1,4 +1,5 @@
-//! What the parser skipped, and the warnings about it. Playing a lesson needs none of these words, so they are made on request.
+//! The mistakes in `# focus` comments, and the warnings about them. Playing a lesson doesn't need the warnings, so their text
+//! is only built on request.
 
 use language::tr;
 
@@ -12,25 +13,26 @@ const IN_MARKS: [&str; 16] = [
     "voted", "side", "reaches", "has", "entry", "voters", "running", "of", "old", "new", "last", "term",
     "log", "before", "needs", "entries",
 ];
-/// A text of nonsense gets no more warnings than this.
+/// The maximum number of warnings for one scenario.
 const MAX_WARNINGS: usize = 50;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Mistake {
     /// The comment doesn't follow a step.
     NoStep,
-    /// Another comment after a step. It is a mistake only if this first word looks like `focus`.
+    /// A step is followed by a comment that doesn't start with `# focus`. This only counts as a mistake if the comment's first
+    /// word, which is stored here, looks like `focus`.
     OtherComment(String),
-    /// A word before a label that names nothing to point at.
+    /// A word before a label's colon that is not something that a label can point at.
     Target(String),
     /// A word that is neither a name nor a keyword.
     Subject(String),
-    /// The words after the first one don't have the form of this example.
+    /// The comment starts with a known keyword, but the remaining `words` don't follow the form of `example`.
     Form { words: String, example: &'static str },
 }
 
 impl Comments {
-    /// What was ignored, and why.
+    /// A warning for each comment or word that was ignored, with the reason.
     #[must_use]
     pub fn warnings(&self) -> Vec<Failure> {
         let warning =
@@ -68,7 +70,7 @@ fn suggested(problem: String, word: Option<&str>) -> String {
     }
 }
 
-/// The warning about a word that isn't one of the `known` ones, and doesn't begin a comment either.
+/// The warning about a word that is neither in `known` nor a keyword that can begin a comment.
 fn unknown(word: &str, known: &[&[&'static str]]) -> String {
     let known = [&known.concat()[..], &FORMS.map(|(word, _)| word), &ACTORS].concat();
     let word: String = word.chars().take(30).collect();

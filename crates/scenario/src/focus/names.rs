@@ -10,15 +10,16 @@ use super::Variable;
 pub struct Names {
     /// The servers, as in *S7*.
     pub servers: ServerSet,
-    /// The indexes, as in *entry 10* or *entries 2 to 4*. In a comment, they belong to the servers before them.
+    /// The entry indexes, as in *entry 10* or *entries 2 to 4*. In a comment, an entry's owner is the servers named before it.
     pub entries: Vec<(Owner, u64)>,
     /// The clients, as in *client 2* or *C2*.
     pub clients: Vec<ClientId>,
-    /// The variables of the paper.
+    /// The variables from the Raft paper, such as *commitIndex*.
     pub variables: Vec<NamedVariable>,
-    /// The messages of the paper, such as *RequestVote*.
+    /// The message types from the Raft paper, such as *RequestVote*.
     pub messages: Vec<&'static str>,
-    /// Entries by the labels of their cells: *x←1* for *x = 1*, *no-op*, *C-old,new* and *C-new*.
+    /// Entries that are named by their command, such as *no-op*, *C-old,new* or *C-new*. They are spelled as in the cells of a
+    /// log, so the text *x = 1* becomes *x←1*.
     pub commands: Vec<String>,
 }
 
@@ -26,9 +27,9 @@ pub struct Names {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct NamedVariable {
-    /// Which one it is.
+    /// The variable that is named.
     pub variable: Variable,
-    /// The servers that stand directly before it.
+    /// Whose variable it is, according to the words directly before it.
     pub owner: Owner,
     /// The followers in `# focus matchIndex for S2 and S3`.
     pub followers: ServerSet,
@@ -51,7 +52,7 @@ pub enum Owner {
 
 pub(super) const MESSAGES: [&str; 4] = ["RequestVote", "AppendEntries", "InstallSnapshot", "TimeoutNow"];
 
-/// A range names no more entries than this, however long it is.
+/// The maximum number of entries that a range such as *entries 2 to 4* yields. Longer ranges are truncated.
 const MAX_RANGE: usize = 20;
 
 impl Names {
@@ -62,7 +63,7 @@ impl Names {
         let is_in_word = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '=');
         let mut words = Vec::new();
         for word in text.split(|letter| !is_in_word(letter)) {
-            // The hyphens of “S1-S2” and “S3-Knoten” belong to no name.
+            // Split at hyphens, as in “S1-S2” and “S3-Knoten”, unless the hyphen is a minus sign or part of a name.
             if word.starts_with('-') || matches!(word, "no-op" | "C-old" | "C-new") {
                 words.push(word);
             } else {
@@ -77,12 +78,12 @@ impl Names {
             owner = server(rest[0]).map_or(Owner::Unsaid, |id| Owner::Servers(ServerSet::from_iter([id])));
             rest = &rest[taken.max(1)..];
         }
-        // “S1's entry 2 differs from S3's” is about both logs.
+        // In a sentence, entries have no owner, because “S1's entry 2 differs from S3's” is about both logs.
         names.entries.iter_mut().for_each(|(owner, _)| *owner = Owner::Unsaid);
         names
     }
 
-    /// Adds the name that some words begin with. Returns how many words it has, or 0 if there is none.
+    /// Adds the name at the start of `words`. Returns the number of words in the name, or 0 if `words` doesn't start with a name.
     pub(super) fn take(&mut self, words: &[&str], owner: Owner) -> usize {
         match *words {
             [word, ..] if let Some(id) = server(word) => _ = self.servers.insert(id),
@@ -113,7 +114,8 @@ impl Names {
         1
     }
 
-    /// Adds the indexes of *2, 3 and 5* or *2 to 4*. Returns the number of words, with the *entries* before them.
+    /// Adds the indexes of a list such as *2, 3 and 5* or *2 to 4*. Returns the number of words consumed, including the
+    /// preceding word *entries*.
     fn take_indexes(&mut self, words: &[&str], owner: Owner) -> usize {
         let mut taken = 0;
         loop {
@@ -133,7 +135,8 @@ impl Names {
     }
 }
 
-/// A text in which `=` is a word of its own, `C-old,new` has no comma, and no server has the ending `'s`.
+/// Prepares `text` for splitting into words: puts spaces around `=`, shortens `C-old,new` to `C-old`, and removes the
+/// possessive `'s`.
 pub(super) fn spaced(text: &str) -> String {
     text.replace("C-old,new", "C-old").replace('=', " = ").replace("'s ", " ").replace("’s ", " ")
 }

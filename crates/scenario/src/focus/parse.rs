@@ -1,4 +1,4 @@
-//! Reads the comments. A word that means nothing is skipped and noted as a mistake, and so is a mark that is written wrongly.
+//! Parses `# focus` comments. Unknown words and malformed marks are skipped and recorded as mistakes.
 
 use raft::{Duration, ServerSet, Term};
 use sim::{Key, Span};
@@ -12,7 +12,7 @@ use super::{
     Owner, PREFIX, Target, Word,
 };
 
-/// A longer ghost row would fold.
+/// The maximum number of entries in a `ghost` log. A longer row would wrap in the picture.
 const MAX_GHOST: usize = 14;
 
 impl Comments {
@@ -77,7 +77,7 @@ fn label_of(text: &str) -> Option<Label> {
     (!text.is_empty()).then(|| Label { sign: sign.map(|(_, is_yes)| is_yes), words: words.to_owned() })
 }
 
-/// A comment that begins with one of the [`FORMS`].
+/// Parses a comment that begins with one of the [`FORMS`].
 fn form(first: &str, words: &[&str], label: Option<Label>) -> Option<Focus> {
     let mark = match (first, words) {
         ("group", _) => Mark::Group(group(words)?),
@@ -184,7 +184,8 @@ fn target(word: &str) -> Option<Target> {
     }
 }
 
-/// Names and keywords. A variable or an entry belongs to the servers before it, up to the last comma.
+/// Parses a list of names and keywords. A variable or an entry belongs to the servers named before it, unless a comma comes in
+/// between.
 fn subjects(words: &[&str], mistakes: &mut Vec<Mistake>) -> Vec<Focus> {
     let mut names = Names::default();
     let mut keywords = Vec::new();
@@ -229,7 +230,7 @@ fn subjects(words: &[&str], mistakes: &mut Vec<Mistake>) -> Vec<Focus> {
     [Focus::Subjects(names, keywords)].into_iter().chain(value).collect()
 }
 
-/// The servers of `S1 S2 and S3` at the beginning of some words, and the number of those words.
+/// Parses a list such as `S1 S2 and S3` at the start of `words`. Returns the servers and the number of words consumed.
 fn server_list(words: &[&str]) -> (ServerSet, usize) {
     let mut listed = ServerSet::EMPTY;
     let mut length = 0;

@@ -1,4 +1,5 @@
-//! Where the comments stand in a text. A printed [`Scenario`](crate::Scenario) has none, so sessions and figures carry them apart.
+//! Finds which step each `# focus` comment belongs to. Printing a [`Scenario`](crate::Scenario) drops all comments, so sessions
+//! and figures store them separately.
 
 use super::PREFIX;
 
@@ -6,32 +7,32 @@ use super::PREFIX;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Placed {
-    /// The number of its step in the order of the text, from 1. It is 0 for a comment that follows no step.
+    /// The number of the comment's step, counted from 1 in the order of the text. 0 if the comment doesn't follow a step.
     pub step: usize,
     /// What follows `# focus`.
     pub words: String,
 }
 
 impl Placed {
-    /// A comment for a step. Control characters become spaces, so that it stays one line.
+    /// Creates a comment for a step. Control characters become spaces, so that the comment stays on one line.
     #[must_use]
     pub fn new(step: usize, words: &str) -> Placed {
         Placed { step, words: words.replace(char::is_control, " ") }
     }
 }
 
-/// A line of a text that is a comment.
+/// A comment line in a scenario's text.
 pub(super) struct CommentLine<'a> {
     pub(super) number: u32,
     pub(super) text: &'a str,
-    /// The step that it follows, with only comments and empty lines in between.
+    /// The step that this comment follows, if only comments and empty lines are in between.
     pub(super) step: Option<Step>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Step {
     pub(super) line: u32,
-    /// Its number among the steps, from 1.
+    /// The position of this step among all steps, starting at 1.
     number: usize,
 }
 
@@ -66,7 +67,7 @@ pub fn placed_in(text: &str) -> Vec<Placed> {
     comment_lines(text).into_iter().filter_map(placed).collect()
 }
 
-/// A text with comments after their steps. Those of no step come first.
+/// Inserts each comment into `text` after its step. Comments that belong to no step go at the top.
 #[must_use]
 pub fn with_comments(text: &str, comments: &[Placed]) -> String {
     let mut whole = String::new();

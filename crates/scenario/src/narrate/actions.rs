@@ -84,7 +84,7 @@ pub(super) fn describe(action: &Action) -> Sentence {
             tr!("From here on, the servers follow Raft"),
             translatable("They keep their terms, votes and logs, and the messages in flight."),
         ),
-        // As the scenario language writes it.
+        // Any other action is shown as the scenario language writes it.
         action => (None, Instruction::from(action).to_string(), ""),
     };
     Sentence { server, ..plain(headline, translated(detail)) }
@@ -105,7 +105,7 @@ fn links_are(Links { from, to, both_ways }: Links, is_cut: bool) -> String {
     }
 }
 
-/// What happens to a message.
+/// The headline and the detail for an action on a message.
 fn fate(MessageId(id): MessageId, action: MessageAction) -> (String, &'static str) {
     match action {
         MessageAction::Drop => (tr!("Message {id} is dropped"), translatable("It will never arrive.")),
@@ -117,8 +117,8 @@ fn fate(MessageId(id): MessageId, action: MessageAction) -> (String, &'static st
     }
 }
 
-/// The headline for a partition: *The network is partitioned: S1 and S2 | the others*. Several groups usually include
-/// all servers.
+/// The headline for a partition: *The network is partitioned: S1 and S2 | the others*. *The others* is only added after a
+/// single group, because several groups usually include all servers.
 fn partition(groups: &[ServerSet]) -> String {
     let mut groups: Vec<String> = groups.iter().map(|group| list(*group)).collect();
     if groups.len() == 1 {

@@ -7,8 +7,8 @@ use sim::{Answer, Operation};
 use super::words::operation_phrase;
 use super::{Sentence, Source, Weight, client_name, client_subject, plain};
 
-/// Why a few answers contradict each other. `exchanges` is a smallest set that does, in the order of the
-/// calls. An empty one has no sentence.
+/// Explains why some answers to clients contradict each other. `exchanges` is a minimal set of contradicting requests and
+/// answers, in the order of the calls. Returns `None` if `exchanges` is empty.
 #[must_use]
 pub fn narrate_contradiction(exchanges: &[Exchange]) -> Option<Sentence> {
     let last = exchanges.iter().max_by_key(|exchange| exchange.answered.map(|(event, _)| event))?;
@@ -92,7 +92,8 @@ fn over(Exchange { client, operation, answered, .. }: &Exchange) -> String {
     }
 }
 
-/// The value that the key must have had before, if known.
+/// The value that the key must have had just before this operation, according to the answer. The outer `None` means unknown,
+/// and `Some(None)` means that the key had no value.
 fn needed(exchange: &Exchange) -> Option<Option<i64>> {
     let Some((_, Answer::Done { value })) = exchange.answered else {
         return None;

@@ -40,7 +40,7 @@ pub(super) fn why(cause: ElectionCause) -> String {
     }
 }
 
-/// The term that the server is in. A pre-vote is about the next term, which no server has entered yet.
+/// The server's current term, given the term of a vote request. A pre-vote is about the next term, which no server has entered yet.
 pub(super) fn own_term(term: Term, pre_vote: bool) -> Term {
     if pre_vote { term.previous() } else { term }
 }
@@ -102,7 +102,7 @@ pub(super) fn why_refused(s: ServerId, candidate: ServerId, because: Refusal, pr
     }
 }
 
-/// Whose vote a candidate counts.
+/// The headline that says whose vote a candidate counts.
 pub(super) fn counts(s: ServerId, from: ServerId, pre_vote: bool) -> String {
     match (from == s, pre_vote) {
         (true, false) => tr!("{s} counts its own vote"),
@@ -112,8 +112,8 @@ pub(super) fn counts(s: ServerId, from: ServerId, pre_vote: bool) -> String {
     }
 }
 
-/// How many votes a candidate has, or would have. In a joint configuration, the half that is further from
-/// its majority decides.
+/// Says how many votes a candidate has, or would have in a pre-vote. In a joint configuration, the numbers refer to the old or
+/// the new voters, whichever are further from a majority.
 pub(super) fn votes_of(votes: u32, needed: u32, joint: bool, pre_vote: bool) -> String {
     let of = if needed == 1 { tr!("the 1 vote") } else { tr!("the {needed} votes") };
     let count = match (votes < needed, joint) {

@@ -50,7 +50,7 @@ pub fn narrate_gap(gap: &Gap) -> String {
     }
 }
 
-/// *x and y*, or *a, b, c, d and 3 other keys*.
+/// Lists keys, and shortens a long list: *x and y*, or *a, b, c, d and 3 other keys*.
 fn key_list(keys: &[Key]) -> String {
     let listed = if keys.len() <= MAX_LISTED_KEYS { keys.len() } else { MAX_LISTED_KEYS - 1 };
     let mut names: Vec<String> = keys[..listed].iter().map(Key::to_string).collect();

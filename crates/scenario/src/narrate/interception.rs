@@ -18,7 +18,7 @@ pub(super) fn begins(pattern: MessagePattern, how: Interception) -> Sentence {
     plain(headline, translated("Messages already in flight are not affected."))
 }
 
-/// The sentence for the end of one rule, or of all.
+/// The sentence for removing one intercept rule, or all rules if `pattern` is `None`.
 pub(super) fn ends(pattern: Option<MessagePattern>) -> Sentence {
     let headline = match pattern {
         None => tr!("Messages are no longer intercepted"),

@@ -5,7 +5,7 @@ use raft::{Change, ChangeRefusal, LogIndex, Membership, ServerId, TransferEnd, T
 
 use super::words::{learner_list, list};
 
-/// When a configuration applies, and until when.
+/// Says when a configuration takes effect and, for a joint configuration, when it ends.
 pub(super) fn when_effective(index: LogIndex, membership: Membership, leaves_joint: bool) -> String {
     if membership.is_joint() {
         tr!(
@@ -18,7 +18,7 @@ pub(super) fn when_effective(index: LogIndex, membership: Membership, leaves_joi
     }
 }
 
-/// The requested change, as a verb.
+/// The requested change as a verb phrase, such as *add S4 as a voter*.
 pub(super) fn requested_change(change: Change) -> String {
     match change {
         Change::AddLearner(server) => tr!("add {server} as a learner"),
@@ -46,7 +46,7 @@ pub(super) fn why_change_refused(because: ChangeRefusal) -> &'static str {
     })
 }
 
-/// How much of the log the next leader has, as far as the current one knows.
+/// Says how much of the log the target of a leadership transfer has, as far as the current leader knows.
 pub(super) fn log_progress(to: ServerId, match_index: LogIndex, last_index: LogIndex) -> String {
     match match_index {
         _ if match_index == last_index => tr!("{to} already has the whole log."),

@@ -9,12 +9,13 @@ use sim::Mistake;
 use super::words::{list, range};
 use super::{Sentence, Source, Weight};
 
-/// Makes the headline and the detail.
+/// A function that builds the headline and the detail for a mistake.
 type Wording = fn(ServerId, Mistake) -> (String, String);
 
 static LINKED: OnceLock<Wording> = OnceLock::new();
 
-/// Links the texts. Only a replayed trace has mistakes, so with the feature `split`, only code that replays one has them.
+/// Makes the texts about mistakes available. Only a replayed trace contains mistakes, so with the feature `split`, the texts
+/// are only linked into code that replays a trace.
 pub(crate) fn link_mistakes() {
     LINKED.get_or_init(|| text);
 }
@@ -207,7 +208,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
     }
 }
 
-/// Why servers that are many enough can still be no majority (§6).
+/// Explains why a set of servers can be large enough and still not be a majority (§6).
 fn who_counts() -> String {
     tr!("Only voters count, and a joint configuration needs a majority of both the old and the new voters.")
 }

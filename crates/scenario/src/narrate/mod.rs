@@ -1,7 +1,7 @@
 //! Sentences about events.
 //!
-//! A headline is a few words without a full stop. A detail is whole sentences, in which *it* is the
-//! server that the headline is about.
+//! A headline is a few words without a full stop. A detail consists of complete sentences. In a detail, the word *it* refers to
+//! the server that the headline is about.
 
 mod actions;
 mod contradiction;
@@ -54,17 +54,17 @@ use words::{client_subject, operation_phrase};
 pub struct Sentence {
     /// What happened, in a few words: *S3 refuses to vote for S5 in term 4*.
     pub headline: String,
-    /// Why, with the numbers that decided it. Empty if there is nothing to add.
+    /// Why it happened, including the numbers that decided the outcome. Empty if there is nothing to add.
     pub detail: String,
     /// Where the paper states the rule.
     pub source: Option<Source>,
-    /// The server it is about.
+    /// The server that the sentence is about.
     pub server: Option<ServerId>,
-    /// The term it belongs to.
+    /// The term that the event belongs to.
     pub term: Option<Term>,
-    /// How important it is.
+    /// How important the sentence is.
     pub weight: Weight,
-    /// What it says about the future. Only *why not?* answers have predictions.
+    /// What the sentence claims about the future. Only answers to *why not?* questions have predictions.
     pub predictions: Vec<Prediction>,
 }
 
@@ -77,7 +77,7 @@ impl Sentence {
     }
 }
 
-/// Where the paper or the thesis states a rule. Both texts are English, and are translated where they are shown.
+/// Where the paper or the thesis states a rule. Both fields are in English, and the code that displays them translates them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Source {
     /// The section of the paper: *§5.4.1*.
@@ -87,7 +87,7 @@ pub struct Source {
 }
 
 impl Sentence {
-    /// Whether it is about something that happens all the time, like a heartbeat.
+    /// Whether the sentence is about something that happens all the time, like a heartbeat.
     #[must_use]
     pub fn is_routine(&self) -> bool {
         self.weight == Weight::Routine
@@ -137,7 +137,7 @@ pub fn narrate(event: &Event) -> Option<Sentence> {
 
 fn narrate_loss(MessageId(id): MessageId, packet: &Packet, cause: LossCause) -> Option<Sentence> {
     let detail = match cause {
-        // The action that dropped it has its own sentence.
+        // The `drop` action has its own sentence, so the loss of the message needs none.
         LossCause::Dropped => return None,
         LossCause::ReceiverCrashed => translated("The receiver has crashed."),
         LossCause::LinkCut => translated("The link is cut."),

@@ -3,7 +3,7 @@
 use language::tr;
 use raft::{ReadProof, Round};
 
-/// What the leader does before it answers.
+/// Says whether and how the leader confirms its leadership before it answers a read.
 pub(super) fn pending_proof(proof: ReadProof) -> String {
     match proof {
         ReadProof::Round(Round(round)) => tr!(
@@ -18,7 +18,7 @@ pub(super) fn pending_proof(proof: ReadProof) -> String {
     }
 }
 
-/// What the leader knew when it answered.
+/// Says whether and how the leader had confirmed its leadership when it answered a read.
 pub(super) fn obtained_proof(proof: ReadProof) -> String {
     match proof {
         ReadProof::Round(Round(round)) => {

@@ -10,7 +10,8 @@ use super::{Sentence, Source, elections, membership, reads, replication, snapsho
 /// A server's decision, in words.
 pub(crate) fn narrate_reason(server: ServerId, reason: &Reason) -> Sentence {
     let ReasonText { term, headline, detail } = reason_text(server, reason);
-    // Only its step shows by which rule a message is out of date: see `Staleness`.
+    // The reason alone doesn't tell which rule makes a message out of date. `Staleness` finds the rule from the other events of
+    // the step.
     let has_rule = !matches!(reason, Reason::IgnoredStaleReply { .. });
     Sentence {
         headline,

@@ -7,7 +7,7 @@ use sim::{MessageId, Refused, Setup, SetupError, World};
 
 use super::membership;
 
-/// Why an action was refused, and what to do about it. It ends a sentence, and has no full stop.
+/// Why an action was refused, and what to do about it. The text is meant as the last part of a sentence, and has no full stop.
 #[must_use]
 pub fn narrate_refusal(refused: Refused) -> String {
     match refused {
@@ -74,7 +74,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
                 "{server}'s configuration: a server can't be both voter and learner, and a joint configuration needs voters on both sides"
             )
         }
-        // `sim` can't translate, so its errors with holes are repeated here.
+        // `sim` can't translate text, so those of its error messages that have placeholders are repeated here.
         Refused::BadSetting(SetupError::SpanCrossed(span)) => {
             let [min, max] = [span.min, span.max].map(|end| format!("{end:?}"));
             tr!("from {min} to {max}: the longest must not be shorter than the shortest")
@@ -96,7 +96,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
     }
 }
 
-/// Why a leader refuses a membership change, and what to do about it. *It* is the leader.
+/// Why a leader refuses a membership change, and what to do about it. The text calls the leader *it*.
 #[must_use]
 pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
     let remedy = translatable(match because {
@@ -113,7 +113,7 @@ pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
     format!("{}{}{}", membership::why_change_refused(because), gap(), translated(remedy))
 }
 
-/// Why a leader refuses a leadership transfer, and what to do about it. *It* is the leader.
+/// Why a leader refuses a leadership transfer, and what to do about it. The text calls the leader *it*.
 #[must_use]
 pub fn narrate_transfer_refusal(to: ServerId, because: TransferRefusal) -> String {
     let remedy = translatable(match because {

@@ -1,5 +1,5 @@
-//! What an event has changed on its server, where the record doesn't say so. The record can't gain events, because links and
-//! completion codes count them.
+//! Remarks about effects of an event on a server that the recorded events don't mention. New events can't be added for these
+//! effects, because links and completion codes depend on the number of events.
 
 use language::{gap, tr};
 use raft::{DiskWrite, Membership, Reason, ServerId, Term};
@@ -12,16 +12,18 @@ use super::words::configuration;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Remark {
-    /// The snapshot that a server installs has another configuration than the server had (§7).
+    /// A server installs a snapshot whose configuration differs from the server's previous configuration (§7).
     ConfigurationOfSnapshot(ServerId, Membership),
-    /// A server starts with another configuration than it had, because its disk lacks that one or was replaced.
+    /// A server starts with a different configuration than before, because the previous configuration is not on its disk or the
+    /// disk was replaced.
     ConfigurationOnDisk(ServerId, Membership),
-    /// A write of this term has failed, but an earlier write had saved the term. Only a flaw repeats such a write.
+    /// Writing this term to disk failed, but an earlier write had already saved the term. Only a server with a flaw repeats
+    /// such a write.
     TermWasSaved(Term),
 }
 
 impl Remark {
-    /// Adds it to the sentence about its event.
+    /// Appends the remark to the sentence about its event.
     #[must_use]
     pub fn add_to(self, sentence: Sentence) -> Sentence {
         let remark = match self {
@@ -50,13 +52,13 @@ pub struct Remarks {
 }
 
 impl Remarks {
-    /// Starts to follow a world.
+    /// Starts tracking a world, from the current configuration of each server.
     #[must_use]
     pub fn new(world: &World) -> Remarks {
         Remarks { configurations: world.hosts().iter().map(Host::membership).collect() }
     }
 
-    /// The remark about the event at an index in a step. `world` is the one after the step.
+    /// The remark about the event `step[index]`, if there is one. `world` is the state after the step.
     #[must_use]
     pub fn about(&self, step: &[Event], index: usize, world: &World) -> Option<Remark> {
         let changed = |server| self.changed_configuration(server, &step[index + 1..], world);
@@ -76,7 +78,7 @@ impl Remarks {
         }
     }
 
-    /// Follows a step, after all remarks about it were asked for.
+    /// Updates the remembered configurations after a step. Call this after all calls to `about` for that step.
     pub fn observe(&mut self, step: &[Event], world: &World) {
         let may_reconfigure = |event: &Event| {
             matches!(
@@ -98,7 +100,7 @@ impl Remarks {
         }
     }
 
-    /// The configuration of a server, if it has changed in this step and none of the later events names it.
+    /// The server's new configuration, if it changed in this step and none of the `later` events reports the change.
     fn changed_configuration(&self, server: ServerId, later: &[Event], world: &World) -> Option<Membership> {
         let names_configuration = |event: &Event| match event.kind {
             EventKind::Explained {
@@ -107,7 +109,7 @@ impl Remarks {
             } => whose == server,
             _ => false,
         };
-        // In a replay, the configuration is a guess.
+        // When a trace is replayed, the configuration is only a guess, so it isn't reported.
         if world.is_replaying() || later.iter().any(names_configuration) {
             return None;
         }

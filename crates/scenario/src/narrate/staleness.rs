@@ -1,4 +1,5 @@
-//! Why a server ignores a message. The record has one reason for all cases, but only one of them is about terms.
+//! Why a server ignores an out-of-date message. The server records the same `Reason` in all cases, although only one case is
+//! about an old term.
 
 use language::translated;
 use raft::{AppendOutcome, Body, Reason, Rule};
@@ -10,18 +11,19 @@ use super::{Sentence, Source};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Staleness {
-    /// It is from an earlier term (§5.1).
+    /// The message is from an earlier term (§5.1).
     OldTerm,
-    /// It answers a request for votes that the server no longer counts (§5.2).
+    /// The message answers a vote request, but the server is no longer counting those votes (§5.2).
     LateVote,
-    /// It refuses entries that the leader no longer offers (§5.3).
+    /// The message rejects entries that the leader is no longer offering (§5.3).
     LateRefusal,
-    /// The server no longer waits for it. No rule speaks of that.
+    /// The server is no longer waiting for the message. No rule of the paper covers this case.
     Unawaited,
 }
 
 impl Staleness {
-    /// That of the event at a place in a step, if a server ignores a message there. `world` is the one after the step.
+    /// Classifies the event `step[place]`, if it says that a server ignored an out-of-date message. `world` is the state after
+    /// the step.
     #[must_use]
     pub fn of(step: &[Event], place: usize, world: &World) -> Option<Staleness> {
         let EventKind::Explained { server, reason: Reason::IgnoredStaleReply { from, term } } =
@@ -30,7 +32,7 @@ impl Staleness {
             return None;
         };
         let host = world.host(server)?;
-        // A server that resumes reads many messages in one step.
+        // A server that resumes from a pause handles many messages in one step, so its term may have risen since this message.
         let term_then = step[place..].iter().find_map(|event| match event.kind {
             EventKind::Explained { reason: Reason::HigherTerm { old, .. }, .. } => Some(old),
             _ => None,
@@ -56,7 +58,7 @@ impl Staleness {
         })
     }
 
-    /// The rule that explains it.
+    /// The rule that makes the server ignore the message, if there is one.
     #[must_use]
     pub fn rule(self) -> Option<Rule> {
         match self {
@@ -67,7 +69,7 @@ impl Staleness {
         }
     }
 
-    /// Gives the sentence about the ignored message its reason and its rule.
+    /// Replaces the detail and the source of `sentence` with the specific reason why the message was ignored, and its rule.
     #[must_use]
     pub fn explain(self, sentence: Sentence) -> Sentence {
         let detail = match self {

@@ -1,9 +1,10 @@
-//! Text about suspicious decisions in a trace: what would excuse them, and what to change in the log to find out.
+//! Text about decisions in a trace that look wrong but may have an innocent explanation (an `Excuse`), and about how to change
+//! the log to find out.
 
 use sim::{Excuse, Gap};
 
-/// What would excuse a suspicious decision, and what to change in this log to settle it. `line` names a line of the log, as
-/// in *line 6*.
+/// Returns two texts: the explanation that would excuse a suspicious decision, and what to change in this log to find out
+/// whether it applies. `line` formats a line number of the log, as in *line 6*.
 #[must_use]
 pub fn narrate_suspicion(excuse: Excuse, line: impl Fn(u32) -> String) -> (String, String) {
     let changes = match excuse {
@@ -19,7 +20,7 @@ pub fn narrate_suspicion(excuse: Excuse, line: impl Fn(u32) -> String) -> (Strin
     (unless(excuse, &line), format!("To settle it, {} (docs/trace.md).", changes.join("; ")))
 }
 
-/// Like [`narrate_suspicion`], but with advice for any log.
+/// Like [`narrate_suspicion`], but with general advice that is the same for every log.
 #[must_use]
 pub fn narrate_excuse(excuse: Excuse, line: impl Fn(u32) -> String) -> (String, &'static str) {
     const ALL: &str = "To settle it, save before you log, and log every request and every reply from term 0 on, with “number” and the whole state (docs/trace.md).";
@@ -44,7 +45,7 @@ fn unless(excuse: Excuse, line: &dyn Fn(u32) -> String) -> String {
     }
 }
 
-/// The change that closes a gap. `line` names the first line that has it.
+/// Says what to change in the log to supply the information that `gap` stands for. `line` names the first line with this gap.
 fn change(gap: Gap, line: &str) -> String {
     let field = |name| format!("add “{name}”, which {line} lacks");
     match gap {

@@ -46,7 +46,7 @@ impl Topic {
     pub fn of(event: &Event) -> Topic {
         match &event.kind {
             EventKind::Explained { reason, .. } => Topic::of_reason(reason),
-            // Requests are also actions, but a reader looks for them here.
+            // Client requests are actions too, but a reader expects them under *clients*.
             EventKind::Acted(Action::Cluster(ClusterAction::Request { .. } | ClusterAction::GiveUp(_)))
             | EventKind::Called { .. }
             | EventKind::Returned { .. }

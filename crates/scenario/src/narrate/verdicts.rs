@@ -91,7 +91,7 @@ fn detail(verdict: &Verdict) -> String {
     }
 }
 
-/// What a server did that contradicts what it did before.
+/// The detail for a violation in which a single server contradicts its own earlier behavior.
 fn own_contradiction(server: &str, verdict: &Verdict, index: LogIndex) -> Option<String> {
     let Verdict { property, term, indexes, .. } = verdict;
     Some(match property {
@@ -134,7 +134,7 @@ pub(crate) fn narrate_clash(clash: &Clash) -> String {
     }
 }
 
-/// Why no run of Raft leads to some logs.
+/// Explains why no run of Raft can produce the logs that were set by hand.
 pub(crate) fn narrate_unreachable(unreachable: &Unreachable) -> String {
     match unreachable {
         Unreachable::Beginnings { term, entries: [(one, first), (two, other)] } => format!(
@@ -160,7 +160,8 @@ fn executed_twice(first: &str, last: &str, index: LogIndex, again: LogIndex) -> 
     )
 }
 
-/// Why an answer can't be right. With `is_bare_success`, the client was only told that its operation succeeded, without a value.
+/// Explains why an answer to a client can't be right. Set `is_bare_success` if the client was only told that its operation
+/// succeeded, without a value.
 #[must_use]
 pub fn narrate_misplaced(misplaced: &Misplaced, is_bare_success: bool) -> String {
     let Misplaced { client, serial, operation, answer, against, .. } = misplaced;
@@ -254,7 +255,7 @@ mod tests {
         );
     }
 
-    /// For example after it has lost a part of its log.
+    /// A server can contradict itself after it has lost part of its log, for example.
     #[test]
     fn a_server_that_contradicts_itself_is_named_once() {
         let check = |property, indexes: &[u64], expected: &str| {

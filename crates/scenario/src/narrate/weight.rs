@@ -3,12 +3,12 @@
 use raft::Reason;
 use sim::{Action, Answer, ClusterAction, Event, EventKind, LossCause, ServerAction};
 
-/// The priority of a sentence: how important it is to a visitor who sees Raft for the first time, in ascending order.
+/// How important a sentence is to a visitor who sees Raft for the first time. The variants are in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
-    /// It happens all the time, like a heartbeat, or a later sentence says more. A list may hide it.
+    /// The event happens all the time, like a heartbeat, or a later sentence says more about it. A list of events may hide it.
     Routine,
-    /// A list shows it.
+    /// The lowest weight that a list of events doesn't hide.
     Minor,
     /// Something starts: a log gets entries, or a client sends a request.
     Step,
@@ -24,7 +24,7 @@ pub enum Weight {
     Broken,
 }
 
-/// The weight of an event's sentence, without building it. None if the event has no sentence.
+/// The weight of an event's sentence, computed without building the sentence. `None` if the event has no sentence.
 #[must_use]
 pub fn weigh(event: &Event) -> Option<Weight> {
     match &event.kind {
@@ -32,7 +32,7 @@ pub fn weigh(event: &Event) -> Option<Weight> {
         EventKind::Acted(
             Action::Server(_, ServerAction::TimeOut) | Action::Cluster(ClusterAction::Request { .. }),
         ) => Some(Weight::Step),
-        // The action that dropped it has its own sentence.
+        // The `drop` action has its own sentence, so the loss of the message needs none.
         EventKind::Lost { cause: LossCause::Dropped, .. } => None,
         EventKind::Lost { .. } | EventKind::Intercepted { .. } => Some(Weight::Routine),
         EventKind::Called { .. }

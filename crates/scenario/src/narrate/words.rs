@@ -12,11 +12,11 @@ pub fn client_name(client: ClientId) -> String {
 
 /// The name of a client at the beginning of a sentence.
 pub(crate) fn client_subject(client: ClientId) -> String {
-    // Without `to_uppercase`, which would add tables for all scripts to the download.
+    // This avoids `to_uppercase`, which would add Unicode case tables to the download.
     if client == World::LOAD { tr!("A client") } else { tr!("Client {}", client.0) }
 }
 
-/// What a client asks for, as a verb: *set x to 1*.
+/// A client's operation as a verb phrase: *set x to 1*.
 pub(crate) fn operation_phrase(operation: Operation) -> String {
     match operation {
         Operation::Set { key, value } => tr!("set {key} to {value}"),
@@ -44,7 +44,7 @@ pub(crate) fn held_by(leader: ServerId, holders: ServerSet, membership: Membersh
     }
 }
 
-/// How many of the voters are among these servers: *3 of 5*.
+/// Says how many of the voters are in `servers`: *3 of 5*.
 pub(crate) fn tally(membership: Membership, servers: ServerSet) -> String {
     let of = |half: ServerSet| tr!("{} of {}", servers.intersection(half).len(), half.len());
     if membership.is_joint() {
@@ -54,13 +54,13 @@ pub(crate) fn tally(membership: Membership, servers: ServerSet) -> String {
     }
 }
 
-/// How many votes these servers are: *3 of 5 votes*.
+/// Says how many votes `servers` amount to: *3 of 5 votes*.
 pub(crate) fn in_votes(membership: Membership, servers: ServerSet) -> String {
     let tally = tally(membership, servers);
     if membership.is_joint() { tr!("the votes of {tally}") } else { tr!("{tally} votes") }
 }
 
-/// How many more servers a quorum needs.
+/// Says how many more servers are needed for a quorum: *one more is needed*.
 pub(crate) fn still_needed(membership: Membership, servers: ServerSet) -> String {
     let missing = majority(membership.voters).saturating_sub(servers.intersection(membership.voters).len());
     match missing {
@@ -87,8 +87,9 @@ pub(crate) fn list(servers: ServerSet) -> String {
     if names.is_empty() { tr!("no server") } else { language::list(&names) }
 }
 
-/// A tally, and whether it is a quorum: *3 of 5, a majority*. A joint configuration needs a majority of each half (§6).
-/// Servers with a flaw accept less, and so do those of other implementations.
+/// Says how many of the voters are in `servers`, and whether they are a quorum: *3 of 5, a majority*. A joint configuration
+/// needs a majority of both the old and the new voters (§6). The text also covers less than a quorum, which a server with a
+/// flaw or a server of another implementation may accept.
 pub(super) fn share(membership: Membership, servers: ServerSet) -> String {
     let tally = tally(membership, servers);
     match (membership.is_quorum(servers), membership.is_joint()) {

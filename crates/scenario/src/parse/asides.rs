@@ -30,13 +30,13 @@ impl Words<'_> {
         Ok(Statement::Again(settings, Block::default()))
     }
 
-    /// Statements with semicolons between them.
+    /// Parses a list of statements that are separated by semicolons.
     fn list<T>(&mut self, expected: &str, convert: impl Fn(Statement) -> Option<T>) -> Parsed<Vec<T>> {
         let mut items = Vec::new();
         loop {
             let mut words = self.part_before(&[';']);
             let first = words.peek();
-            // These would begin another list.
+            // Reject `button` and `again` here, because they would start a nested list.
             let statement =
                 if ["button", "again"].contains(&first.text) { None } else { Some(words.statement()?) };
             items.push(statement.and_then(&convert).ok_or_else(|| words.error_at(first, expected))?);
@@ -50,14 +50,14 @@ impl Words<'_> {
 
 /// An `if` or `again` whose lines are being read.
 pub(super) struct OpenBlock {
-    /// The index of its own line.
+    /// The index of the `if` or `again` line in `Parser::lines`.
     index: usize,
-    /// The number of open blocks, with this one.
+    /// The number of blocks that are waiting for an `end`, including this block if it is an `if`.
     depth: usize,
 }
 
 impl Parser {
-    /// Checks that a statement may stand here, and opens its block if it has one.
+    /// Checks that `statement` is allowed at this position. If it is an `if` or an `again`, opens its block.
     pub(super) fn enter(&mut self, statement: &Statement, words: &Words<'_>, first: Word<'_>) -> Parsed<()> {
         use Statement::{Again, Button, DeadEnd, Goal, Hint, Label, Quiz, Solution};
         let is_for_reader = matches!(
@@ -88,7 +88,7 @@ impl Parser {
         self.block.as_ref().is_some_and(|block| self.open.len() < block.depth)
     }
 
-    /// Moves the lines since the open `if` or `again` into it.
+    /// Closes the open `if` or `again`: moves the lines that follow it into its `Block`.
     pub(super) fn close_block(&mut self) {
         let Some(OpenBlock { index, .. }) = self.block.take() else { return };
         let lines = self.lines.split_off(index + 1);

@@ -8,7 +8,7 @@ use super::words::{Expected, Parsed, Words};
 use crate::names::{self, value_of, words_of};
 use crate::{Claim, ClientFact, Compare, Condition, Fact, Measure, ReasonKind, ServerFact, ServerRole};
 
-/// The keywords after a server.
+/// The keywords that can follow a server in a condition.
 pub(crate) const SERVER_FACTS: [&str; 21] = [
     "leads",
     "is",
@@ -33,7 +33,7 @@ pub(crate) const SERVER_FACTS: [&str; 21] = [
     "reaches",
 ];
 
-/// The first words of a [`Measure`].
+/// The keywords that can begin a [`Measure`].
 pub(super) const MEASURES: [&str; 10] =
     ["term", "log", "last", "entry", "commit", "applied", "snapshot", "next", "match", "in-flight"];
 
@@ -133,7 +133,7 @@ impl Words<'_> {
         })
     }
 
-    /// A number that a server has, if the next word is one.
+    /// Parses a numeric property of a server, such as `commit`, if the next word begins one.
     pub(super) fn measure(&mut self) -> Parsed<Option<Measure>> {
         let first = self.peek().text;
         if !MEASURES.contains(&first) {

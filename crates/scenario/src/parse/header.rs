@@ -18,7 +18,7 @@ const PRESETS: [&str; 3] = ["complete", "like-etcd", "like-hashicorp"];
 pub(super) struct Header {
     pub(super) title: Option<Text>,
     pub(super) setup: Setup,
-    /// The lines that are allowed only once and have occurred.
+    /// The keywords seen so far, among those that may occur only once.
     seen: Vec<&'static str>,
     closed: bool,
     log: Option<Box<dyn LogParser>>,
@@ -27,7 +27,7 @@ pub(super) struct Header {
 }
 
 impl Header {
-    /// Parses a line of the setup. False if it is not one.
+    /// Parses a line of the setup. Returns `false` if the line doesn't belong to the setup.
     pub(super) fn read(&mut self, words: &mut Words<'_>) -> Result<bool, ScenarioError> {
         let word = words.peek();
         let only_here = match word.text {
@@ -70,7 +70,7 @@ impl Header {
         self.closed = true;
     }
 
-    /// Adds the trace to the setup, if there is one. Returns the error if that doesn't work.
+    /// If there were `trace` lines, adds the trace to the setup. Returns the error if that fails.
     pub(super) fn finish_log(&mut self) -> Option<ScenarioError> {
         self.log.take()?.finish(&mut self.setup, self.seen.contains(&"servers"))
     }
@@ -110,7 +110,8 @@ impl Header {
         Ok(true)
     }
 
-    /// Parses a setting for some servers. In the setup, they only have numbers: there is no leader or follower yet.
+    /// Parses a setting for individual servers. In the setup, servers can only be named by number, because there is no leader
+    /// or follower yet.
     fn read_own_setting(&mut self, words: &mut Words<'_>) -> Result<bool, ScenarioError> {
         if !values::looks_like_server(words.second()) {
             return Ok(false);

@@ -12,10 +12,10 @@ use super::words::{Expected, Parsed, Words};
 use crate::servers::{Operand, VERBS, Verb};
 use crate::{Instruction, Line, MemberChange, Party, Pick, Route, Selection, Servers, Statement, names};
 
-/// Reads what follows a verb.
+/// A function that parses the rest of an instruction, after its verb.
 type ReadRest = fn(&mut Words<'_>) -> Parsed<Instruction>;
 
-/// The instructions that need more than servers. The others are in [`VERBS`].
+/// The instructions that have a parser of their own. The simple actions on servers are in [`VERBS`].
 static OTHERS: &[(&str, ReadRest)] = &[
     ("option", |words| words.setting(Words::option)),
     ("flaw", |words| words.setting(Words::flaw)),
@@ -53,11 +53,12 @@ pub(super) fn verbs() -> Vec<&'static str> {
     plain.map(|verb| verb.words[0]).chain(names::words_of(OTHERS)).collect()
 }
 
-/// Stands for the term of a `state` line that gives none, until all lines are read. No text can name it.
+/// A placeholder for the term of a `state` line that specifies none. It is replaced after all lines are read. The value is too
+/// large to be written in a scenario.
 const OPEN_TERM: Term = Term(u64::MAX);
 
-/// Puts the servers of `state` lines without a term into a term after all that are stated. Some logs can only occur if a later
-/// leader has copied them, so an earlier term could make them impossible.
+/// Fills in the term of each `state` line that has none, using the highest term in any `state` line plus one. A lower term
+/// could make the logs impossible, because some logs can only occur if a later leader has replicated them.
 pub(super) fn choose_open_terms(lines: &mut [Line]) {
     let states = lines.iter_mut().filter_map(|line| match &mut line.statement {
         Statement::Do(Instruction::Servers(ServerAction::SetState(state), _))
@@ -94,7 +95,8 @@ impl Words<'_> {
 
     // ── Servers ──
 
-    /// Servers, and then one of the verb's endings, or else what `read` accepts.
+    /// Parses the servers after `verb`, and then a keyword such as `torn` in `crash S1 torn`. If no such keyword follows,
+    /// `read` parses the rest.
     fn on_servers(
         &mut self,
         verb: &str,
@@ -108,7 +110,7 @@ impl Words<'_> {
         Ok(Instruction::Servers(action, servers))
     }
 
-    /// The value of an action, if it needs one.
+    /// Parses the operand of `verb`, if it takes one, and builds the action.
     fn operand(&mut self, verb: &Verb) -> Parsed<ServerAction> {
         Ok(match &verb.operand {
             Operand::None(action) => action.clone(),
@@ -159,7 +161,7 @@ impl Words<'_> {
         Ok(Some(Membership { voters, outgoing, learners }))
     }
 
-    /// A setting for some servers, if any are named, or for all.
+    /// Parses a setting for the named servers, or for all servers if none are named.
     fn setting(&mut self, read: impl FnOnce(&mut Self) -> Parsed<Setting>) -> Parsed<Instruction> {
         if !self.begins_servers() {
             self.note_expected_words(names::words_of(&names::SERVERS));
@@ -170,7 +172,7 @@ impl Words<'_> {
         self.own_setting(read).map(|setting| Instruction::Servers(ServerAction::Set(setting), servers))
     }
 
-    /// A setting that can differ between servers.
+    /// Parses a setting for individual servers. Fails if the setting must be the same on all servers.
     pub(super) fn own_setting(&mut self, read: impl FnOnce(&mut Self) -> Parsed<Setting>) -> Parsed<Setting> {
         let name = self.peek();
         let setting = read(self)?;
@@ -190,7 +192,7 @@ impl Words<'_> {
         Ok(Route { from, to: self.any_servers()?, both_ways })
     }
 
-    /// Links, or all links if none are named, and what happens to them.
+    /// Parses the links, and then the action on them. If no links are named, the action applies to all links.
     fn on_links(&mut self, read: fn(&mut Self) -> Parsed<LinkAction>) -> Parsed<Instruction> {
         let is_all = self.at_end() || self.peek().text.starts_with(|c: char| c.is_ascii_digit());
         let all = Route { from: Servers::All, to: Servers::All, both_ways: false };
@@ -353,7 +355,7 @@ impl Words<'_> {
     }
 }
 
-/// The words that can follow a verb's servers, with their actions.
+/// The keywords that can follow the servers after `verb`, such as `torn` in `crash S1 torn`, each with its row of `VERBS`.
 fn endings(verb: &str) -> Vec<(&'static str, &'static Verb)> {
     let rows = VERBS.iter().filter(|row| row.words[0] == verb && !row.words[1].is_empty());
     rows.map(|row| (row.words[1], row)).collect()

@@ -9,9 +9,10 @@ use super::values;
 use super::words::Words;
 use crate::{Scenario, ScenarioError, replayed};
 
-/// Parses `trace` lines. The reader behind it is larger than the rest of the parser, so it can be linked later.
+/// Parses `trace` lines. The trace reader is larger than the rest of the parser, so it is behind a trait and can be linked in
+/// later.
 pub(super) trait LogParser {
-    /// Reads an event, after its line number in the log if that isn't the next one.
+    /// Reads one event. The event may be preceded by its line number in the original log, which defaults to the next number.
     fn read(&mut self, words: &mut Words<'_>) -> Result<(), ScenarioError>;
 
     /// Adds the trace to the setup. `has_size` tells whether the setup already has the number of servers.
@@ -20,7 +21,7 @@ pub(super) trait LogParser {
 
 static LINKED: OnceLock<fn() -> Box<dyn LogParser>> = OnceLock::new();
 
-/// A new parser; `None` if it isn't linked yet.
+/// Creates a parser for `trace` lines. `None` if the trace reader isn't linked yet.
 pub(super) fn parser() -> Option<Box<dyn LogParser>> {
     if cfg!(feature = "split") { LINKED.get().map(|new| new()) } else { Some(Box::<TraceLines>::default()) }
 }
@@ -39,13 +40,13 @@ impl Scenario {
     }
 }
 
-/// The log so far.
+/// The `trace` lines that were read so far.
 #[derive(Default)]
 struct TraceLines {
     reader: Reader,
-    /// The line of the scenario where it begins.
+    /// The number of the scenario's first `trace` line.
     begins: Option<u32>,
-    /// The last line number in the log itself.
+    /// The line number, in the original log, of the last event read.
     last: u32,
 }
 

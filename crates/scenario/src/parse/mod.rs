@@ -49,7 +49,7 @@ impl Scenario {
     pub const MAX_STATEMENTS: usize = 10_000;
     /// The maximum depth of nested blocks.
     pub const MAX_DEPTH: usize = 4;
-    /// The maximum number of `if` and `again` lines. Each is a run of its own.
+    /// The maximum number of `if` and `again` lines. Each of these lines needs a separate run.
     pub const MAX_BLOCKS: usize = 16;
     /// The maximum number of repetitions of a block.
     pub const MAX_REPEATS: u32 = 1_000;
@@ -58,7 +58,7 @@ impl Scenario {
     ///
     /// # Errors
     ///
-    /// The errors in the text, by line, or that it exceeds [`Scenario::MAX_BYTES`] or another limit.
+    /// Returns the errors in the text, in line order. Exceeding [`Scenario::MAX_BYTES`] or another limit is an error too.
     pub fn parse(text: &str) -> Result<Scenario, ScenarioErrors> {
         let mut reader = Parser::default();
         if Scenario::MAX_BYTES < text.len() {
@@ -78,8 +78,8 @@ impl Scenario {
         reader.finish()
     }
 
-    /// Whether a text looks like a scenario, even if it has errors: at least half of its first lines begin with a
-    /// statement, or nearly.
+    /// Whether `text` looks like a scenario, even if it has errors. At least half of its first 50 lines, not counting comments
+    /// and empty lines, must begin with a statement's keyword or a near miss of one.
     #[must_use]
     pub fn is_meant(text: &str) -> bool {
         let verbs = text.lines().filter_map(|line| line.split_whitespace().next());
@@ -97,7 +97,7 @@ impl Statement {
     ///
     /// # Errors
     ///
-    /// The error in the line. Setup lines are errors, because the world is already running.
+    /// If the line is not a valid statement. Setup lines are errors too, because the world is already running.
     pub fn parse(line: &str) -> Result<Option<Statement>, ScenarioError> {
         let mut reader = Parser::default();
         reader.header.close();
@@ -120,7 +120,7 @@ impl Condition {
     ///
     /// # Errors
     ///
-    /// What is wrong with it.
+    /// If `text` is not a valid condition.
     pub fn parse(text: &str) -> Result<Condition, ScenarioError> {
         let mut words = Words::new(1, text);
         if Scenario::MAX_LINE < text.len() {
@@ -141,13 +141,14 @@ impl FromStr for Scenario {
 
 /// What can follow a partial line.
 pub(crate) struct Continuations {
-    /// The error if something else follows. None if anything is allowed.
+    /// The error that the parser reports if an unexpected word follows. `None` if anything may follow.
     pub(crate) error: Option<ScenarioError>,
     /// What the parser would accept next.
     pub(crate) expectations: Vec<Expected>,
 }
 
-/// What can follow a partial line, in the setup or later. Parses the line with an invalid word at its end.
+/// Finds what can follow a partial line, by appending an invalid word and parsing the result. `in_setup` tells whether the line
+/// is in the setup.
 pub(crate) fn continuations(beginning: &str, in_setup: bool) -> Continuations {
     let line = format!("{beginning}{}", char::REPLACEMENT_CHARACTER);
     let mut reader = Parser::default();
@@ -171,7 +172,7 @@ pub(crate) fn continuations(beginning: &str, in_setup: bool) -> Continuations {
 struct Parser {
     header: Header,
     lines: Vec<Line>,
-    /// The lines of the open blocks.
+    /// The line numbers at which the open `repeat` and `if` blocks begin.
     open: Vec<u32>,
     block: Option<OpenBlock>,
     /// The number of `if` and `again` lines so far.
@@ -252,7 +253,7 @@ impl Parser {
             late = questions::check(&self.lines);
             late.extend(self.header.finish_log());
         }
-        // Sorting would add 3 KB to the page.
+        // Insert each error at its position, because calling `sort` would add 3 KB to the download.
         for error in late {
             let index = self.errors.partition_point(|known| known.line <= error.line);
             self.errors.insert(index, error);
@@ -299,7 +300,7 @@ impl Words<'_> {
             "expect" => Statement::Expect(self.condition()?),
             "never" => {
                 let condition = self.condition()?;
-                // The colon is rare, so it isn't suggested.
+                // `never` rarely has a colon, so use `take_char`, which doesn't add the colon to the suggestions.
                 if self.take_char(':') || self.take_char('：') {
                     Statement::DeadEnd(condition, self.text()?)
                 } else {

@@ -33,7 +33,7 @@ impl Words<'_> {
         })
     }
 
-    /// The colon before a text, which is full-width in Chinese.
+    /// Consumes the colon before a text. Also accepts the full-width colon that Chinese uses.
     pub(super) fn colon(&mut self) -> Parsed<()> {
         self.take_if(|word| (word == "：").then_some(())).map_or_else(|| self.expect(":"), Ok)
     }
@@ -52,7 +52,7 @@ impl Words<'_> {
         number.ok_or_else(|| self.error(expected).with_words(&words_of(&ANSWERS)))
     }
 
-    /// How the run answers: the part after `decide`.
+    /// Parses the part after `decide`, which says how the run determines the answer.
     pub(super) fn decision(&mut self) -> Parsed<Decision> {
         if self.at_end() {
             return Ok(Decision::Choice);
@@ -81,7 +81,7 @@ impl Words<'_> {
         self.condition().map(Decision::Condition).map_err(|error| match problem.column.cmp(&error.column) {
             Ordering::Less => error,
             Ordering::Equal => error.with_words(&problem.words),
-            // The error that is further to the right belongs to what was meant.
+            // The parse that got further is probably the one that the author meant, so report its error.
             Ordering::Greater => problem,
         })
     }
@@ -132,7 +132,7 @@ impl Words<'_> {
 }
 
 impl QuizQuestion {
-    /// Reads an answer. Capitals and commas don't matter. None if the text can't be an answer.
+    /// Parses a reader's answer, ignoring case and commas. `None` if the text is not a possible answer to this question.
     #[must_use]
     pub fn read(&self, text: &str) -> Option<QuizAnswer> {
         let text = text.replace(',', " ");
@@ -144,7 +144,7 @@ impl QuizQuestion {
     }
 }
 
-/// The errors in how the lines of questions and labels belong together.
+/// Checks that question lines, `label` lines and `again` lines are in valid positions, and that each question is consistent.
 pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
     let mut errors = Vec::new();
     let mut report = |line: u32, problem: String| errors.push(Words::new(line, "").error(problem));
@@ -199,7 +199,7 @@ pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
     errors
 }
 
-/// What does not fit together in a question, with the lines.
+/// The inconsistencies in a question, each with its line number.
 fn problems(question: &QuizQuestion) -> impl Iterator<Item = (u32, String)> {
     let QuizQuestion { line, kind, choices, replies, detours, decision: (decides, _), .. } = question;
     let mismatch = match (kind, choices.len()) {

@@ -55,7 +55,6 @@ impl Words<'_> {
         on.ok_or_else(|| self.expected(&["on", "off"]))
     }
 
-    /// A duration.
     pub(super) fn duration(&mut self) -> Parsed<Duration> {
         let length = duration(self.peek().text).map_err(|problem| self.error(problem))?;
         self.next();
@@ -211,7 +210,7 @@ pub(super) fn value(text: &str) -> Option<i64> {
     if all_digits(unsigned) { text.parse().ok() } else { None }
 }
 
-/// A term, which leaves room for higher ones.
+/// Parses a term of at most 18 digits, so that later elections can't overflow it.
 pub(super) fn term(text: &str) -> Option<Term> {
     digits(text).filter(|_| text.len() <= 18).map(Term)
 }
@@ -220,7 +219,7 @@ pub(super) fn digits<T: std::str::FromStr>(text: &str) -> Option<T> {
     if all_digits(text) { text.parse().ok() } else { None }
 }
 
-/// Whether a text has only digits. `parse` would also accept a sign.
+/// Whether `text` consists only of digits. `str::parse` alone would also accept a sign.
 fn all_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit())
 }
@@ -259,7 +258,7 @@ fn thousandths(text: &str) -> Option<u32> {
     u32::try_from(decimal(text.strip_suffix('%')?, 1)?).ok()
 }
 
-/// A number with a limited number of decimals, scaled to a whole number.
+/// Parses a number with at most `decimals` decimal places, and multiplies it by 10 to the power of `decimals`.
 fn decimal(text: &str, decimals: u32) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
     let whole: u64 = digits(whole)?;

@@ -18,7 +18,7 @@ pub(super) type Parsed<T> = Result<T, ScenarioError>;
 pub(super) struct Words<'a> {
     line: u32,
     rest: &'a str,
-    /// The column where the rest starts.
+    /// The column at which `rest` starts.
     column: u32,
     /// What the parser tried to match at this position.
     expectations: Vec<Expected>,
@@ -81,7 +81,7 @@ impl<'a> Words<'a> {
         word
     }
 
-    /// Consumes the next word if it is this one.
+    /// Consumes the next word if it equals `word`, and returns whether it did.
     pub(super) fn take(&mut self, word: &'static str) -> bool {
         let there = self.peek().text == word;
         if there {
@@ -185,7 +185,8 @@ impl<'a> Words<'a> {
             line: self.line,
             column,
             found: shown(text),
-            // A problem without holes is only marked where it stands, which takes less code.
+            // A message without placeholders arrives here untranslated. Translating it in this one place takes less code than
+            // translating it in each caller.
             problem: translated(&problem).to_owned(),
             words: Vec::new(),
             nearest: None,
@@ -195,7 +196,7 @@ impl<'a> Words<'a> {
         error.with_words(&words)
     }
 
-    /// The error that the next word is not one of the expected ones.
+    /// An error which says that the next word is not one of `words`.
     pub(super) fn expected(&self, words: &[&'static str]) -> ScenarioError {
         let problem = match words {
             [word] => tr!("expected “{word}”"),
@@ -271,7 +272,7 @@ pub(crate) fn plain_word_length(text: &str) -> usize {
     text.char_indices().find(ends).map_or(text.len(), |(at, _)| at)
 }
 
-/// Whether a character ends a word. All operators but `->` start with one that does.
+/// Whether a character ends a word. Every operator except `->` starts with such a character.
 pub(crate) fn ends_word(c: char) -> bool {
     c.is_whitespace() || is_operator_char(c)
 }

@@ -24,7 +24,7 @@ pub(super) fn why_not_answered(world: &World, judges: Option<&Judges>, id: Clien
     let entries = servers.filter_map(|server| Some((server, entry_of(server.state(), client, call)?)));
     // Prefer the newest leader's log, then the log with the highest term.
     match entries.max_by_key(|(server, _)| (server.is_leader(), server.state().current_term())) {
-        // Its answer is on its way.
+        // The entry is applied and the answer is in flight, so there is nothing to add.
         Some((server, index)) if index <= server.state().last_applied() && !sentences.is_empty() => {}
         Some((server, index)) => sentences.extend(explain_entry(world, judges, server.state(), id, index)),
         None if sentences.is_empty() => sentences.push(at_the_server(world, client, call)),
@@ -34,11 +34,11 @@ pub(super) fn why_not_answered(world: &World, judges: Option<&Judges>, id: Clien
     sentences
 }
 
-/// The client's request in flight, or the answer to it.
+/// A sentence about the client's request or the answer to it, if either is in flight.
 fn message_in_flight(world: &World, client: &Client) -> Option<Sentence> {
     let end = Endpoint::Client(client.id());
     let mine = |packet: &Packet| packet.from() == end || packet.to() == end;
-    // Earlier ones may be answers that arrive too late, so take the last.
+    // Take the last message, because earlier messages may be answers that will arrive too late.
     let (MessageId(id), flight) = world.flights().filter(|(_, flight)| mine(&flight.packet)).last()?;
     let fate = fate(world, flight);
     let status = match fate {
@@ -89,7 +89,8 @@ fn entry_of(state: &State, client: &Client, call: Call) -> Option<LogIndex> {
         }
         Command::Noop | Command::Unknown | Command::Configure(_) => false,
     };
-    // Each attempt can add an entry. The client gets its answer from the next one that is applied.
+    // Each retry can add another entry for the same request. The client gets its answer from the first of these entries that
+    // isn't applied yet.
     let entries = || state.log().iter().rev().filter(|entry| wanted(&entry.command)).map(|entry| entry.index);
     entries().take_while(|index| state.last_applied() < *index).last().or_else(|| entries().next())
 }
@@ -127,9 +128,9 @@ fn is_slow(state: &State) -> String {
     )
 }
 
-/// What the server that the client asked does with the request.
+/// Explains what the server that the client asked is doing with the request.
 fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
-    // A server that it asked earlier may still have its read.
+    // A leader that the client asked earlier may still be working on the client's read.
     let reads = |host: &&Host| host.is_reading(client.id(), call.serial) && host.leading().is_some();
     let asks: ServerId = world.hosts().iter().find(reads).map_or(client.asks(), Host::id);
     let Some(host) = world.host(asks) else {
@@ -169,7 +170,7 @@ fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
                 ),
             )
         };
-        // Its own disk may be all that it still needs.
+        // The leader may need no reply at all: it may be a majority by itself, or only be waiting for its own disk.
         let needs_no_reply = state.membership().is_quorum([asks].into_iter().collect())
             || !in_term && state.log().durable_index() < state.log().last_index();
         return sentence.predicting(
@@ -197,7 +198,7 @@ fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
         .predicting([Prediction::GetsNoAnswer(client.id())])
 }
 
-/// When the client retries.
+/// Says when the client will retry or give up.
 fn next_retry(world: &World, client: &Client, call: Call) -> Sentence {
     let attempts = call.attempts;
     let gives_up = world.setup().client_attempts.is_some_and(|max_attempts| max_attempts <= attempts);

@@ -48,7 +48,7 @@ pub(super) fn why_not_committed(
     {
         return vec![other];
     }
-    // A snapshot doesn't show which entry it covers.
+    // A snapshot doesn't show which entry was at this index, so ask the judges whether a different entry was committed there.
     let is_other =
         judges.is_some_and(|judges| index <= judges.last_committed() && !judges.is_committed(index, term));
     if !is_other && let Some(known) = known(world, host, index, term) {
@@ -61,8 +61,9 @@ pub(super) fn why_not_committed(
     }
 }
 
-/// The explanation if another entry with this index is committed, but the newest leader doesn't show which one: there
-/// is none, or its snapshot covers it. The judges remember every entry that is still in a log.
+/// The explanation if a different entry is committed at this index, but the newest leader's log can't show that entry. Either
+/// there is no leader, or the leader's snapshot covers the index. `judges` can still tell, because they remember every entry
+/// that is still in a log.
 fn other_is_committed(
     world: &World,
     judges: &Judges,
@@ -91,7 +92,8 @@ fn other_is_committed(
     Some(because(Rule::AppendEntries3, headline, detail).predicting([lost]))
 }
 
-/// Adds to a sentence about a committed entry whether it can still be lost. Raft only rules that out if no disk loses data.
+/// Extends a sentence about a committed entry, to say whether the entry can still be lost. Raft only rules out such a loss if
+/// no disk loses data.
 pub(super) fn committed(world: &World, index: LogIndex, term: Option<Term>, sentence: Sentence) -> Sentence {
     let Some(term) = term else { return sentence };
     let without = |host: &&Host| !holds(host, index, term) && could_lead(world, host);
@@ -129,7 +131,7 @@ fn missing(world: &World, host: &Host, index: LogIndex) -> Vec<Sentence> {
         Some((leader, state, knows)) => {
             let detail = tr!("{}, the leader, has it.", leader.id());
             let why = not_counted(world, state, knows, index, [s].into_iter().collect());
-            // The leader still counts a copy that a disk has lost.
+            // The leader still counts this server's copy of the entry, although the server's disk has lost it.
             if counted_holders(state, knows, index).contains(s) {
                 return vec![because(Rule::Leaders3, headline, detail + gap() + &why.detail)];
             }
@@ -158,7 +160,7 @@ fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sent
             tr!("{s} has crashed, and the commit index is only kept in memory.")
         }
         _ if host.is_paused() => tr!("{s} is paused, and learns nothing until it resumes."),
-        // It rejects what the leader sends, and its reply would make the leader step down (§5.1).
+        // The server is in a later term, so it rejects the leader's messages, and its reply would make the leader step down (§5.1).
         Some((leader, None)) if world.host(leader).is_some_and(|leader| leader.term() < host.term()) => {
             tr!(
                 "{s} is already in a later term than {leader}, the leader, so it will find out from the next leader."
@@ -177,7 +179,8 @@ fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sent
         Some((leader, None)) if leader == from => {
             predictions.push(Prediction::Learns { server: s, from, index });
             let appends = |body: &Body| matches!(body, Body::AppendEntries(_));
-            // A message that overtakes another one is rejected.
+            // The follower rejects a message that overtakes an earlier one. So while an AppendEntries is in flight, don't
+            // promise that the very next message will inform the follower.
             match first_in_flight(world, [from, s], "", &appends) {
                 Some(_) => tr!("{from}, the leader, will say so in one of its next messages."),
                 None => tr!("{from}, the leader, will say so in its next message."),
@@ -210,12 +213,13 @@ fn counts_on_lost(world: &World, leader: ServerId, follower: ServerId) -> bool {
     })
 }
 
-/// Whether a leader knows that a follower has an entry, and the follower's log goes on where the leader thinks that it
-/// does. It accepts the leader's next message only then (§5.3).
+/// Whether the leader knows that the follower has the entry at `index`, and the leader's next index for the follower leaves no
+/// gap in the follower's log. Only then does the follower accept the leader's next message (§5.3).
 fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogIndex) -> bool {
     let last = world.host(follower).map(|host| host.log().last_index());
     let has_entries = |body: &Body| matches!(body, Body::AppendEntries(append) if !append.entries.is_empty());
-    // If some of them are lost, the leader must hear of that.
+    // Entries in flight only count if the leader and the follower can reach each other. If some entries get lost, the leader
+    // must be able to hear of it.
     let (reached, _) = reach(world, leader, [follower].into_iter().collect(), Rpc::ENTRIES);
     let gets_more =
         !reached.is_empty() && first_in_flight(world, [leader, follower], "", &has_entries).is_some();
@@ -228,7 +232,7 @@ fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogInd
     })
 }
 
-/// Adds that an entry is committed, although all servers that knew it have crashed since.
+/// Prepends a sentence which says that the entry is committed, although all servers that knew this have since crashed.
 fn remembered(world: &World, index: LogIndex, term: Term, sentences: Vec<Sentence>) -> Vec<Sentence> {
     let headline = tr!("Entry {index} is committed, but every server that knew it has crashed");
     let detail = translated(
@@ -278,7 +282,7 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
         sentences.push(paused.predicting([Prediction::Rests(l)]));
     }
     if !holds(leading, index, term) {
-        // A leader that doesn't know of the new one still counts.
+        // A deposed leader that hasn't heard of the new leader still counts copies of the entry, so show its count too.
         let replaced = host.leading().filter(|(state, _)| state.current_term() == term);
         sentences.extend(replaced.map(|(state, leader)| counted(state, leader, index, &s.to_string())));
         let lost = counts_on_lost(world, l, s);
@@ -325,20 +329,21 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
 
 /// Whether every future leader has an entry, as long as no disk loses data.
 ///
-/// The others don't have a majority of their own, and none of their logs ends in a later term. So they need the vote of a
-/// server that has the entry, and lose against its log (§5.4.1). Only a leader could give them entries of later terms,
-/// and it has the entry, as have all logs that it extends.
+/// This holds if the servers without the entry are not a majority, and none of their logs ends in a later term than the
+/// entry's. To win, such a server needs the vote of a server that has the entry, and that voter's log is more up-to-date
+/// (§5.4.1). Only a leader could give these servers entries from later terms. But that leader has the entry, and so does every
+/// log that it extends.
 fn stays(world: &World, host: &Host, index: LogIndex, term: Term) -> bool {
     let on_disk = holders(world, index, term).on_disk;
     let others = || world.hosts().iter().filter(|other| !on_disk.contains(other.id()));
-    // A follower can be in any configuration that leads up to the entry.
+    // A follower may use any configuration that precedes the entry in the log, so check all of them.
     let earlier = host.log().iter().take_while(|entry| entry.index <= index);
     let earlier = earlier.filter_map(|entry| match &entry.command {
         Command::Configure(membership) => Some(*membership),
         _ => None,
     });
     let mut configurations = world.hosts().iter().map(Host::membership).chain(earlier);
-    // A message can outlive the log that it was sent from.
+    // A message in flight can still carry entries from a later term after the sender's log has lost them.
     let is_later = |flight: &Flight| match &flight.packet {
         Packet::Raft(Message { from, body: Body::AppendEntries(append), .. }) => {
             !on_disk.contains(*from) && append.entries.iter().any(|entry| term < entry.term)
@@ -379,8 +384,8 @@ fn counted(state: &State, leader: &Leader, index: LogIndex, name: &str) -> Sente
     .predicting([needs])
 }
 
-/// The first entry after `after` from the leader's own term, or the index after the last entry if there is
-/// none.
+/// The index of the first entry after `after` that is from the leader's own term. If there is no such entry, the index just
+/// past the end of the log.
 fn first_of_term(state: &State, after: LogIndex) -> LogIndex {
     let own = state.log().iter().rev().take_while(|entry| after < entry.index);
     let own = own.take_while(|entry| entry.term == state.current_term()).last();
@@ -411,7 +416,7 @@ fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, los
     sentence.predicting((!lost).then_some(Prediction::Replaces { leader: l, server: s, index, term }))
 }
 
-/// Why the leader doesn't count some servers yet.
+/// Explains why the leader doesn't count the servers in `of` as having the entry yet.
 fn not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerSet) -> Sentence {
     let (reached, mut why) = awaited(world, state.id(), of, Rpc::ENTRIES);
     why.extend(per_server(reached, &|server| why_not_counted(world, state, leader, index, server)));

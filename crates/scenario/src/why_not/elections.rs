@@ -135,7 +135,7 @@ fn no_voter(world: &World, host: &Host, server: &Server) -> Option<Sentence> {
     if membership.is_voter(s) {
         return None;
     }
-    // It may still be needed to commit its own removal (thesis 4.2.2).
+    // A server that is being removed may still be needed as the leader, to commit its own removal (thesis 4.2.2).
     if server.deadline().is_some() {
         let headline = tr!("{s} is being removed, but it can still start an election");
         let detail = translated("It stays a voter until it knows that its removal is committed.");
@@ -257,7 +257,7 @@ fn missing_votes(world: &World, host: &Host, candidate: &Candidate) -> Vec<Sente
     sentences
 }
 
-/// Why a voter refused, if its current state still shows it.
+/// Why a voter refused to vote for `host`, if the voter's current state still shows the reason.
 fn why_refused(world: &World, host: &Host, voter: ServerId) -> Option<String> {
     let Some(other) = world.host(voter) else { return Some(tr!("it no longer exists")) };
     Some(match other.vote() {
@@ -311,7 +311,7 @@ fn recent_leader(world: &World, host: &Host) -> Option<ServerId> {
     server.leader().filter(|_| !server.is_leader() && server.hears_leader(host.local_time(world.now())))
 }
 
-// ── Whether it could win ──
+// ── Whether a server could win ──
 
 fn not_electable(world: &World, host: &Host) -> Vec<Sentence> {
     let (s, membership) = (host.id(), host.membership());
@@ -366,12 +366,13 @@ fn refusing(world: &World, host: &Host) -> ServerSet {
     voters.iter().filter(refuses).collect()
 }
 
-/// Whether enough voters would accept a server's log, if they all ran and could be reached.
+/// Whether enough voters would accept a server's log to elect it, if all voters were running and reachable.
 pub(super) fn could_lead(world: &World, host: &Host) -> bool {
     let membership = host.membership();
     let willing = membership.all().difference(refusing(world, host));
     let willing = willing.iter().filter(|voter| !world.are_in_two_clusters(host.id(), *voter)).collect();
-    // One that is being removed has an election timer, too. After a restart, it doesn't know that its removal is committed.
+    // A server that is being removed can also start an election. So can a removed server after a restart, because it no longer
+    // knows that its removal is committed.
     let id = host.id();
     let voted = |entry: &Entry| matches!(&entry.command, Command::Configure(earlier) if earlier.is_voter(id));
     let may_stand = membership.is_voter(id)
@@ -401,13 +402,14 @@ fn log_behind(world: &World, host: &Host) -> Option<Sentence> {
     Some(up_to_date(headline, detail).predicting([Prediction::CannotWin(host.id())]))
 }
 
-/// A sentence that cites the election restriction, a RequestVote rule with its own section.
+/// A sentence that cites the election restriction. The rule is part of RequestVote, but the paper explains it in a separate
+/// section.
 fn up_to_date(headline: String, detail: String) -> Sentence {
     let source = Source { section: "§5.4.1", rule: Rule::RequestVote2.name() };
     Sentence { source: Some(source), ..because(Rule::RequestVote2, headline, detail) }
 }
 
-// ── What would stop it if its timer ran out now ──
+// ── What would stop a server if its election timer ran out now ──
 
 fn bound_by_lease(host: &Host, world: &World) -> Option<Sentence> {
     let leader = host.server()?.state().config().lease_reads.then(|| recent_leader(world, host))??;
@@ -418,7 +420,7 @@ fn bound_by_lease(host: &Host, world: &World) -> Option<Sentence> {
     Some(because(Rule::Lease, headline, detail).predicting([Prediction::WouldNotStand(s)]))
 }
 
-/// The leader for whose sake a follower would ignore a candidate.
+/// The leader that `voter` follows, if leader stickiness would make `voter` ignore `candidate`.
 fn stuck_to(world: &World, voter: &Host, candidate: &Host) -> Option<ServerId> {
     let asks_first = candidate.server().is_some_and(|server| server.state().config().pre_vote);
     let purpose = if asks_first { VotePurpose::PreVote } else { VotePurpose::Elect };

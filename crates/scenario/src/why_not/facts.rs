@@ -1,7 +1,7 @@
-//! What separates two servers, and which messages are in flight between them.
+//! What keeps two servers from communicating, and which messages are in flight between them.
 //!
-//! All explanations ask here who reaches whom, so that none of them forgets a part of the world. `could.rs` tries out in a
-//! copy of the world what this says about elections, and a test compares the two.
+//! All explanations use this module to find out which servers reach each other, so that no explanation overlooks an obstacle.
+//! `could.rs` answers the same questions about elections by simulating a copy of the world, and a test compares the two.
 
 use language::{tr, translatable, translated};
 use raft::{Body, Duration, LogIndex, Message, Server, ServerId, ServerSet, Term, Time};
@@ -31,14 +31,14 @@ impl<T: Into<String>> From<T> for Clause {
     }
 }
 
-/// What keeps two servers from talking as long as nothing changes. Each direction counts by itself.
+/// Something that keeps two servers from communicating for as long as nothing changes. Each direction is considered separately.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Obstacle {
     Crashed,
     Paused,
-    /// Its vote wouldn't be on disk before the candidate tries again.
+    /// The voter's disk is so slow that its vote wouldn't be written before the candidate starts the next election.
     SlowDisk,
-    /// It stops instead of storing a vote or entries.
+    /// The server's disk is full, so the server stops when it has to store a vote or entries.
     FullDisk,
     OtherCluster,
     Cut(Direction),
@@ -103,7 +103,8 @@ impl Obstacle {
     }
 }
 
-/// What the link from one server to another, and the rules, do to all messages of a kind.
+/// The obstacle that stops all messages of `kind` from `from` to `to`, if there is one. It can be the link, an intercept rule
+/// or a different cluster ID.
 fn stopped(
     world: &World,
     [from, to]: [ServerId; 2],
@@ -134,7 +135,8 @@ fn stopped(
     }
 }
 
-/// The message kinds of an RPC: the requests, the replies to them, and what both are called.
+/// An RPC: the message kinds of its requests, the message kinds of its replies, and the words for the requests and the replies
+/// in a sentence.
 #[derive(Clone, Copy)]
 pub(super) struct Rpc(&'static [MessageKind], &'static [MessageKind], [&'static str; 2]);
 
@@ -155,19 +157,22 @@ impl Rpc {
         Rpc::VOTES.2,
     );
 
-    /// What a candidate needs to win.
+    /// The RPCs that must get through for `host` to win an election.
     pub(super) fn of_candidate(host: &Host) -> Rpc {
         let asks_first = host.server().is_some_and(|server| server.state().config().pre_vote);
         if asks_first { Rpc::BOTH_VOTES } else { Rpc::VOTES }
     }
 }
 
-/// The servers that would answer if `from` asked now, itself included, and what separates it from the others.
+/// Returns the `servers` that would answer if `from` sent a request now, including `from` itself. Also returns clauses that
+/// explain why the other servers wouldn't.
 pub(super) fn reach(world: &World, from: ServerId, servers: ServerSet, rpc: Rpc) -> (ServerSet, Vec<Clause>) {
     separated(world, from, servers, rpc, &|_| false)
 }
 
-/// Like [`reach`], for servers that `from` has already asked. Messages in flight between them have their own sentence.
+/// Like [`reach`], but for servers that `from` has already sent a request to. While a request or a reply is in flight, a
+/// separate sentence describes that message, and the only obstacles are a cut link, a crashed or paused server, and a slow
+/// disk.
 pub(super) fn awaited(
     world: &World,
     from: ServerId,
@@ -228,7 +233,8 @@ pub(super) fn unfit_disk(world: &World, host: &Host) -> Option<(String, &'static
     is_slow(world, s, host).then(|| (tr!("{s} can't win an election, because its disk is too slow"), detail))
 }
 
-/// Whether a server has to write before it can grant a request. It can repeat what is on its disk.
+/// Whether `asked` has to write to disk before it can grant a request. No write is needed if the vote or the entries are
+/// already on its disk.
 fn must_write(world: &World, from: ServerId, asked: &Host, asks: &[MessageKind]) -> bool {
     let (Some(asking), held) = (world.host(from), asked.disk().held()) else { return false };
     if asks.contains(&MessageKind::RequestVote) {
@@ -237,8 +243,8 @@ fn must_write(world: &World, from: ServerId, asked: &Host, asks: &[MessageKind])
     HostLog::OnDisk(held).term_at(asking.log().last_index()) != Some(asking.log().last_term())
 }
 
-/// When a full disk or a corrupt entry stops a server, if it does soon. That depends on what it is sent, so a copy of
-/// the world finds out.
+/// The time at which a full disk or a corrupt entry will stop `server`, if that happens soon. The time depends on the messages
+/// that the server receives, so this function simulates ahead in a copy of the world.
 fn stops_at(world: &World, server: ServerId) -> Option<Time> {
     const MAX_EVENTS: u32 = 500;
     world
@@ -253,11 +259,11 @@ fn stops_at(world: &World, server: ServerId) -> Option<Time> {
 /// candidate has started the next election.
 fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
     let Some(candidate) = world.host(candidate) else { return false };
-    // It can repeat a vote that is on its disk.
+    // The voter can repeat a vote that is already on its disk, without another write.
     if voter.vote() == Some(candidate.id()) && candidate.term() < voter.term() {
         return false;
     }
-    // A candidate that has lost its term can reach it again, just when an old vote arrives.
+    // A candidate that has forgotten its term can reach that term again, just as an old vote for that term arrives.
     let flying = world.flights().filter_map(|(_, flight)| {
         if let Packet::Raft(message) = &flight.packet { Some(message) } else { None }
     });
@@ -273,12 +279,12 @@ fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
     let timeout = world.setup().of(candidate.id()).config.election_timeout_max;
     let timeout = timeout.as_micros() * 1_000 / u64::from(candidate.clock_rate().get());
     let latency = voter.disk_latency().unwrap_or(world.setup().disk_latency);
-    // Earlier writes come first.
+    // The vote has to wait for the writes that are already queued.
     let backlog = voter.disk().busy_until().since(world.now());
     timeout <= latency.min.as_micros() || 10 * timeout <= backlog.as_micros()
 }
 
-/// The end of the log with which a server takes part in elections.
+/// The last term and index that a server uses in elections. After a failed write, they come from the log on its disk.
 pub(super) fn last(host: &Host) -> (Term, LogIndex) {
     let log = if host.has_failed_write() { HostLog::OnDisk(host.disk().held()) } else { host.log() };
     log.end()
@@ -295,11 +301,12 @@ fn has_in_flight(world: &World, [from, to]: [ServerId; 2], Rpc(asks, answers, _)
         .any(|(_, Flight { packet, .. })| is(packet, [from, to], asks) || is(packet, [to, from], answers))
 }
 
-/// Why a server hears nothing more from the leader that it follows. Only the way from the leader counts.
+/// Why the server `to` receives no more messages from its leader. `None` if messages still get through. Only the direction from
+/// the leader to that server is considered.
 pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<Clause> {
     let host = world.host(leader)?;
     let nothing = Prediction::HearsNothing { server: to, from: leader };
-    // What waits for the disk is still sent.
+    // Unless the leader is paused, messages that are waiting for its disk will still be sent, so silence can't be predicted.
     let is_final = host.is_paused() || host.unsent().all(|message| message.to != to);
     let part = |text: String| Some(Clause::new(text, is_final.then_some(nothing)));
     let stops = |kind| stopped(world, [leader, to], kind, Direction::Outbound);
@@ -339,7 +346,7 @@ pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<C
     }
 }
 
-/// Whether a leader's messages to a server wait for writes that take longer than a heartbeat interval.
+/// Whether the leader's messages to the server `to` are delayed by disk writes that take longer than a heartbeat interval.
 fn waits_for_disk(world: &World, leader: &Host, to: ServerId) -> bool {
     leader.server().map(|server| server.state().config()).is_some_and(|config| {
         let waits = config.leader_waits || leader.unsent().any(|message| message.to == to);
@@ -348,14 +355,15 @@ fn waits_for_disk(world: &World, leader: &Host, to: ServerId) -> bool {
     })
 }
 
-/// How long it takes until a leader's next heartbeat, if that is longer than the interval.
+/// The time until the leader's next heartbeat, if that is longer than the heartbeat interval because the leader's clock has
+/// jumped back.
 fn late_heartbeat(world: &World, leader: &Host) -> Option<Duration> {
     let server = leader.server()?;
     let due = server.timer_set() + server.state().config().heartbeat_interval;
     (leader.local_time(world.now()) < server.timer_set()).then(|| left(world, leader, due))
 }
 
-/// A text about each of some servers. Servers with the same text share one: *S2, S3: in term 4*.
+/// Builds a clause about each of `servers`. Servers with the same text share one clause: *S2, S3: in term 4*.
 pub(super) fn per_server(servers: ServerSet, clause_of: &dyn Fn(ServerId) -> Clause) -> Vec<Clause> {
     let mut groups: Vec<(ServerSet, Clause)> = Vec::new();
     for server in servers.iter() {
@@ -418,8 +426,7 @@ impl Fate {
     }
 }
 
-/// The first message of some kind in flight between two servers: *its answer, message 17, arrives in
-/// 4 ms*.
+/// Describes the first message in flight from `from` to `to` whose body satisfies `is`: *its answer, message 17, arrives in 4 ms*.
 pub(super) fn first_in_flight(
     world: &World,
     [from, to]: [ServerId; 2],
@@ -441,7 +448,7 @@ pub(super) fn first_in_flight(
     Some(Clause::new(text, [fate.prediction(MessageId(id))]))
 }
 
-/// The time from now: *in 12 ms*, or *now*.
+/// Describes `time` relative to the current time: *in 12 ms*, or *now*.
 pub(super) fn until(world: &World, time: Time) -> String {
     match time.since(world.now()) {
         left if left.as_millis() == 0 => tr!("now"),
@@ -449,21 +456,23 @@ pub(super) fn until(world: &World, time: Time) -> String {
     }
 }
 
-/// How long it takes until a server's own clock shows a time.
+/// The virtual time that remains until the server's own clock shows `deadline`.
 pub(super) fn left(world: &World, host: &Host, deadline: Time) -> Duration {
     let left = deadline.since(host.local_time(world.now()));
     Duration::from_micros(left.as_micros() * 1_000 / u64::from(host.clock_rate().get()))
 }
 
-/// When a server's election timer runs out. A paused server's timer waits, and a failed write ends it.
+/// Predicts when a server's election timer runs out. `None` if the server is paused, or if a failing write may stop the server
+/// first.
 pub(super) fn times_out(world: &World, host: &Host, server: &Server) -> Option<Prediction> {
-    // A slow state machine may lead to a snapshot at any time.
+    // A full disk stops the server at its next write. While the state machine is still applying entries, it may write a
+    // snapshot at any time.
     let will_stop = host.is_disk_full() && (0 < host.disk().writing() || server.state().is_applying());
     let deadline = server.deadline().filter(|_| !host.is_paused() && !will_stop)?;
     Some(Prediction::TimesOut { server: host.id(), at: when(world, host, deadline) })
 }
 
-/// When a server's own clock shows a time.
+/// The virtual time at which the server's own clock shows `deadline`.
 fn when(world: &World, host: &Host, deadline: Time) -> Time {
     world.now() + left(world, host, deadline)
 }
@@ -477,7 +486,7 @@ pub(super) fn join_clauses(reasons: &[Clause]) -> String {
     if text.is_empty() { text } else { tr!("{text}.") }
 }
 
-/// What some reasons predict.
+/// All predictions of the given clauses.
 pub(super) fn predictions(reasons: Vec<Clause>) -> impl Iterator<Item = Prediction> {
     reasons.into_iter().flat_map(|part| part.predictions)
 }

@@ -1,4 +1,5 @@
-//! Asks *Draw your own logs* about a cluster without a leader, so that both give the same answer.
+//! Finds out whether an entry survives in a cluster without a leader. This uses the same analysis as the *Draw your own logs*
+//! feature (the `exam` crate), so that both give the same answer.
 
 use exam::{Fate, GivenServer, Logs};
 use raft::{Body, Command, LogIndex, Role, ServerSet, Term};
@@ -6,7 +7,8 @@ use sim::{Flight, Host, Packet, World};
 
 use super::elections::could_lead;
 
-/// What can become of an entry. That is unknown unless the cluster is within the limits, and the assumptions hold.
+/// What can happen to the entry in future runs. The result is `Fate::Unknown` unless the cluster is within the limits of the
+/// analysis and meets its assumptions.
 pub(super) fn fate(world: &World, index: LogIndex, term: Term) -> Fate {
     let servers = world.hosts().iter().map(|host| given(world, host)).collect::<Option<_>>();
     servers
@@ -20,7 +22,7 @@ pub(super) fn fate(world: &World, index: LogIndex, term: Term) -> Fate {
 
 fn given(world: &World, host: &Host) -> Option<GivenServer> {
     let (log, members, all) = (host.log(), host.membership(), ServerSet::first(world.hosts().len() as u8));
-    // It may have got them before the voters' logs grew.
+    // A candidate may have received its votes before the voters' logs grew, and so could win although its log is now behind.
     let has_votes = host.server().is_some_and(
         |server| matches!(server.role(), Role::Candidate(candidate) if !candidate.granted().without(host.id()).is_empty()),
     );
@@ -33,7 +35,7 @@ fn given(world: &World, host: &Host) -> Option<GivenServer> {
     is_plain.then(|| GivenServer { log: Some(log.iter().map(|entry| entry.term.0).collect()), term: None })
 }
 
-/// Whether a message can change a log, or has a vote that was decided earlier.
+/// Whether a message in flight could change the outcome: it can change a log, or it carries a vote that was granted earlier.
 fn can_matter(flight: &Flight) -> bool {
     let Packet::Raft(message) = &flight.packet else { return false };
     match &message.body {

@@ -1,6 +1,6 @@
 //! Answers to *why not?* questions, from the current state of the world.
 //!
-//! The first sentence is the deciding reason. The others are what would get in the way next.
+//! The first sentence of an answer gives the deciding reason. The other sentences give the obstacles that would come next.
 
 mod answers;
 mod commits;
@@ -36,15 +36,15 @@ pub enum Question {
 /// The maximum number of sentences in an answer.
 const MAX_SENTENCES: usize = 5;
 
-/// Answers a question in one to five sentences, the deciding reason first. If its premise is wrong, one
-/// sentence says so.
+/// Answers a question in one to five sentences, starting with the deciding reason. If the question's premise is wrong, the
+/// answer is a single sentence that says so.
 #[must_use]
 pub fn why_not(world: &World, question: Question) -> Vec<Sentence> {
     answer(world, None, question)
 }
 
-/// Answers a question like [`why_not`], but with the history that the judges know: an entry stays committed even if all
-/// servers that knew it have crashed.
+/// Answers a question like [`why_not`], but also uses the history that `judges` have recorded. For example, an entry is still
+/// reported as committed after all servers that knew this have crashed.
 #[must_use]
 pub fn why_not_after(world: &World, judges: &Judges, question: Question) -> Vec<Sentence> {
     answer(world, Some(judges), question)

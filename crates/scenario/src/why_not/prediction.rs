@@ -1,4 +1,4 @@
-//! What explanations predict, so that a run can refute them.
+//! The predictions that *why not?* answers make, in a form that a test can check by continuing the run.
 
 use raft::{ClientId, LogIndex, ServerId, Term, Time};
 use sim::MessageId;
@@ -14,74 +14,74 @@ pub enum Prediction {
     TimesOut {
         /// The server.
         server: ServerId,
-        /// When its timer runs out.
+        /// The time at which the election timer runs out.
         at: Time,
     },
-    /// While its leader stays one, the server gets messages from it.
+    /// As long as `from` stays the leader, `server` receives messages from it.
     Hears {
         /// The follower.
         server: ServerId,
-        /// Its leader.
+        /// The follower's leader.
         from: ServerId,
     },
-    /// The server gets nothing that the other one sends from now on, while that one's role stays the same.
+    /// As long as `from` keeps its current role, `server` receives no message that `from` sends from now on.
     HearsNothing {
         /// The server that hears nothing.
         server: ServerId,
-        /// The server that it follows.
+        /// The leader that `server` follows.
         from: ServerId,
     },
     /// The message arrives at this time.
     Arrives {
         /// The message.
         message: MessageId,
-        /// When it arrives.
+        /// The time at which the message arrives.
         at: Time,
     },
     /// The message doesn't arrive.
     NeverArrives(MessageId),
-    /// While its leader stays one, the server learns from it that an entry is committed.
+    /// If `from` stays the leader, `server` learns from it that the entry is committed.
     Learns {
         /// The follower.
         server: ServerId,
-        /// Its leader.
+        /// The follower's leader.
         from: ServerId,
         /// The index of the entry.
         index: LogIndex,
     },
     /// Every future leader has the entry.
     Stays {
-        /// Its index.
+        /// The index of the entry.
         index: LogIndex,
-        /// Its term.
+        /// The term of the entry.
         term: Term,
     },
     /// No server with the entry can win an election.
     NoLeaderHas {
-        /// Its index.
+        /// The index of the entry.
         index: LogIndex,
-        /// Its term.
+        /// The term of the entry.
         term: Term,
     },
     /// A server with the entry could win an election, once all servers run and reach each other.
     CanReturn {
-        /// Its index.
+        /// The index of the entry.
         index: LogIndex,
-        /// Its term.
+        /// The term of the entry.
         term: Term,
     },
     /// The next leader has the entry.
     NextLeaderHas {
-        /// Its index.
+        /// The index of the entry.
         index: LogIndex,
-        /// Its term.
+        /// The term of the entry.
         term: Term,
     },
     /// A server without the entry could win an election, once all servers run and reach each other.
     CanBeLost {
-        /// Its index.
+        /// The index of the entry.
         index: LogIndex,
-        /// Its term.
+        /// The term of the entry.
         term: Term,
     },
     /// The server doesn't acknowledge the entry before its disk has finished a write.
@@ -100,11 +100,11 @@ pub enum Prediction {
         /// The index of the entry.
         index: LogIndex,
     },
-    /// While it leads this term, the server starts no election, and no other server leads it.
+    /// As long as the server is the leader of this term, it starts no election, and no other server is the leader of the same term.
     LeadsAlone {
         /// The leader.
         server: ServerId,
-        /// Its term.
+        /// The leader's term.
         term: Term,
     },
     /// If the server were told to start an election now, it wouldn't.
@@ -125,34 +125,34 @@ pub enum Prediction {
         /// The candidate's term.
         term: Term,
     },
-    /// While its term and configuration stay the same, the leader commits the entry as soon as so many more servers have
-    /// acknowledged it, and not before.
+    /// The leader commits the entry as soon as `more` further servers have acknowledged it, and not before. This assumes that
+    /// the leader's term and configuration stay the same.
     Needs {
         /// The leader.
         leader: ServerId,
-        /// The index of an entry of its own term.
+        /// The index of an entry from the leader's own term.
         index: LogIndex,
-        /// How many more servers it needs.
+        /// How many more acknowledgements the leader needs.
         more: u32,
     },
-    /// While its term and its joint configuration stay the same, the leader commits the entry as soon as a majority of
-    /// the old and of the new voters have acknowledged it, and not before.
+    /// The leader commits the entry as soon as majorities of both the old and the new voters have acknowledged it, and not
+    /// before. This assumes that the leader's term and joint configuration stay the same.
     NeedsBoth {
         /// The leader.
         leader: ServerId,
-        /// The index of an entry of its own term.
+        /// The index of an entry from the leader's own term.
         index: LogIndex,
     },
-    /// While it leads, the leader doesn't commit the first entry before the second.
+    /// As long as the leader stays in office, it doesn't commit the entry at `index` before the entry at `with`.
     CommitsWith {
         /// The leader.
         leader: ServerId,
         /// The index of the entry.
         index: LogIndex,
-        /// The index of the leader's own entry.
+        /// The index of an entry from the leader's own term.
         with: LogIndex,
     },
-    /// Once the server's log matches its leader's up to there, it no longer has this entry.
+    /// Once the server's log matches the leader's log up to `index`, the server no longer has this entry.
     Replaces {
         /// The leader.
         leader: ServerId,
@@ -169,7 +169,7 @@ pub enum Prediction {
         server: ServerId,
         /// The client.
         client: ClientId,
-        /// The index of the entry with its request.
+        /// The index of the entry that contains the client's request.
         index: LogIndex,
     },
     /// The server doesn't answer the client before another server has replied to it.
@@ -187,14 +187,14 @@ pub enum Prediction {
     AsksAgain {
         /// The client.
         client: ClientId,
-        /// When it does.
+        /// The time at which the client asks again.
         at: Time,
     },
     /// Without an answer, the client gives up at this time.
     GivesUp {
         /// The client.
         client: ClientId,
-        /// When it does.
+        /// The time at which the client gives up.
         at: Time,
     },
 }
