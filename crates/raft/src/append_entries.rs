@@ -6,7 +6,7 @@ use crate::{
     ServerId, State, Term,
 };
 
-/// Handles a leader's AppendEntries, then any buffered ones that can now be appended.
+/// Handles a leader's AppendEntries request, and then any buffered requests whose preceding entries have arrived.
 pub(crate) fn receive(
     state: &mut State,
     leader: ServerId,
@@ -76,9 +76,9 @@ fn fits(state: &State, request: &AppendEntries) -> bool {
 }
 
 impl State {
-    /// With several messages in flight, some arrive out of order (thesis 10.2.2). Those that arrive too early
-    /// are buffered, so that the leader need not send them again. The buffer holds one window of messages;
-    /// those with the lowest indexes take precedence.
+    /// Buffers a request that arrived before the entries that precede it, so that the leader doesn't have to send it
+    /// again. This happens when several messages are in flight (thesis 10.2.2). The buffer holds at most
+    /// `max_in_flight` requests. If it overflows, the requests with the lowest indexes are kept.
     fn keep_early(&mut self, leader: ServerId, request: AppendEntries) {
         let (window, prev_log_index) = (self.config.max_in_flight as usize, request.prev_log_index);
         if window == 1 || request.entries.is_empty() || prev_log_index <= self.log.last_index() {
@@ -111,8 +111,8 @@ fn mismatch(state: &State, leader: ServerId, request: &AppendEntries, turn: &mut
     AppendOutcome::Mismatch { prev_log_index, conflict_term, conflict_index }
 }
 
-/// Returns false if the entries conflict with committed ones. No correct leader sends such entries (Leader
-/// Completeness, Figure 3), so this server neither stores them nor replies.
+/// Stores the leader's entries in the log. Returns false if they conflict with committed entries. No correct leader
+/// sends such entries (Leader Completeness, Figure 3), so this server neither stores them nor replies.
 fn take(
     state: &mut State,
     leader: ServerId,

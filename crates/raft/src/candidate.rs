@@ -16,22 +16,21 @@ pub struct Candidate {
     /// Whether this is a Pre-Vote, which does not start a new term.
     pre_vote: bool,
     asked: Asked,
-    /// The write of its own vote, which counts once it is durable.
+    /// The disk write that stores the candidate's vote for itself. The vote counts only once this write is durable.
     own_vote: Mark,
 }
 
-/// The result of a majority of votes.
+/// The outcome when a candidate reaches a majority, in a Pre-Vote or in a real election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum MajorityOutcome {
-    /// A majority would vote for it, so it can start the election.
+    /// A majority granted the Pre-Vote, so the candidate can start the real election.
     WouldBeElected { by: ServerSet },
-    /// It won the election.
+    /// The candidate won the election.
     Elected,
 }
 
 impl Candidate {
-    /// Starts an election. With Pre-Vote, a server first asks whether it would win, unless it was told to
-    /// campaign.
+    /// Starts an election. If Pre-Vote is on and the cause is an election timeout, the server first asks whether it would win.
     pub(crate) fn start(state: &mut State, cause: ElectionCause, turn: &mut Turn<'_>) -> Candidate {
         let by_timer = match cause {
             ElectionCause::NoLeader { .. }
@@ -82,7 +81,8 @@ impl Candidate {
         Candidate { timer, granted: ServerSet::EMPTY, refused: ServerSet::EMPTY, pre_vote, asked, own_vote }
     }
 
-    /// A candidate of another implementation, whose election has already begun.
+    /// Creates a candidate that mirrors a server of another Raft implementation. That server has already started its
+    /// election, so no vote requests are sent.
     pub(crate) fn observed(state: &mut State, now: Time) -> Candidate {
         let (granted, refused, own_vote) = (ServerSet::EMPTY, ServerSet::EMPTY, state.vote_written);
         let timer = state.election_timer(now);
@@ -107,7 +107,7 @@ impl Candidate {
         self.pre_vote
     }
 
-    /// Counts its own vote once it is durable.
+    /// Counts the candidate's vote for itself, if the vote has been written to disk.
     pub(crate) fn count_own_vote(&mut self, state: &State, turn: &mut Turn<'_>) -> Option<MajorityOutcome> {
         if self.own_vote <= state.durable { self.count(state, state.id, turn) } else { None }
     }
@@ -120,7 +120,8 @@ impl Candidate {
         turn: &mut Turn<'_>,
     ) -> Option<MajorityOutcome> {
         let RequestVoteReply { vote_granted, pre_vote, asked } = reply;
-        // A Pre-Vote granted earlier may no longer hold: that server may hear from a leader now (thesis 9.6).
+        // A reply to an earlier Pre-Vote may be out of date, because the voter may have heard from a leader since then
+        // (thesis 9.6).
         let is_late = asked != self.asked && !(pre_vote && state.config.late_pre_votes);
         if pre_vote != self.pre_vote || is_late {
             turn.explain(Reason::IgnoredStaleReply { from, term: state.current_term });
@@ -135,12 +136,12 @@ impl Candidate {
         None
     }
 
-    /// Candidates 2: "If votes received from majority of servers: become leader" (§5.2). After a Pre-Vote,
-    /// start the election (thesis 9.6).
+    /// Candidates 2: "If votes received from majority of servers: become leader" (§5.2). A majority in a Pre-Vote
+    /// starts the real election instead (thesis 9.6).
     ///
-    /// Votes count only if they come from voters of the latest configuration. This includes its own: a server
-    /// "does not count its own vote in elections unless it is part of its latest configuration" (thesis
-    /// 4.2.2).
+    /// Votes count only if they come from voters of the latest configuration. This also applies to the candidate's own
+    /// vote: a server "does not count its own vote in elections unless it is part of its latest configuration"
+    /// (thesis 4.2.2).
     fn count(&mut self, state: &State, from: ServerId, turn: &mut Turn<'_>) -> Option<MajorityOutcome> {
         let (term, membership) = (self.election_term(state), state.membership());
         if !membership.is_voter(from) || !self.granted.insert(from) {
@@ -164,7 +165,7 @@ impl Candidate {
 
     /// Candidates 3: "If AppendEntries RPC received from new leader: convert to follower" (§5.2).
     pub(crate) fn follow_leader(&self, state: &mut State, leader: ServerId, turn: &mut Turn<'_>) -> Follower {
-        // A Pre-Vote asks about the next term, so the server was no candidate in this one.
+        // A Pre-Vote asks about the next term, so a server in a Pre-Vote doesn't count as a candidate in the current term.
         let was_candidate = !self.pre_vote;
         turn.explain(Reason::FollowsLeader { leader, term: state.current_term, was_candidate });
         let timer = state.election_timer(turn.now);
@@ -176,7 +177,7 @@ impl Candidate {
         ElectionCause::NoWinner { timeout: self.timer.timeout }
     }
 
-    /// The term of the election, or for a Pre-Vote the next one.
+    /// The term that the candidate wants to lead: the current term in a real election, or the next term in a Pre-Vote.
     fn election_term(&self, state: &State) -> Term {
         if self.pre_vote { state.current_term.next() } else { state.current_term }
     }

@@ -1,4 +1,5 @@
-//! The details of a [`Reason`](crate::Reason): causes, refusals and proofs.
+//! The details of a [`Reason`](crate::Reason): why an election started, why a request was refused, why a leadership
+//! transfer was aborted, and how a read was confirmed.
 
 use crate::{Duration, LogIndex, Round, ServerId, ServerSet, Term, Time};
 
@@ -7,24 +8,24 @@ use crate::{Duration, LogIndex, Round, ServerId, ServerSet, Term, Time};
 pub enum ElectionCause {
     /// A follower heard from no leader within its election timeout.
     NoLeader {
-        /// Its election timeout.
+        /// The follower's election timeout that elapsed.
         timeout: Duration,
     },
     /// A candidate's election timed out without a winner.
     NoWinner {
-        /// Its election timeout.
+        /// The candidate's election timeout that elapsed.
         timeout: Duration,
     },
-    /// Its election timer was fired by [`Input::TimeOut`](crate::Input::TimeOut).
+    /// [`Input::TimeOut`](crate::Input::TimeOut) forced the server's election timer to fire.
     MadeToTimeOut,
-    /// It was told to by [`Input::Campaign`](crate::Input::Campaign).
+    /// [`Input::Campaign`](crate::Input::Campaign) told the server to start an election.
     Asked,
-    /// A majority granted its Pre-Vote.
+    /// A majority granted the server's Pre-Vote request.
     WouldBeElected {
-        /// The servers that granted it.
+        /// The servers that granted the Pre-Vote.
         by: ServerSet,
     },
-    /// The leader transferred leadership to it.
+    /// The leader told the server to take over (leadership transfer).
     Transfer {
         /// The previous leader.
         from: ServerId,
@@ -41,18 +42,18 @@ pub enum Refusal {
     },
     /// The server already voted for another candidate in this term.
     AlreadyVoted {
-        /// The candidate that has its vote.
+        /// The candidate that the server voted for.
         candidate: ServerId,
     },
     /// The candidate's log is less up-to-date than the voter's.
     LogBehind {
-        /// The voter's last index.
+        /// The index of the voter's last log entry.
         own_index: LogIndex,
-        /// The voter's last term.
+        /// The term of the voter's last log entry.
         own_term: Term,
-        /// The candidate's last index.
+        /// The index of the candidate's last log entry.
         their_index: LogIndex,
-        /// The candidate's last term.
+        /// The term of the candidate's last log entry.
         their_term: Term,
     },
 }
@@ -67,7 +68,7 @@ pub enum ReadProof {
         /// When the lease expires, on the leader's clock.
         until: Time,
     },
-    /// No confirmation, because of a flaw.
+    /// The leader skips the confirmation, because the flaw `ReadWithoutQuorum` is on.
     Nothing,
 }
 
@@ -80,10 +81,10 @@ pub enum TransferRefusal {
     NotVoter,
     /// Another transfer is in progress.
     UnderWay {
-        /// The target of that transfer.
+        /// The target of the transfer that is in progress.
         to: ServerId,
     },
-    /// The target is a witness, which has no data to lead with.
+    /// The target is a witness, which stores no client data and therefore can't become leader.
     Witness,
 }
 

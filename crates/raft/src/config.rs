@@ -4,7 +4,7 @@ use core::fmt;
 
 use crate::{Duration, Flaw, Flaws, ServerSet};
 
-/// The settings of a server. All servers of a cluster should use the same.
+/// The settings of a server. All servers of a cluster should use the same settings.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Config {
     /// The shortest election timeout. Each time the timer is reset, a new timeout is chosen uniformly from
@@ -21,8 +21,8 @@ pub struct Config {
     pub max_in_flight: u32,
     /// The maximum number of bytes in one InstallSnapshot (Figure 13).
     pub snapshot_chunk: u32,
-    /// On a mismatch, a follower reports where the conflicting term starts, so that the leader can skip all
-    /// of it (§5.3).
+    /// On a mismatch, the leader skips all entries of the conflicting term at once. The follower's reply says where
+    /// that term starts (§5.3).
     pub backtracking: bool,
     /// A new leader appends a no-op entry to commit the entries of earlier terms (§8).
     pub no_op: bool,
@@ -34,49 +34,58 @@ pub struct Config {
     pub leader_stickiness: bool,
     /// Clients have sessions, so that a repeated command takes effect only once (thesis 6.3).
     pub sessions: bool,
-    /// The maximum number of sessions. Beyond it, the least recently used one expires.
+    /// The maximum number of sessions. When the limit is exceeded, the least recently used session expires.
     pub max_sessions: u32,
     /// A leader with a lease answers reads without asking the others (thesis 6.4.1). This is safe only with
     /// `leader_stickiness`, and only while clock rates differ by at most `clock_drift_bound_permille`.
     pub lease_reads: bool,
     /// The maximum difference between the rates of two clocks, in thousandths.
     pub clock_drift_bound_permille: u32,
-    /// Time passes in ticks of one heartbeat interval, and each new term starts the election timer with a timeout that
-    /// stays for the whole term, as in etcd.
+    /// Election timeouts are counted in ticks of one heartbeat interval, as in etcd. Each new term restarts the
+    /// election timer and chooses a random timeout, which the server then uses for the whole term.
     pub ticks: bool,
-    /// With `check_quorum`, a leader looks for a majority in fixed windows of the shortest election timeout, as in etcd.
+    /// With `check_quorum`, a leader divides time into fixed windows, as in etcd, and steps down if it has not heard
+    /// from a majority during a window. Each window is as long as the shortest election timeout.
     pub quorum_windows: bool,
-    /// A leader sends entries while it writes them, but then sends and commits nothing until its own write is done, as in
-    /// etcd. The thesis lets it go on (10.2.1).
+    /// A leader sends new entries while it writes them to its own disk, but then sends and commits nothing until that
+    /// write is durable, as in etcd. In the thesis, the leader continues without waiting (thesis 10.2.1).
     pub leader_waits: bool,
-    /// A Pre-Vote counts even if it answers an earlier request, as in etcd.
+    /// A candidate counts a Pre-Vote reply even if the reply belongs to one of its earlier Pre-Vote requests, as in etcd.
     pub late_pre_votes: bool,
-    /// A heartbeat doesn't restart a follower's timer. The timer fires at random intervals, and starts an election if the
-    /// leader has been silent for the shortest election timeout, as in hashicorp/raft (`runFollower`).
+    /// A heartbeat doesn't restart a follower's election timer, as in hashicorp/raft (`runFollower`). Instead, the
+    /// timer fires at random intervals, and the follower starts an election if the leader has by then been silent for
+    /// the shortest election timeout.
     pub periodic_timer: bool,
-    /// A follower ignores all candidates but its leader until its own timer starts an election, as in hashicorp/raft
-    /// (`requestVote`).
+    /// A follower that knows a leader ignores vote requests from all other servers until its own election timer
+    /// expires, as in hashicorp/raft (`requestVote`).
     pub sticky_until_timeout: bool,
-    /// A leader steps down at a heartbeat if it has heard no majority for this long, as in hashicorp/raft
-    /// (`checkLeaderLease`). Reads don't rely on it.
+    /// A leader steps down if it has not heard from a majority for this long, as in hashicorp/raft
+    /// (`checkLeaderLease`). The leader checks at every heartbeat. Reads don't rely on this lease.
     pub leader_lease: Option<Duration>,
-    /// The servers that should lead. Any other leader hands over to one of them (thesis 3.10).
+    /// The servers that are preferred as leaders. A leader that is not in this set transfers leadership to one of them
+    /// (thesis 3.10).
     pub preferred: ServerSet,
-    /// The servers that vote and store entries without their commands, and so never lead, as in Dragonboat. The
-    /// witness of thesis 11.7.2 stores whole entries.
+    /// The witnesses: servers that vote and store log entries, but discard the client commands in those entries, as in
+    /// Dragonboat. A witness therefore never becomes leader. This differs from the witness of thesis 11.7.2, which
+    /// stores complete entries.
     pub witnesses: ServerSet,
-    /// No change leaves only witnesses as voters, a leader that removes itself first brings a voter with data up to date, and a
-    /// witness that every majority needs gets no entry before it is on the leader's disk.
+    /// Turns on three safeguards for clusters with witnesses.
+    ///
+    /// First, a leader refuses a configuration change that would leave only witnesses as voters. Second, a leader that
+    /// removes itself brings a voter that is not a witness up to date before it steps down. Third, if no majority is
+    /// possible without a witness, the leader sends an entry to a witness only once the entry is on the leader's own
+    /// disk.
     pub guards_data: bool,
-    /// The state machine is slow: an entry is only applied with [`Input::Apply`](crate::Input::Apply).
+    /// Simulates a slow state machine: the server applies a committed entry only when it receives
+    /// [`Input::Apply`](crate::Input::Apply).
     pub slow_apply: bool,
-    /// Deliberate bugs.
+    /// The deliberate bugs that are switched on.
     pub flaws: Flaws,
 }
 
 impl Default for Config {
-    /// Figure 2 without extensions, election timeouts of 150 to 300 ms as in §9.3, and three heartbeats per
-    /// shortest timeout.
+    /// Basic Raft (Figure 2) without extensions. Election timeouts are 150 to 300 ms, as in §9.3, and a leader sends
+    /// three heartbeats within the shortest election timeout.
     fn default() -> Config {
         Config {
             election_timeout_min: Duration::from_millis(150),
@@ -126,7 +135,7 @@ impl Config {
         }
     }
 
-    /// etcd 3.5 with its default flags.
+    /// Settings that imitate etcd 3.5 with its default flags.
     #[must_use]
     pub fn like_etcd() -> Config {
         Config {
@@ -142,7 +151,7 @@ impl Config {
         }
     }
 
-    /// hashicorp/raft 1.7 with its default settings, which are those of Nomad.
+    /// Settings that imitate hashicorp/raft 1.7 with its defaults, which Nomad also uses.
     #[must_use]
     pub fn like_hashicorp() -> Config {
         Config {
@@ -157,8 +166,8 @@ impl Config {
         }
     }
 
-    /// How long, on the leader's own clock, no other leader can be elected after a majority replied (thesis
-    /// 6.4.1).
+    /// The duration of a read lease, on the leader's own clock. Once a majority has replied to a heartbeat round, no
+    /// other leader can be elected for this long after the round began (thesis 6.4.1).
     #[must_use]
     pub const fn lease(&self) -> Duration {
         let drift = 1_000 + self.clock_drift_bound_permille as u64;
@@ -169,7 +178,7 @@ impl Config {
     ///
     /// # Errors
     ///
-    /// The first setting that can't work.
+    /// Returns the error for the first invalid setting.
     pub const fn validate(&self) -> Result<(), ConfigError> {
         if self.heartbeat_interval.as_micros() == 0 {
             return Err(ConfigError::NoHeartbeatInterval);
@@ -197,7 +206,8 @@ impl Config {
 }
 
 impl Flaw {
-    /// Whether the flaw has any effect with these settings. It has none if the option it concerns is off.
+    /// Whether the flaw has any effect with these settings. A flaw in an optional feature has no effect while that
+    /// feature is off.
     #[must_use]
     pub const fn matters(self, config: &Config) -> bool {
         match self {
@@ -221,12 +231,13 @@ pub enum ConfigError {
     TimeoutsCrossed,
     /// `max_batch`, `max_in_flight` or `snapshot_chunk` is zero, so nothing would be replicated.
     NothingMaySend,
-    /// No client could open a session.
+    /// `sessions` is on but `max_sessions` is zero, so no client could open a session.
     NoSessionFits,
-    /// Leases rely on `leader_stickiness`: followers must not vote for another server while they hear from
-    /// the leader.
+    /// `lease_reads` is on without `leader_stickiness`. A lease is only safe if followers don't vote for another server
+    /// while they hear from the leader.
     LeaseWithoutStickiness,
-    /// Leases rely on the shortest election timeout, and in ticks a timer can fire before it.
+    /// `lease_reads` and `ticks` are both on. A lease assumes that no election timer fires before the shortest election
+    /// timeout, but a timer that counts ticks can fire earlier.
     LeaseWithTicks,
 }
 
@@ -275,7 +286,7 @@ mod tests {
         check(Config::complete(), Ok(()));
     }
 
-    /// A lease must expire before any follower can vote, even one whose clock is fast by the allowed drift.
+    /// A lease must expire before any follower can vote, even a follower whose clock runs fast by the maximum allowed drift.
     #[test]
     fn a_lease_is_shorter_than_the_shortest_timeout_by_the_drift_bound() {
         let config = Config { clock_drift_bound_permille: 500, ..Config::default() };

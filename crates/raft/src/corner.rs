@@ -1,19 +1,18 @@
-//! Branches that are easy to get wrong but emit no [`Reason`](crate::Reason), so that tests could not tell
-//! whether a server reached them.
+//! Coverage markers for code branches that are easy to get wrong but emit no [`Reason`](crate::Reason). Without a
+//! marker, tests could not tell whether a server reached such a branch.
 //!
-//! Each has a test that fails if the branch is no longer reached. With the feature `corners`, each thread
-//! records the branches its servers reach. Release builds leave the feature off and record nothing.
+//! Each marker has a test that fails if the branch is no longer reached. With the feature `corners`, each thread
+//! records the branches that its servers reach. Release builds leave the feature off and record nothing.
 
 /// A coverage marker for a code branch that emits no reason.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Corner {
-    /// A candidate's term is stale, so a server replies with the current term although it hears from a
-    /// leader.
+    /// A server that still hears from a leader replies to a candidate instead of ignoring it, because the candidate's
+    /// term is stale and the candidate must learn the current term.
     CandidateBehind,
     /// A server that is asking for Pre-Votes grants its vote for the current term to another candidate.
     PreCandidateVotes,
-    /// A server starts an election although the latest configuration removes it: that entry is not committed
-    /// yet.
+    /// A server starts an election although the latest configuration removes it, because that configuration is not committed yet.
     LeavingCampaigns,
     /// In a joint configuration, C-old is further from a majority than C-new.
     OldHalfDecides,
@@ -23,13 +22,14 @@ pub enum Corner {
     EarlyFits,
     /// An entry is deleted before its write is durable.
     TruncatedWhileWriting,
-    /// A reply to an earlier message is not mistaken for the reply to a probe.
+    /// While a leader waits for the reply to a probe (a single AppendEntries), the reply to an earlier message arrives.
+    /// The leader keeps waiting.
     AnswerBeforeProbe,
-    /// A mismatch is about an index that the leader no longer probes.
+    /// A follower reports a mismatch at an index that the leader is no longer asking about, so the leader ignores the reply.
     MismatchSettled,
-    /// A message arrived before its predecessors: the mismatch means missing entries, not a conflict.
+    /// A pipelined AppendEntries arrived before its predecessors, so the mismatch means missing entries, not a conflict.
     MismatchIsGap,
-    /// The leader, too, has entries of the conflicting term.
+    /// A follower reports a conflicting term, and the leader's own log also has entries of that term.
     ConflictTermHeld,
     /// A follower reports a match index beyond the end of the leader's log.
     MatchPastEnd,
@@ -37,7 +37,7 @@ pub enum Corner {
     AnswerOfEarlierTerm,
     /// A reply dates from before the follower was removed and added again.
     AnswerBeforeRemoval,
-    /// A follower that lost part of a snapshot is sent a newer one.
+    /// A follower lost the snapshot chunks that it had received, and the leader starts over with a newer snapshot.
     SnapshotRenewed,
     /// A snapshot chunk does not start where the previous one ended.
     PieceOutOfOrder,
@@ -45,7 +45,7 @@ pub enum Corner {
     PieceOfUnknown,
     /// A heartbeat round is too old to renew a lease.
     RoundTooOld,
-    /// A lease is not used because another server was told to take over.
+    /// A leader doesn't use its lease, because it has started a leadership transfer and may be deposed at any time.
     LeaseInTransfer,
     /// A lease ends because the options changed.
     LeaseForgotten,
@@ -68,7 +68,7 @@ impl Corner {
         REACHED.with_borrow_mut(|reached| reached.insert(self));
     }
 
-    /// Records that a server reached this branch, if `condition`.
+    /// Records that a server reached this branch, but only if `condition` is true.
     #[inline]
     pub(crate) fn reached_if(self, condition: bool) {
         if condition {

@@ -1,4 +1,4 @@
-//! A random number generator that is plain data: cloned, hashed and replayed with the server that owns it.
+//! A random number generator whose state is plain data, so it can be cloned, hashed and replayed with the server that owns it.
 
 use crate::Duration;
 
@@ -16,7 +16,8 @@ impl Dice {
         Dice { state: seed }
     }
 
-    /// A separate generator for one purpose, so that drawing from it does not affect any other.
+    /// Derives a separate generator from `seed` and the key `purpose`. Drawing numbers for one purpose therefore
+    /// doesn't affect the numbers drawn for any other purpose.
     #[must_use]
     pub fn keyed(seed: u64, purpose: &[u64]) -> Dice {
         let mut dice = Dice::new(seed);

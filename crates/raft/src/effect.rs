@@ -1,4 +1,5 @@
-//! The inputs and effects of a server. Both are closed enums, so that a host can handle every case.
+//! The inputs and effects of a server. Both are exhaustive enums, so that the host (the code that runs the server) can
+//! handle every case.
 
 use alloc::sync::Arc;
 
@@ -10,7 +11,7 @@ use crate::{
 /// An input to a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Input {
-    /// The time of [`Server::deadline`](crate::Server::deadline) has come. Earlier, this does nothing.
+    /// The time of [`Server::deadline`](crate::Server::deadline) has been reached. Before the deadline, this input does nothing.
     Wake,
     /// A message arrived.
     Receive(Message),
@@ -20,31 +21,34 @@ pub enum Input {
     OpenSession(ClientId),
     /// A client requests a read (thesis 6.4).
     Read {
-        /// The client.
+        /// The client that wants to read.
         client: ClientId,
-        /// The client's number for the read.
+        /// The serial number that the client gave the read.
         serial: u64,
     },
     /// Change the configuration of the cluster (§6).
     ChangeMembership(Change),
-    /// Transfer leadership to this server (thesis 3.10).
+    /// Transfer leadership to the given server (thesis 3.10).
     TransferLeadership(ServerId),
-    /// This write and all earlier ones are durable.
+    /// The disk write with this mark and all earlier writes are durable.
     Durable(Mark),
-    /// The state machine's state after the last applied entry. It replaces the log up to there (§7).
+    /// The host took a snapshot: this is the state machine's state after the last applied entry. The snapshot replaces
+    /// the log up to and including that entry (§7).
     SnapshotTaken(Arc<[u8]>),
     /// The election timer fires now. With Pre-Vote, the server asks for Pre-Votes first. Ignored by a leader,
     /// which has no election timer.
     TimeOut,
     /// Start an election now, without a Pre-Vote. Ignored by a leader.
     Campaign,
-    /// Stop leading, without a successor (thesis 3.10). Ignored by any other server.
+    /// Step down as leader without choosing a successor (thesis 3.10). Ignored by a server that is not a leader.
     Resign,
-    /// With [`Config::slow_apply`](crate::Config::slow_apply): the state machine has finished the next committed entry.
+    /// The state machine has finished applying the next committed entry. Only needed with
+    /// [`Config::slow_apply`](crate::Config::slow_apply).
     Apply,
 }
 
-/// What the host must do for a server, in this order.
+/// An action that the host (the code that runs the server) must carry out. Effects must be carried out in the order in
+/// which the server emits them.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Effect {
     /// Write to the disk after all earlier writes, then pass in [`Input::Durable`].
@@ -56,39 +60,40 @@ pub enum Effect {
     },
     /// Send a message once the write `after` is durable.
     Send {
-        /// The message.
+        /// The message to send. Its `to` field names the receiver.
         message: Message,
         /// The write that must be durable first.
         after: Mark,
     },
     /// Apply a committed entry.
     Apply {
-        /// The entry.
+        /// The committed entry to apply.
         entry: Entry,
-        /// Whether the state machine executes it. True only for a client's command that takes effect now.
+        /// Whether the state machine must execute the entry's command. True only for a client command that takes effect
+        /// with this entry, so not for a duplicate or for a command that lacks a required session.
         execute: bool,
     },
     /// Replace the state machine's state with the snapshot.
     Restore(Snapshot),
     /// Answer a client.
     Answer {
-        /// The client.
+        /// The client that sent the request.
         client: ClientId,
-        /// The client's number for the request.
+        /// The serial number that the client gave the request.
         serial: u64,
-        /// The answer.
+        /// The outcome of the request.
         answer: ClientReply,
     },
-    /// Nothing to do. Explains the decision just taken.
+    /// Explains a decision that the server has just made. The host doesn't have to do anything.
     Explain(Reason),
 }
 
 /// The answer to a client.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ClientReply {
-    /// The command was executed. The result is what the state machine returned now.
+    /// The command was executed. Its result is what the state machine returned for the preceding `Effect::Apply`.
     Done,
-    /// The command had been executed before. The result is what the state machine returned then.
+    /// The command is a duplicate and was not executed again. Its result is what the state machine returned the first time.
     DoneBefore,
     /// The session is open.
     SessionOpened {
@@ -109,19 +114,19 @@ pub enum ClientReply {
 /// A write to the disk.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum DiskWrite {
-    /// The current term and the vote given in it.
+    /// Store the current term and the server's vote in that term.
     Vote {
         /// The current term.
         term: Term,
         /// The candidate that received the vote.
         voted_for: Option<ServerId>,
     },
-    /// Entries at the end of the log.
+    /// Append these entries to the log.
     Entries(Entries),
     /// Delete the entry at this index and all that follow it.
     Truncate(LogIndex),
-    /// A snapshot. It replaces the entries it covers, or the entire log if the log does not contain the
-    /// snapshot's last entry (Figure 13, InstallSnapshot 6 and 7).
+    /// Store a snapshot. The snapshot replaces the entries that it covers. If the log does not contain the snapshot's
+    /// last entry, the snapshot replaces the entire log (Figure 13, InstallSnapshot 6 and 7).
     Snapshot(Snapshot),
 }
 

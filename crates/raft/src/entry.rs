@@ -12,14 +12,15 @@ use crate::{LogIndex, Membership, Term};
 pub struct Entry {
     /// The entry's index in the log.
     pub index: LogIndex,
-    /// The term of the leader that created it.
+    /// The term of the leader that created the entry.
     pub term: Term,
     /// What to do when the entry is committed.
     pub command: Command,
 }
 
 impl Entry {
-    /// The entry as a witness stores it: all that elections and configurations need, and nothing of the clients.
+    /// Returns the copy of the entry that a witness stores. A witness is a voter that stores no client data, so client
+    /// commands and session requests become `Command::Unknown`. The index, the term and any configuration are kept.
     #[must_use]
     pub fn witnessed(&self) -> Entry {
         let is_data = matches!(self.command, Command::Client(_) | Command::OpenSession(_));
@@ -30,36 +31,38 @@ impl Entry {
 /// The command of an entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
-    /// Does nothing. A new leader appends it to commit the entries of earlier terms (§8).
+    /// Does nothing. A new leader appends a no-op entry to commit the entries of earlier terms (§8).
     Noop,
     /// A client's command for the state machine.
     Client(ClientCommand),
     /// Opens a session for a client, so that its commands take effect only once (thesis 6.3).
     OpenSession(ClientId),
-    /// A new configuration. Each server uses it as soon as it is in its log (thesis 4.1).
+    /// A new configuration. Each server uses the configuration as soon as the entry is in that server's log (thesis 4.1).
     Configure(Membership),
-    /// A command of another implementation whose log omits it, or one that a witness hasn't kept. It does nothing here.
+    /// A command whose content is unknown, so applying it does nothing. Either the entry comes from another Raft
+    /// implementation whose log omits the command, or a witness (a voter that stores no client data) discarded the
+    /// command.
     Unknown,
 }
 
 /// A client's command for the state machine. Raft does not interpret its bytes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ClientCommand {
-    /// The client that sent it.
+    /// The client that sent the command.
     pub client: ClientId,
-    /// The session it belongs to, if the client has one.
+    /// The session that the command belongs to, if the client has a session.
     pub session: Option<SessionId>,
-    /// The client's number for the command. In a session, later commands have higher numbers.
+    /// The serial number that the client gave the command. Within a session, later commands have higher numbers.
     pub serial: u64,
     /// The command, in the state machine's own encoding.
     pub bytes: Arc<[u8]>,
 }
 
-/// A client of the cluster.
+/// Identifies a client of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientId(pub u32);
 
-/// A client's session. Its id is the index of the entry that opened it, so ids are never reused.
+/// Identifies a client's session by the index of the entry that opened the session, so ids are never reused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SessionId(pub LogIndex);
 
@@ -75,7 +78,7 @@ impl Entries {
         Entries(None)
     }
 
-    /// All entries but the first `count`. The slice stays shared if `count` is 0, which is the common case.
+    /// Returns the entries without the first `count`. If `count` is 0, which is the common case, nothing is copied.
     #[must_use]
     pub fn skip(self, count: usize) -> Entries {
         if count == 0 { self } else { self[count..].into() }

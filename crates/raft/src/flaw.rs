@@ -1,4 +1,4 @@
-//! Deliberate bugs. Each is one branch at the rule it breaks.
+//! Deliberate bugs that can be switched on. Each flaw is a single branch in the code of the rule that the flaw breaks.
 
 use core::fmt;
 
@@ -21,7 +21,7 @@ pub enum Flaw {
     CommitOldTerm,
     /// A leader commits entries as soon as its own log contains them.
     CommitWithoutQuorum,
-    /// A follower appends entries without checking the preceding one.
+    /// A follower appends entries without checking that the entry before them matches the leader's log.
     SkipConsistencyCheck,
     /// A follower truncates its log after every AppendEntries, even without a conflict.
     TruncateOnStaleAppend,
@@ -49,13 +49,14 @@ pub enum Flaw {
     SnapshotForgetsSessions,
     /// A server responds to candidates although it hears from a leader.
     NoLeaderStickiness,
-    /// A server ignores Pre-Votes of another term, so neither side learns which term is the latest.
+    /// A server ignores Pre-Vote requests whose term differs from its own, so neither the server nor the candidate
+    /// learns which term is the latest.
     NoPreVoteReply,
-    /// All sessions of a client have the same id, so a delayed command from one is accepted in the next.
+    /// All sessions of a client have the same id, so a delayed command from an old session is accepted in the next session.
     ReuseSessionId,
     /// A server forgets its vote when it hears from a leader, although the term is the same.
     ClearVoteOnHeartbeat,
-    /// Every message restarts a follower's election timer, even a request for a vote that it refuses.
+    /// Every message restarts a follower's election timer, even a vote request that the follower refuses.
     RestartTimerOnAnyMessage,
     /// A new leader deletes the entries of its log that it doesn't know to be committed.
     LeaderDropsUncommitted,
@@ -97,7 +98,7 @@ impl Flaw {
         Flaw::ALL.into_iter().find(|flaw| flaw.name() == name)
     }
 
-    /// The name used in scenarios.
+    /// The name that scenario files use for the flaw.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -129,7 +130,7 @@ impl Flaw {
         }
     }
 
-    /// The rule it breaks.
+    /// The rule that the flaw breaks.
     #[must_use]
     pub const fn rule(self) -> Rule {
         match self {
@@ -159,7 +160,7 @@ impl Flaw {
         }
     }
 
-    /// The section of the paper or thesis that states the rule.
+    /// The section of the paper or thesis that states the rule that the flaw breaks.
     #[must_use]
     pub const fn section(self) -> &'static str {
         translatable(match self {

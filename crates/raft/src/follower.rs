@@ -23,7 +23,7 @@ impl Follower {
         Follower { leader: None, timer: state.election_timer(now) }
     }
 
-    /// A follower that has just heard from the leader of its term, with the timer that it has then.
+    /// Creates a follower that has just heard from the leader of its term. `timer` becomes the follower's election timer.
     pub(crate) fn of(
         state: &mut State,
         leader: ServerId,
@@ -31,7 +31,7 @@ impl Follower {
         turn: &mut Turn<'_>,
     ) -> Follower {
         state.leader_heard = Some(turn.now);
-        // A vote lasts as long as its term (§5.2).
+        // This flaw breaks the rule that a server keeps its vote until the term ends (§5.2).
         if state.has(Flaw::ClearVoteOnHeartbeat) && state.voted_for.take().is_some() {
             state.write_vote(turn);
         }
@@ -43,8 +43,8 @@ impl Follower {
         ElectionCause::NoLeader { timeout: self.timer.timeout }
     }
 
-    /// "… without receiving AppendEntries RPC from current leader": resets the election timer. A snapshot
-    /// chunk counts, too.
+    /// Resets the election timer on a message from the leader (Followers 2: "… without receiving AppendEntries RPC from
+    /// current leader"). An InstallSnapshot request also resets the timer.
     pub(crate) fn on_leader_message(&mut self, state: &mut State, leader: ServerId, turn: &mut Turn<'_>) {
         if self.leader != Some(leader) {
             let term = state.current_term;
@@ -54,7 +54,7 @@ impl Follower {
         *self = Follower::of(state, leader, timer, turn);
     }
 
-    /// "… or granting vote to candidate": resets the election timer.
+    /// Resets the election timer after the follower has granted a vote (Followers 2: "… or granting vote to candidate").
     pub(crate) fn vote(&mut self, state: &mut State, now: Time) {
         self.timer = state.postponed(self.timer, now);
     }

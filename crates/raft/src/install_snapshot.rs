@@ -41,7 +41,7 @@ fn consider(
     }
     let InstallSnapshot { meta, offset, data, done, .. } = request;
     let index = meta.last_included_index;
-    // Everything the snapshot covers is committed here, and an old snapshot must not roll back the state.
+    // This server has already committed every entry that the snapshot covers. Installing the snapshot could roll back its state.
     if index <= state.commit_index && !state.has(Flaw::SnapshotGoesBack) {
         turn.explain(Reason::IgnoredOldSnapshot { leader, index, commit_index: state.commit_index });
         return InstallOutcome::Covers { match_index: index };

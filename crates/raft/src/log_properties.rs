@@ -1,4 +1,5 @@
-//! Property tests that compare the log with a simple model made of maps and a replayed disk.
+//! Property tests that compare `Log` with a simple model. The model keeps the entries in a map, and computes the
+//! contents of the disk by replaying the completed writes.
 
 use std::collections::BTreeMap;
 use std::vec::Vec;
@@ -9,10 +10,11 @@ use crate::{
     Chunked, ClientCommand, ClientId, Command, Entry, Log, LogIndex, Mark, Membership, ServerSet, Term,
 };
 
-/// An operation on a log. Its numbers are clamped to valid ones when it is applied.
+/// An operation on a log. When the operation is applied, its parameters are clamped to valid values.
 #[derive(Clone, Debug)]
 enum Step {
-    /// Appends `count` entries, perhaps in a new term and with a configuration first.
+    /// Appends `count` entries, in a new term if `new_term` is set. If `configure` is set, the first entry is a
+    /// configuration with that many voters.
     Append {
         new_term: bool,
         count: u64,
@@ -89,7 +91,8 @@ impl Pair {
         self.entries.keys().last().copied().unwrap_or(self.base.0)
     }
 
-    /// Every write is a step of its own, so its mark is its position.
+    /// Records a disk write and returns its mark. No two writes share a mark here, so the mark is the write's position,
+    /// counted from 1.
     fn write(&mut self, write: Write) -> Mark {
         self.writes.push(write);
         Mark(self.writes.len() as u64)
@@ -157,7 +160,7 @@ impl Pair {
         { configurations }.next_back().unwrap_or(self.base_membership)
     }
 
-    /// The log on disk after a crash: the index its snapshot covers, and the entries.
+    /// What a crash would leave on the disk: the last index that the snapshot covers, and the entries after that index.
     fn disk(&self) -> (u64, BTreeMap<u64, Entry>) {
         let (mut base, mut entries) = (0, BTreeMap::new());
         for write in &self.writes[..self.synced] {
@@ -211,8 +214,8 @@ impl Pair {
         self.check_durable();
     }
 
-    /// Entries that the log reports as durable must survive a crash, and all must be durable once every write
-    /// is complete.
+    /// Checks that the entries that the log reports as durable would survive a crash, and that all entries are durable
+    /// once every write is complete.
     fn check_durable(&self) {
         let (base, disk) = self.disk();
         let durable = self.log.durable_index().0;

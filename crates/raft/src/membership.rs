@@ -5,9 +5,9 @@ use crate::{Corner, ServerId, ServerSet, quorum};
 /// A configuration of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Membership {
-    /// The voters. In a joint configuration, those of C-new.
+    /// The servers that vote. In a joint configuration, these are the voters of C-new.
     pub voters: ServerSet,
-    /// In a joint configuration the voters of C-old, otherwise empty.
+    /// The voters of C-old in a joint configuration. The set is empty in any other configuration.
     pub outgoing: ServerSet,
     /// Servers that receive the log but do not vote, for example to catch up first (thesis 4.2.1). In a joint
     /// configuration, this includes voters of C-old that become learners.
@@ -19,14 +19,13 @@ pub struct Membership {
 pub enum Change {
     /// Add a server that receives the log but does not vote.
     AddLearner(ServerId),
-    /// Add a voter, or make a learner one. Changes one voter at a time (thesis 4.1).
+    /// Add a voter, or promote a learner to a voter. This is a single-server change (thesis 4.1).
     AddVoter(ServerId),
-    /// Remove a server. Changes one voter at a time (thesis 4.1).
+    /// Remove a voter or a learner. This is a single-server change (thesis 4.1).
     Remove(ServerId),
     /// Replace all voters through a joint configuration (§6).
     Replace(ServerSet),
-    /// Make a voter a learner. This is as safe as removing it (thesis 4.1), but the server still receives the
-    /// log.
+    /// Turn a voter into a learner. This is as safe as removing the voter (thesis 4.1), but the server still receives the log.
     Demote(ServerId),
     /// Replace all voters through a joint configuration (§6), and add learners.
     Reconfigure {
@@ -53,7 +52,7 @@ pub enum ChangeRefusal {
     NotCaughtUp,
     /// A leadership transfer is in progress.
     TransferUnderWay,
-    /// Only witnesses would vote, and none of them can lead.
+    /// All remaining voters would be witnesses, which store no client data and can't become leader.
     OnlyWitnessesLeft,
 }
 
@@ -90,8 +89,8 @@ impl Membership {
         !self.voters.is_empty() && enough(self.voters) && (!self.is_joint() || enough(self.outgoing))
     }
 
-    /// The voters that decide whether `servers` are a quorum: in a joint configuration the half that is
-    /// further from a majority, otherwise all voters.
+    /// The set of voters that decides whether `servers` form a quorum. In a joint configuration, this is the half
+    /// (C-old or C-new) in which more votes are missing for a majority. In any other configuration, it is all voters.
     pub(crate) fn deciding(&self, servers: ServerSet) -> ServerSet {
         let missing =
             |half: ServerSet| quorum::majority(half).saturating_sub(servers.intersection(half).len());
@@ -103,13 +102,13 @@ impl Membership {
         }
     }
 
-    /// All voters. In a joint configuration, those of C-old and C-new.
+    /// All voters. In a joint configuration, these are the voters of both C-old and C-new.
     pub(crate) const fn all_voters(&self) -> ServerSet {
         self.voters.union(self.outgoing)
     }
 
-    /// The configuration that `change` leads to, or for a replacement the joint configuration on the way
-    /// there.
+    /// Returns the configuration that `change` leads to. If the change replaces the voters through joint consensus, the
+    /// result is the intermediate joint configuration.
     ///
     /// # Errors
     ///
@@ -147,13 +146,14 @@ impl Membership {
         Ok(next)
     }
 
-    /// New voters need a joint configuration (§6), new learners do not.
+    /// Returns the configuration with the voters replaced by `voters` and with `learners` added. The result is a joint
+    /// configuration if the voters change (§6). Adding learners alone doesn't need one.
     fn replaced(self, voters: ServerSet, learners: ServerSet) -> Membership {
         let outgoing = if voters == self.voters { self.outgoing } else { self.voters };
         Membership { voters, outgoing, learners: self.learners.union(learners).difference(voters) }
     }
 
-    /// C-new alone, which follows once the joint configuration is committed (§6).
+    /// Returns C-new without C-old. The cluster moves to this configuration once the joint configuration is committed (§6).
     #[must_use]
     pub const fn without_outgoing(self) -> Membership {
         Membership { outgoing: ServerSet::EMPTY, ..self }

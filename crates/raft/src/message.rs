@@ -9,13 +9,13 @@ use crate::{Entries, LogIndex, ServerId, SnapshotMeta, Term, Time};
 /// A message between two servers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Message {
-    /// The sender.
+    /// The server that sent the message.
     pub from: ServerId,
-    /// The receiver.
+    /// The server that the message is addressed to.
     pub to: ServerId,
     /// The sender's `currentTerm`, which every message carries (§5.1).
     pub term: Term,
-    /// The content.
+    /// The request or reply that the message carries.
     pub body: Body,
 }
 
@@ -45,19 +45,20 @@ pub struct RequestVote {
     pub last_log_index: LogIndex,
     /// Term of the candidate's last log entry.
     pub last_log_term: Term,
-    /// Why the candidate asks.
+    /// Whether the request is for an ordinary election, a leadership transfer or a Pre-Vote.
     pub purpose: VotePurpose,
-    /// Identifies a Pre-Vote.
+    /// When the candidate started this Pre-Vote, so that replies can be matched to it. Zero in a real election.
     pub asked: Asked,
 }
 
-/// When a Pre-Vote was requested, on the candidate's clock; zero in an election. A Pre-Vote does not start a
-/// term (thesis 9.6), so the term alone can't tell whether a late reply belongs to this Pre-Vote or to an
-/// earlier one.
+/// The time at which a Pre-Vote was requested, on the candidate's clock. It is zero in a real election.
+///
+/// A Pre-Vote does not start a term (thesis 9.6), so the term alone can't tell whether a late reply belongs to the
+/// current Pre-Vote or to an earlier one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Asked(pub Time);
 
-/// Left out of hashes, so that it doesn't affect the fingerprint of a history.
+/// Hashes nothing, so that the time of a Pre-Vote doesn't affect the fingerprint (the hash) of a simulation's history.
 impl Hash for Asked {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
@@ -65,12 +66,12 @@ impl Hash for Asked {
 /// Why a candidate asks for a vote.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum VotePurpose {
-    /// To lead the message's term.
+    /// The candidate wants to become the leader of the message's term.
     Elect,
-    /// To lead the message's term at the current leader's request. Servers vote even if they still hear from
-    /// that leader (thesis 4.2.3).
+    /// The current leader asked the candidate to take over as the leader of the message's term. Servers vote even if
+    /// they still hear from the current leader (thesis 4.2.3).
     Transfer,
-    /// To learn whether it would win an election in the next term (Pre-Vote, thesis 9.6).
+    /// The candidate wants to know whether it would win an election in the next term (Pre-Vote, thesis 9.6).
     PreVote,
 }
 
@@ -79,9 +80,9 @@ pub enum VotePurpose {
 pub struct RequestVoteReply {
     /// True means the candidate received the vote.
     pub vote_granted: bool,
-    /// Whether this replies to a Pre-Vote, which is not binding.
+    /// Whether this is the reply to a Pre-Vote request. Such a reply does not bind the voter.
     pub pre_vote: bool,
-    /// Copied from the request.
+    /// The `asked` time of the request, so that the candidate can tell which Pre-Vote this reply belongs to.
     pub asked: Asked,
 }
 
@@ -90,30 +91,30 @@ pub struct RequestVoteReply {
 pub struct AppendEntries {
     /// Index of the entry immediately preceding the new ones.
     pub prev_log_index: LogIndex,
-    /// Term of that entry.
+    /// Term of the entry at `prev_log_index`.
     pub prev_log_term: Term,
     /// The entries to store; none in a heartbeat.
     pub entries: Entries,
     /// The leader's commit index.
     pub leader_commit: LogIndex,
-    /// The leader's latest heartbeat round. A reply to it proves that the receiver followed this leader after
-    /// the round began (thesis 6.4).
+    /// The number of the leader's latest heartbeat round. A reply with this number proves that the receiver still
+    /// followed this leader after the round began (thesis 6.4).
     pub round: Round,
 }
 
 /// The results of the AppendEntries RPC.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct AppendEntriesReply {
-    /// The round of the request.
+    /// The heartbeat round, copied from the request.
     pub round: Round,
-    /// The result.
+    /// Whether the follower accepted the request, and if not, why.
     pub outcome: AppendOutcome,
 }
 
 /// The result of an AppendEntries.
 ///
-/// The paper returns `success` to a caller that waits for it. Here, replies can be delayed, duplicated or
-/// reordered, so each one says which request it belongs to.
+/// In the paper, the RPC returns `success` to a caller that waits for the reply. Here, replies can be delayed,
+/// duplicated or reordered, so each reply says which request it belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum AppendOutcome {
     /// Success: the follower's log matches the leader's up to and including `match_index`.
@@ -125,19 +126,20 @@ pub enum AppendOutcome {
     Mismatch {
         /// The `prev_log_index` of the request.
         prev_log_index: LogIndex,
-        /// The term of the follower's entry at that index, or none if its log is shorter.
+        /// The term of the follower's entry at `prev_log_index`, or `None` if the follower's log ends before that index.
         conflict_term: Option<Term>,
-        /// The follower's first index of that term, or the index after its last entry if its log is shorter.
+        /// The index of the follower's first entry with the term `conflict_term`. If the follower's log ends before
+        /// `prev_log_index`, this is the index after the follower's last entry.
         conflict_index: LogIndex,
     },
-    /// Failure: the leader's term is stale. The reply carries the current one.
+    /// Failure: the leader's term is stale. The reply carries the current term.
     StaleTerm,
 }
 
 /// The arguments of the InstallSnapshot RPC; the leader is the sender (Figure 13).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct InstallSnapshot {
-    /// What the snapshot covers.
+    /// The snapshot's metadata: its last included index and term, the configuration and the client sessions.
     pub meta: Arc<SnapshotMeta>,
     /// The offset of this chunk in the snapshot's data.
     pub offset: u64,
@@ -152,9 +154,9 @@ pub struct InstallSnapshot {
 /// The results of the InstallSnapshot RPC.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct InstallSnapshotReply {
-    /// The round of the request.
+    /// The heartbeat round, copied from the request.
     pub round: Round,
-    /// The result.
+    /// Whether the follower needs more chunks, needs no more, or rejected the request.
     pub outcome: InstallOutcome,
 }
 
@@ -165,10 +167,10 @@ pub enum InstallOutcome {
     Wants {
         /// The last index that the snapshot covers.
         last_included_index: LogIndex,
-        /// How many bytes the follower has.
+        /// How many bytes of the snapshot the follower has, which is the offset of the next chunk to send.
         next_offset: u64,
     },
-    /// The follower's state covers everything up to `match_index`.
+    /// The follower needs no more chunks: its state includes all entries up to `match_index`.
     Covers {
         /// The last index known to match the leader's log.
         match_index: LogIndex,

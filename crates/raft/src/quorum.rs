@@ -28,7 +28,7 @@ mod tests {
         }
     }
 
-    /// Otherwise, a term could have two leaders (§5.2).
+    /// If two majorities could be disjoint, a term could have two leaders (§5.2).
     #[test]
     fn any_two_majorities_overlap() {
         for members in 1..=7u8 {

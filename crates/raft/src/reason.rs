@@ -1,16 +1,16 @@
-//! The reasons behind a server's decisions, each with the numbers that decided it.
+//! The reasons for a server's decisions. Each reason contains the values that led to the decision.
 
 use crate::{
     Change, ChangeRefusal, ClientId, ElectionCause, LogIndex, Membership, ReadProof, Refusal, ServerId,
     ServerSet, SessionId, Term, TransferEnd, TransferRefusal,
 };
 
-/// Why a server did something. "It" is the server whose step emitted the reason.
+/// Why a server did something. In the variants, "the server" is the server whose step emitted the reason.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[expect(missing_docs, reason = "a field whose name says all has no line that repeats it")]
 pub enum Reason {
     // ── All servers ──
-    /// It started with the state on its disk.
+    /// The server started with the state on its disk.
     Started {
         /// The term on disk.
         term: Term,
@@ -19,7 +19,7 @@ pub enum Reason {
         /// The last index on disk.
         last_index: LogIndex,
     },
-    /// It adopted a higher term from a message and became a follower.
+    /// The server adopted a higher term from a message and became a follower.
     HigherTerm {
         /// The sender of the message.
         from: ServerId,
@@ -28,14 +28,14 @@ pub enum Reason {
         /// The new term.
         new: Term,
     },
-    /// It applied a committed entry to its state machine.
+    /// The server applied a committed entry to its state machine.
     Applied {
         /// The entry's index.
         index: LogIndex,
         /// The entry's term.
         term: Term,
     },
-    /// It ignored a reply to a request that is no longer relevant.
+    /// The server ignored a reply to a request that is no longer relevant.
     IgnoredStaleReply {
         /// The sender of the reply.
         from: ServerId,
@@ -44,77 +44,78 @@ pub enum Reason {
     },
 
     // ── Elections ──
-    /// It became a candidate and requested votes.
+    /// The server became a candidate and requested votes.
     StartedElection {
         /// The term of the election.
         term: Term,
-        /// Why it started.
+        /// Why the server started the election.
         cause: ElectionCause,
     },
-    /// It asked the others whether they would vote for it.
+    /// The server asked the other voters whether they would vote for it (Pre-Vote).
     StartedPreVote {
         /// The term of the election that would follow.
         term: Term,
-        /// Why it started.
+        /// Why the server started the Pre-Vote.
         cause: ElectionCause,
     },
-    /// It can't start an election because it is not a voter.
+    /// The server can't start an election because it is not a voter, or because it is a witness.
     MayNotCampaign {
-        /// Its term.
+        /// The server's current term.
         term: Term,
     },
-    /// It can't start an election because a leader that it may just have heard from may hold a lease.
+    /// The server can't start an election because it may have heard from a leader recently, and that leader may still
+    /// hold a lease.
     BoundByLease {
-        /// Its term.
+        /// The server's current term.
         term: Term,
     },
-    /// It granted its vote.
+    /// The server granted its vote to a candidate.
     GrantedVote {
-        /// The candidate.
+        /// The candidate that asked for the vote.
         candidate: ServerId,
         /// The term of the election.
         term: Term,
-        /// Whether the candidate's log is at least as up-to-date as its own. False only with a flaw.
+        /// Whether the candidate's log is at least as up-to-date as the voter's log. Only a flaw can make this false.
         up_to_date: bool,
         /// Whether this was a Pre-Vote.
         pre_vote: bool,
     },
-    /// It ignored a candidate because it hears from a leader.
+    /// The server ignored a candidate's request because it has recently heard from a leader.
     IgnoredCandidate {
         candidate: ServerId,
         /// The candidate's term.
         term: Term,
-        /// That leader, if known.
+        /// The leader that the server has heard from, if known.
         leader: Option<ServerId>,
     },
-    /// It refused its vote.
+    /// The server refused to vote for a candidate.
     RefusedVote {
-        /// The candidate.
+        /// The candidate that asked for the vote.
         candidate: ServerId,
         /// The term of the election.
         term: Term,
-        /// Why.
+        /// Why the server refused its vote.
         because: Refusal,
         /// Whether this was a Pre-Vote.
         pre_vote: bool,
     },
-    /// It received a vote.
+    /// The candidate received a vote.
     CountedVote {
         /// The voter.
         from: ServerId,
         /// The term of the election.
         term: Term,
-        /// The votes so far, including its own. In a joint configuration, only those from the half that is
-        /// further from a majority.
+        /// The number of votes so far, including the candidate's own. In a joint configuration, this counts only the
+        /// votes from C-old or from C-new, whichever is further from a majority.
         votes: u32,
-        /// The votes it needs in that configuration.
+        /// The number of votes needed for a majority, among the same voters that `votes` counts.
         needed: u32,
         /// Whether the configuration is joint.
         joint: bool,
         /// Whether this was a Pre-Vote.
         pre_vote: bool,
     },
-    /// It was refused a vote.
+    /// Another server refused to vote for this candidate.
     WasRefusedVote {
         /// The server that refused.
         from: ServerId,
@@ -123,140 +124,140 @@ pub enum Reason {
         /// Whether this was a Pre-Vote.
         pre_vote: bool,
     },
-    /// It won the election.
+    /// The candidate won the election.
     BecameLeader {
-        /// The term it leads.
+        /// The term of the new leader.
         term: Term,
-        /// The servers that voted for it.
+        /// The servers that voted for the new leader.
         voters: ServerSet,
-        /// The number of voters. In a joint configuration, those of C-old and C-new together.
+        /// The total number of voters. In a joint configuration, this counts the voters of both C-old and C-new.
         of: u32,
-        /// The configuration that decides.
+        /// The configuration in which the majority was counted.
         membership: Membership,
     },
-    /// It recognized the leader of its term.
+    /// The server recognized the leader of its term.
     FollowsLeader {
         leader: ServerId,
         /// The leader's term.
         term: Term,
-        /// Whether it was a candidate in that term.
+        /// Whether the server was a candidate in the leader's term.
         was_candidate: bool,
     },
-    /// It leads this term and heard from another server that claims to: impossible in correct Raft.
+    /// The leader heard from another server that claims to be the leader of the same term. This is impossible in correct Raft.
     HeardRivalLeader {
-        /// The other server.
+        /// The other server that claims to be the leader.
         rival: ServerId,
-        /// The term of both.
+        /// The term that both servers claim to lead.
         term: Term,
     },
 
-    /// It stepped down because it heard from no majority for an election timeout.
+    /// The leader stepped down because it had not heard from a majority for an election timeout, or for `Config::leader_lease`.
     LostQuorum {
-        /// The term it led.
+        /// The term in which the server was leader.
         term: Term,
     },
-    /// It stepped down because it is no longer a voter.
+    /// The leader stepped down because it is no longer a voter.
     LeftCluster {
-        /// The term it led.
+        /// The term in which the server was leader.
         term: Term,
-        /// The index of the configuration without it.
+        /// The index of the configuration entry in which the server is no longer a voter.
         index: LogIndex,
     },
 
     // ── Replication ──
-    /// It sent a heartbeat.
+    /// The leader sent a heartbeat.
     SentHeartbeat {
-        /// The follower.
+        /// The follower that the message was sent to.
         to: ServerId,
     },
-    /// It sent entries that a follower lacks.
+    /// The leader sent entries that a follower lacks.
     SentEntries {
-        /// The follower.
+        /// The follower that the message was sent to.
         to: ServerId,
         /// The index of the first entry.
         first: LogIndex,
         /// The index of the last entry.
         last: LogIndex,
     },
-    /// It appended a client's command to its log.
+    /// The leader appended a client's command to its log.
     AppendedCommand {
         client: ClientId,
-        /// The client's number for the command.
+        /// The serial number that the client gave the command.
         serial: u64,
         /// The entry's index.
         index: LogIndex,
         /// The leader's term.
         term: Term,
     },
-    /// It appended a no-op entry at the start of its term.
+    /// The leader appended a no-op entry at the start of its term.
     AppendedNoop {
         /// The entry's index.
         index: LogIndex,
         /// The leader's term.
         term: Term,
     },
-    /// It refused to change the configuration or to transfer leadership because it is not the leader.
+    /// The server refused to change the configuration or to transfer leadership because it is not the leader.
     RefusedRequest {
-        /// The leader it knows of.
+        /// The leader that the server knows of, if any.
         leader: Option<ServerId>,
     },
-    /// It refused a client's command because it is not the leader.
+    /// The server refused a client's command because it is not the leader.
     RefusedCommand {
         client: ClientId,
-        /// The leader it knows of.
+        /// The leader that the server knows of, if any.
         leader: Option<ServerId>,
     },
-    /// It refused a client's command because of a leadership transfer.
+    /// The leader refused a client's command because it is transferring leadership.
     RefusedInTransfer {
         client: ClientId,
-        /// The next leader.
+        /// The server that is to become the next leader.
         to: ServerId,
     },
-    /// It rejected entries from a leader of an earlier term.
+    /// The server rejected entries or a snapshot from a leader of an earlier term.
     RefusedStaleLeader {
         /// The deposed leader.
         leader: ServerId,
-        /// That leader's term.
+        /// The deposed leader's term.
         leader_term: Term,
-        /// Its own term.
+        /// The current term of the server that rejected the message.
         term: Term,
-        /// Whether the leader has sent a snapshot instead of entries.
+        /// Whether the leader sent a snapshot instead of entries.
         is_snapshot: bool,
     },
-    /// It rejected entries because its log does not match the leader's just before them.
+    /// The follower rejected entries because its log does not match the leader's log at the index just before those entries.
     RefusedMismatch {
         leader: ServerId,
-        /// The index before the entries.
+        /// The index just before the rejected entries.
         prev_log_index: LogIndex,
-        /// The term of the leader's entry there.
+        /// The term of the leader's entry at `prev_log_index`.
         prev_log_term: Term,
-        /// The term of its own entry there, or none if its log is shorter.
+        /// The term of the follower's entry at `prev_log_index`, or `None` if the follower's log ends before that index.
         own_term: Option<Term>,
     },
-    /// It rejected entries that conflict with committed ones: impossible in correct Raft.
+    /// The follower rejected entries that conflict with its committed entries. This is impossible in correct Raft.
     RefusedToUncommit {
         leader: ServerId,
         /// The first conflicting index.
         from: LogIndex,
-        /// The term of its own entry there.
+        /// The term of the follower's entry at `from`.
         own_term: Term,
-        /// The term of the leader's entry there.
+        /// The term of the leader's entry at `from`.
         leader_term: Term,
-        /// Its commit index.
+        /// The follower's commit index.
         commit_index: LogIndex,
     },
-    /// It deleted entries that conflict with the leader's.
+    /// The follower deleted entries that conflict with the leader's entries.
     DeletedConflict {
         /// The first conflicting index.
         from: LogIndex,
-        /// The term of its own entry there.
+        /// The term of the follower's entry at `from`.
         own_term: Term,
-        /// The term of the leader's entry there.
+        /// The term of the leader's entry at `from`.
         leader_term: Term,
-        /// Its last index before the deletion.
+        /// The follower's last log index before the deletion.
         last: LogIndex,
     },
-    /// It appended entries from the leader.
+    /// The follower appended entries from the leader.
     AppendedEntries {
         leader: ServerId,
         /// The index of the first new entry.
@@ -264,26 +265,26 @@ pub enum Reason {
         /// The index of the last new entry.
         last: LogIndex,
     },
-    /// Its log already contained everything that the leader sent.
+    /// The follower's log already contained everything that the leader sent.
     MatchedLeader {
         leader: ServerId,
         /// The last index known to match.
         match_index: LogIndex,
     },
-    /// A follower replicated more entries.
+    /// The leader learned that a follower has replicated more entries.
     FollowerMatched {
         follower: ServerId,
         /// The last index known to match.
         match_index: LogIndex,
     },
-    /// A follower's log did not match, so the leader moved its next index back.
+    /// A follower's log did not match, so the leader decreased the follower's next index.
     SteppedBack {
         follower: ServerId,
-        /// The next entry to send to it.
+        /// The index of the next entry to send to the follower.
         next_index: LogIndex,
     },
-    /// A follower reported a mismatch at an index that it had acknowledged: the reply is old, or the follower
-    /// lost entries. A match index never decreases, so the leader doesn't send them again.
+    /// A follower reported a mismatch at an index that it had already acknowledged. Either the reply is old, or the
+    /// follower lost entries. A match index never decreases, so the leader doesn't resend the acknowledged entries.
     DoubtedMismatch {
         follower: ServerId,
         /// The last index that the follower acknowledged.
@@ -291,22 +292,22 @@ pub enum Reason {
     },
 
     // ── Commitment ──
-    /// It advanced the commit index to an entry of its own term that a majority stores. Flaws relax these
-    /// conditions.
+    /// The leader advanced the commit index to an entry of its own term that a majority stores. Some flaws let the
+    /// leader commit an entry of an earlier term, or an entry that no majority stores.
     Committed {
         /// The entry's index.
         index: LogIndex,
         entry_term: Term,
         /// The leader's term.
         term: Term,
-        /// The voters known to store it durably. With a flaw, a write may still be pending.
+        /// The voters known to have the entry on disk. With a flaw, a voter's write may still be pending.
         holders: ServerSet,
-        /// The number of voters. In a joint configuration, those of C-old and C-new together.
+        /// The total number of voters. In a joint configuration, this counts the voters of both C-old and C-new.
         of: u32,
-        /// The configuration that decides.
+        /// The configuration in which the majority was counted.
         membership: Membership,
     },
-    /// A majority stores an entry, but it is from an earlier term, so the leader can't commit it by counting
+    /// A majority stores an entry, but the entry is from an earlier term, so the leader can't commit it by counting
     /// replicas (Figure 8).
     WithheldCommit {
         /// The entry's index.
@@ -314,39 +315,40 @@ pub enum Reason {
         entry_term: Term,
         /// The leader's term.
         term: Term,
-        /// The voters known to store it, as in [`Reason::Committed`].
+        /// The voters known to store the entry, as in [`Reason::Committed`].
         holders: ServerSet,
-        /// The number of voters. In a joint configuration, those of C-old and C-new together.
+        /// The total number of voters. In a joint configuration, this counts the voters of both C-old and C-new.
         of: u32,
-        /// The configuration that decides.
+        /// The configuration in which the majority was counted.
         membership: Membership,
     },
-    /// It learned a higher commit index from the leader.
+    /// The follower learned a higher commit index from the leader.
     LearnedCommit {
-        /// Its new commit index.
+        /// The follower's new commit index.
         commit_index: LogIndex,
         /// The leader's commit index.
         leader_commit: LogIndex,
-        /// The last entry that this message confirms. Only a flaw lets it commit more.
+        /// The index of the last entry that the leader's message confirms. Only a flaw lets the follower commit beyond
+        /// this index.
         last_new: LogIndex,
     },
 
     // ── Snapshots ──
-    /// It took a snapshot and dropped the entries that the snapshot covers.
+    /// The server took a snapshot and dropped the entries that the snapshot covers.
     TookSnapshot {
         /// The last index that the snapshot covers.
         index: LogIndex,
         /// The number of entries dropped.
         dropped: u64,
     },
-    /// It took no snapshot because the latest one covers all applied entries.
+    /// The server took no snapshot because its latest snapshot already covers all applied entries.
     SkippedSnapshot {
         /// The last index applied.
         index: LogIndex,
     },
-    /// It sent a snapshot chunk to a follower that needs compacted entries.
+    /// The leader sent a snapshot chunk to a follower that needs compacted entries.
     SentSnapshot {
-        /// The follower.
+        /// The follower that the message was sent to.
         to: ServerId,
         /// The last index that the snapshot covers.
         index: LogIndex,
@@ -355,7 +357,7 @@ pub enum Reason {
         /// Whether this is the last chunk.
         done: bool,
     },
-    /// It received part of a snapshot and waits for more.
+    /// The follower received part of a snapshot and is waiting for more.
     StoredSnapshotPart {
         leader: ServerId,
         /// The last index that the snapshot covers.
@@ -363,152 +365,153 @@ pub enum Reason {
         /// The number of bytes received so far.
         bytes: u64,
     },
-    /// It installed the leader's snapshot.
+    /// The follower installed the leader's snapshot.
     InstalledSnapshot {
         leader: ServerId,
         /// The last index that the snapshot covers.
         index: LogIndex,
-        /// Whether it keeps its own entries after that index.
+        /// Whether the follower keeps its own entries after `index`.
         keeps_suffix: bool,
-        /// Whether it is a witness, which keeps none of the data.
+        /// Whether the follower is a witness, which discards the snapshot's data.
         is_witness: bool,
     },
-    /// It ignored a snapshot because everything in it is already committed here.
+    /// The follower ignored a snapshot because it has already committed every entry that the snapshot covers.
     IgnoredOldSnapshot {
         leader: ServerId,
         /// The last index that the snapshot covers.
         index: LogIndex,
-        /// Its own commit index.
+        /// The follower's commit index.
         commit_index: LogIndex,
     },
 
     // ── Clients ──
-    /// It opened a session for a client.
+    /// The server opened a session for a client.
     OpenedSession {
         client: ClientId,
-        /// The index of the entry that opened it.
+        /// The index of the entry that opened the session.
         index: LogIndex,
     },
-    /// It expired the least recently used session.
+    /// The server expired the least recently used session.
     ExpiredSession { client: ClientId },
-    /// It skipped a command that had already taken effect.
+    /// The server skipped a command that had already taken effect.
     SkippedDuplicate {
         client: ClientId,
-        /// The client's number for the command.
+        /// The serial number that the client gave the command.
         serial: u64,
         /// The entry's index.
         index: LogIndex,
     },
-    /// It skipped a command whose client has no session, or whose session expired.
+    /// The server skipped a command whose client has no session, or whose session expired.
     RefusedWithoutSession {
         client: ClientId,
         /// The session named in the command.
         session: Option<SessionId>,
-        /// The client's number for the command.
+        /// The serial number that the client gave the command.
         serial: u64,
         /// The entry's index.
         index: LogIndex,
     },
-    /// It delayed a read until an entry of its own term is committed.
+    /// The leader delayed a read until an entry of its own term is committed.
     DelayedRead {
         client: ClientId,
-        /// The client's number for the read.
+        /// The serial number that the client gave the read.
         serial: u64,
         /// The leader's term.
         term: Term,
     },
-    /// It saved the commit index for a read and began to confirm that it still leads.
+    /// The leader saved its commit index as the read index, and began to confirm that it is still the leader.
     BeganRead {
         client: ClientId,
-        /// The client's number for the read.
+        /// The serial number that the client gave the read.
         serial: u64,
-        /// The commit index when the read arrived.
+        /// The commit index when the leader began the read. The entry at this index must be applied before the read is answered.
         read_index: LogIndex,
-        /// How it confirms that it still leads.
+        /// How the leader confirms that it is still the leader.
         proof: ReadProof,
     },
-    /// It answered a read.
+    /// The leader answered a read.
     ServedRead {
         client: ClientId,
-        /// The client's number for the read.
+        /// The serial number that the client gave the read.
         serial: u64,
-        /// The commit index when the read arrived.
+        /// The commit index when the leader began the read. The entry at this index must be applied before the read is answered.
         read_index: LogIndex,
-        /// How it confirmed that it still led.
+        /// How the leader confirmed that it was still the leader.
         proof: ReadProof,
     },
 
     // ── Membership ──
-    /// It appended a new configuration, which takes effect at once.
+    /// The leader appended a new configuration, which takes effect at once.
     ChangedMembership {
-        /// The index of the configuration.
+        /// The index of the entry that contains the configuration.
         index: LogIndex,
-        /// The configuration.
+        /// The new configuration.
         membership: Membership,
-        /// Whether this ends a joint configuration.
+        /// Whether the new configuration ends a joint configuration.
         leaves_joint: bool,
     },
-    /// It refused to change the configuration.
+    /// The leader refused to change the configuration.
     RefusedChange {
         /// The requested change.
         change: Change,
-        /// Why.
+        /// Why the leader refused the change.
         because: ChangeRefusal,
     },
-    /// It received a new configuration, which takes effect at once.
+    /// The follower received a new configuration, which takes effect at once.
     AdoptedMembership {
-        /// The index of the configuration.
+        /// The index of the entry that contains the configuration.
         index: LogIndex,
-        /// The configuration.
+        /// The new configuration.
         membership: Membership,
-        /// Whether this ends a joint configuration.
+        /// Whether the new configuration ends a joint configuration.
         leaves_joint: bool,
     },
-    /// It deleted an entry with a configuration, so the previous one is in force again, or that of the snapshot that replaces its log.
+    /// The server deleted a configuration entry, so the previous configuration is in force again. If a snapshot
+    /// replaced the log, the snapshot's configuration is in force instead.
     RolledBackMembership {
         /// The index of the deleted configuration.
         index: LogIndex,
-        /// The configuration in force.
+        /// The configuration in force after the deletion.
         membership: Membership,
     },
 
     // ── Leadership transfer ──
-    /// It stopped accepting commands and began to bring the target's log up to date.
+    /// The leader started a leadership transfer: it stopped accepting commands and began to bring the target's log up to date.
     StartedTransfer {
-        /// The target.
+        /// The target of the leadership transfer.
         to: ServerId,
         /// The target's match index.
         match_index: LogIndex,
         /// The leader's last index, which the target must reach.
         last_index: LogIndex,
     },
-    /// It refused to transfer leadership.
+    /// The leader refused to transfer leadership.
     RefusedTransfer {
-        /// The target.
+        /// The target of the leadership transfer.
         to: ServerId,
-        /// Why.
+        /// Why the leader refused the transfer.
         because: TransferRefusal,
     },
-    /// It told the target, which has the whole log, to start an election.
+    /// The target of a leadership transfer has the whole log, so the leader told the target to start an election.
     ToldToTakeOver {
-        /// The target.
+        /// The target of the leadership transfer.
         to: ServerId,
     },
-    /// It aborted a leadership transfer and accepts commands again.
+    /// The leader aborted a leadership transfer and accepts commands again.
     AbortedTransfer {
-        /// The target.
+        /// The target of the leadership transfer.
         to: ServerId,
-        /// Why.
+        /// Why the leader aborted the transfer.
         because: TransferEnd,
     },
-    /// It found that a preferred server has caught up.
+    /// The leader found that a preferred server (`Config::preferred`) has caught up, and will transfer leadership to that server.
     PrefersLeader {
-        /// That server.
+        /// The preferred server.
         to: ServerId,
     },
-    /// It stepped down because it was told to.
+    /// The leader stepped down because it received `Input::Resign`.
     Resigned {
-        /// The term it led.
+        /// The term in which the server was leader.
         term: Term,
     },
 }

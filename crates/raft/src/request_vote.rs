@@ -14,7 +14,7 @@ pub(crate) fn receive(
     turn: &mut Turn<'_>,
 ) -> bool {
     let pre_vote = request.purpose == VotePurpose::PreVote;
-    // A Pre-Vote is about the next term (thesis 9.6).
+    // A Pre-Vote request asks about an election in the term after the sender's current term (thesis 9.6).
     let election_term = if pre_vote { term.next() } else { term };
     let refusal = refusal(state, candidate, election_term, request);
     match refusal {
@@ -36,7 +36,7 @@ pub(crate) fn receive(
 }
 
 fn refusal(state: &State, candidate: ServerId, term: Term, request: RequestVote) -> Option<Refusal> {
-    // 1. Reply false if term < currentTerm (§5.1). The term of a Pre-Vote must also be a new one.
+    // 1. Reply false if term < currentTerm (§5.1). Also refuse a Pre-Vote for an election in currentTerm itself.
     let pre_vote = request.purpose == VotePurpose::PreVote;
     if term < state.current_term || pre_vote && term == state.current_term {
         return Some(Refusal::StaleTerm { current: state.current_term });

@@ -25,7 +25,7 @@ pub enum Rule {
     Leaders1,
     /// Leaders: append a client's command, and respond once it is applied.
     Leaders2,
-    /// Leaders: send the entries that a follower lacks, and go back on a mismatch.
+    /// Leaders: send the entries that a follower lacks, and retry from an earlier index on a mismatch.
     Leaders3,
     /// Leaders: commit entries of the current term that a majority stores.
     Leaders4,
@@ -83,11 +83,11 @@ pub enum Rule {
     AddServer3,
     /// RemoveServer: the previous configuration must be committed.
     RemoveServer2,
-    /// Which configuration changes are possible.
+    /// A leader refuses an invalid configuration change, such as one that has no effect or leaves no voter.
     MembershipChange,
     /// A server that is not a voter starts no elections, unless its removal is not committed yet.
     MayCampaign,
-    /// A leader that is not in the new configuration steps down once that is committed.
+    /// A leader that is not in the new configuration steps down once that configuration is committed.
     RemovedLeader,
     /// C-old and C-new decide jointly until the joint configuration is committed.
     JointConsensus,
@@ -164,7 +164,7 @@ impl Rule {
         Rule::InstallSnapshot1,
     ];
 
-    /// The rule's name: the heading in its figure and the line number, if it has one.
+    /// The rule's name. For a numbered line of a figure, this is the heading and the line number, such as "Leaders 4".
     #[must_use]
     pub const fn name(self) -> &'static str {
         translatable(match self {
@@ -349,7 +349,8 @@ impl Reason {
         }
     }
 
-    /// All rules that the decision follows. Whatever starts an election, it also follows *Candidates 1*.
+    /// All rules that the decision follows. The start of an election always follows *Candidates 1*, in addition to the
+    /// rule for the election's cause.
     pub fn rules(&self) -> impl Iterator<Item = Rule> + use<> {
         let (rule, is_election) = (self.rule(), matches!(self, Reason::StartedElection { .. }));
         let election = Some(Rule::Candidates1).filter(|election| is_election && *election != rule);
@@ -385,8 +386,8 @@ impl ChangeRefusal {
         match (self, change) {
             (ChangeRefusal::NotCaughtUp, _) => Rule::AddServer2,
             (ChangeRefusal::TransferUnderWay, _) => Rule::Transfer,
-            // Without a commit in its term, a leader can't know whether the previous configuration is
-            // committed.
+            // Until a leader has committed an entry of its own term, it can't know whether the previous configuration
+            // is committed.
             (
                 ChangeRefusal::ChangeUnderWay | ChangeRefusal::NoCommitInTerm,
                 Change::AddLearner(_) | Change::AddVoter(_),

@@ -8,11 +8,10 @@ use crate::{ClientId, LogIndex, SessionId};
 /// have applied the same entries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Sessions {
-    /// Ordered by id, oldest first.
+    /// The sessions, ordered by id, which puts the oldest first.
     open: Vec<(SessionId, ClientSession)>,
 }
 
-/// A session.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct ClientSession {
     client: ClientId,
@@ -22,7 +21,7 @@ struct ClientSession {
     last_used: LogIndex,
 }
 
-/// How to treat a command.
+/// Whether a client's command should be executed, according to the client's session.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Admission {
     /// The command is new. Execute it.
@@ -34,10 +33,10 @@ pub enum Admission {
 }
 
 impl Sessions {
-    /// Opens a session for `client`. If that makes more than `limit`, the least recently used session
-    /// expires, and its client is returned.
+    /// Opens a session for `client`. If there are then more than `limit` sessions, the least recently used session
+    /// expires, and the method returns the client of the expired session.
     ///
-    /// A client that requests a session twice gets two, because only the client knows which one it will use.
+    /// A client that requests a session twice gets two sessions, because only the client knows which of them it will use.
     pub fn open(&mut self, id: SessionId, client: ClientId, at: LogIndex, limit: u32) -> Option<ClientId> {
         match self.position(id) {
             Ok(position) => self.open[position].1.last_used = at,
@@ -53,7 +52,7 @@ impl Sessions {
         Some(self.open.remove(oldest).1.client)
     }
 
-    /// Decides whether a command takes effect, and if so records it.
+    /// Decides whether a command takes effect. If it does, records the command's serial number in the session.
     pub fn admit(&mut self, id: Option<SessionId>, serial: u64, at: LogIndex) -> Admission {
         let Some(position) = id.and_then(|id| self.position(id).ok()) else {
             return Admission::NoSession;

@@ -1,29 +1,29 @@
-//! Snapshots, which replace the entries that led to the state they contain (§7).
+//! Snapshots (§7). A snapshot stores the state that results from applying a prefix of the log, and replaces that prefix.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::{LogIndex, Membership, Sessions, Term};
 
-/// A snapshot of the state machine, with what a server needs to continue from it.
+/// A snapshot of the state machine, with the metadata that a server needs to resume from the snapshot.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Snapshot {
-    /// What it covers.
+    /// The snapshot's metadata: its last included index and term, the configuration and the client sessions.
     pub meta: Arc<SnapshotMeta>,
     /// The state machine's state, in its own encoding.
     pub data: Arc<[u8]>,
 }
 
-/// What a snapshot covers.
+/// A snapshot's metadata: the last entry that the snapshot covers, and the configuration and sessions as of that entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct SnapshotMeta {
     /// "The snapshot replaces all entries up through and including this index" (Figure 13).
     pub last_included_index: LogIndex,
-    /// The term of that entry.
+    /// The term of the entry at `last_included_index`.
     pub last_included_term: Term,
-    /// The latest configuration as of that index (§7).
+    /// The latest configuration as of `last_included_index` (§7).
     pub membership: Membership,
-    /// The clients' sessions as of that index (thesis 6.3).
+    /// The clients' sessions as of `last_included_index` (thesis 6.3).
     pub sessions: Sessions,
 }
 
@@ -34,7 +34,7 @@ impl Snapshot {
         self.meta.last_included_index
     }
 
-    /// The snapshot as a witness stores it: no data and no sessions.
+    /// Returns a copy of the snapshot without the data and the sessions, for a witness (a voter that stores no client data).
     #[must_use]
     pub fn witnessed(&self) -> Snapshot {
         let meta = SnapshotMeta { sessions: Sessions::default(), ..*self.meta };

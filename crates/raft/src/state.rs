@@ -29,45 +29,45 @@ pub struct State {
     pub(crate) sessions: Sessions,
     /// A snapshot of which only some chunks have arrived.
     pub(crate) incoming: Option<Incoming>,
-    /// AppendEntries from the current leader that arrived before their predecessors.
+    /// Buffered AppendEntries requests from the current leader that arrived before the entries that precede them.
     pub(crate) early: Vec<(ServerId, AppendEntries)>,
-    /// When it last heard from a leader of its term.
+    /// When this server last heard from a leader of its term.
     pub(crate) leader_heard: Option<Time>,
-    /// The last write requested.
+    /// The last disk write that the server requested.
     pub(crate) written: Mark,
-    /// The last write of the term and vote.
+    /// The last disk write that stores the current term and the vote.
     pub(crate) vote_written: Mark,
     /// The last write known to be durable.
     pub(crate) durable: Mark,
     pub(crate) dice: Dice,
-    /// Only with [`Config::ticks`].
+    /// The tick clock for election timeouts. It is only used with [`Config::ticks`].
     pub(crate) ticker: Option<Ticker>,
 }
 
 /// What a server finds on its disk when it starts: the persistent state of Figure 2 and the latest snapshot.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Recovered {
-    /// The initial configuration of the cluster, or an empty one for a server that will join later.
+    /// The initial configuration of the cluster. The configuration is empty for a server that will join later.
     pub membership: Membership,
     /// The latest term the server has seen.
     pub current_term: Term,
-    /// The candidate that received its vote in that term.
+    /// The candidate that the server voted for in `current_term`.
     pub voted_for: Option<ServerId>,
-    /// Its latest snapshot.
+    /// The server's latest snapshot, if it has one.
     pub snapshot: Option<Snapshot>,
-    /// The entries after the snapshot, or all entries if there is none.
+    /// The entries after the snapshot, or all entries if there is no snapshot.
     pub entries: Chunked<crate::Entry>,
 }
 
 impl Recovered {
-    /// The disk of a server that has never run.
+    /// The disk contents of a server that has never run.
     #[must_use]
     pub const fn empty(membership: Membership) -> Recovered {
         let (current_term, voted_for) = (Term::ZERO, None);
         Recovered { membership, current_term, voted_for, snapshot: None, entries: Chunked::new() }
     }
 
-    /// Applies a write that reached the disk, after all earlier ones.
+    /// Applies a write that has reached the disk. Writes must be applied in the order in which they were requested.
     pub fn write(&mut self, write: DiskWrite) {
         match write {
             DiskWrite::Vote { term, voted_for } => (self.current_term, self.voted_for) = (term, voted_for),
@@ -115,8 +115,9 @@ impl State {
             snapshot: disk.snapshot,
             incoming: None,
             early: Vec::new(),
-            // The server may have replied to a leader just before it crashed, and that leader may still hold
-            // a lease. In term 0 there was no leader yet.
+            // The server may have replied to a leader just before crashing, and that leader may still hold a lease. So
+            // with lease reads, the server acts as if it had just heard from a leader. Term 0 is exempt, because it has
+            // no leader.
             leader_heard: (config.lease_reads && Term::ZERO < disk.current_term).then_some(now),
             written: Mark::NONE,
             vote_written: Mark::NONE,
@@ -138,19 +139,19 @@ impl State {
         &self.config
     }
 
-    /// The configuration it uses: the latest in its log, whether committed or not (§6).
+    /// The configuration that the server uses: the latest one in its log, whether committed or not (§6).
     #[must_use]
     pub fn membership(&self) -> Membership {
         self.log.membership()
     }
 
-    /// The latest term it has seen.
+    /// The latest term that the server has seen.
     #[must_use]
     pub fn current_term(&self) -> Term {
         self.current_term
     }
 
-    /// The candidate it voted for in the current term.
+    /// The candidate that the server voted for in the current term.
     #[must_use]
     pub fn voted_for(&self) -> Option<ServerId> {
         self.voted_for
@@ -186,8 +187,8 @@ impl State {
         self.last_applied
     }
 
-    /// When it last heard from a leader of its term, on its own clock. With lease reads, a restarted server
-    /// assumes that it did so just before the restart.
+    /// When the server last heard from a leader of its term, on the server's own clock. With lease reads, a restarted
+    /// server assumes that it heard from a leader just before the restart.
     #[must_use]
     pub fn leader_heard(&self) -> Option<Time> {
         self.leader_heard
@@ -197,14 +198,15 @@ impl State {
         self.config.flaws.has(flaw)
     }
 
-    /// Whether it may start an election: it must be a voter in the latest committed configuration or a later
-    /// one. A server that is being removed may still be needed to commit its own removal (thesis 4.2.2).
+    /// Whether the server may start an election. It must not be a witness, and it must be a voter in the latest
+    /// committed configuration or in a later one. This includes a server whose removal is not committed yet, because
+    /// that server may be needed to commit its own removal (thesis 4.2.2).
     pub(crate) fn may_campaign(&self) -> bool {
         !self.is_witness()
             && self.log.memberships_from(self.commit_index).any(|membership| membership.is_voter(self.id))
     }
 
-    /// Whether it has committed entries that it hasn't applied yet.
+    /// Whether some committed entries have not been applied to the state machine yet.
     #[must_use]
     pub fn is_applying(&self) -> bool {
         self.last_applied < self.commit_index
@@ -229,8 +231,10 @@ impl State {
         ElectionTimer { since: now, timeout: timeout.unwrap_or_else(|| self.dice.between(min, max)) }
     }
 
-    /// A follower's timer after it has heard from its leader or granted a vote. A periodic timer goes on, and expires at the
-    /// first of its moments that is a shortest timeout away.
+    /// Returns a follower's election timer after the follower has heard from its leader or granted a vote.
+    ///
+    /// Normally the timer restarts. With `periodic_timer`, the timer keeps its deadline if that deadline is at least
+    /// the shortest election timeout away. If the deadline is closer, another random timeout is added to it.
     pub(crate) fn postponed(&mut self, timer: ElectionTimer, now: Time) -> ElectionTimer {
         let Config { election_timeout_min: min, election_timeout_max: max, periodic_timer, .. } = self.config;
         if !periodic_timer {
@@ -245,12 +249,12 @@ impl State {
 
     // ── Disk writes ──
 
-    /// Enters `term` without having voted in it.
+    /// Advances the current term to `term` and clears the vote.
     pub(crate) fn enter_term(&mut self, term: Term, turn: &mut Turn<'_>) {
         debug_assert!(self.current_term < term);
         self.current_term = term;
         self.voted_for = None;
-        // The leader of the new term will send its own snapshot from the start.
+        // Discard any partial snapshot: the leader of the new term will send its own snapshot from the first chunk.
         self.incoming = None;
         self.early.clear();
         self.write_vote(turn);
@@ -287,8 +291,8 @@ impl State {
         turn.push(Effect::Write { mark, write: DiskWrite::Truncate(from) });
     }
 
-    /// Deletes the entry at `from` and all that follow it, in memory only. If a snapshot takes their place, its
-    /// configuration is in force afterwards (§7).
+    /// Deletes the entry at `from` and all that follow it, in memory only. If a snapshot replaces the entries,
+    /// `of_snapshot` is the snapshot's configuration, which is in force afterwards (§7).
     pub(crate) fn forget(&mut self, from: LogIndex, of_snapshot: Option<Membership>, turn: &mut Turn<'_>) {
         let index = self.log.membership_index();
         self.log.truncate(from);
@@ -298,8 +302,9 @@ impl State {
         }
     }
 
-    /// The mark for a write. All writes of one step share a mark, which is reported durable only when all of
-    /// them are. After a crash, the disk may hold only the first few.
+    /// Returns the mark (sequence number) for a disk write. All writes of one step share a mark, which is reported as
+    /// durable only when all of those writes are durable. After a crash, the disk may hold only the first few writes of
+    /// a step.
     pub(crate) fn next_mark(&mut self, turn: &mut Turn<'_>) -> Mark {
         if !core::mem::replace(&mut turn.has_written, true) {
             self.written = Mark(self.written.0 + 1);
@@ -309,16 +314,20 @@ impl State {
 
     // ── Messages ──
 
-    /// Sends a message that requires only the term and vote to be durable.
+    /// Sends a message once the term and vote are durable. The message also waits for the writes of earlier steps if
+    /// `leader_waits` is on, and for all writes if it goes to a witness that is needed for a majority.
     pub(crate) fn send(&self, to: ServerId, body: Body, turn: &mut Turn<'_>) {
         let earlier = Mark(self.written.0 - u64::from(turn.has_written));
         let after = if self.config.leader_waits { earlier.max(self.vote_written) } else { self.vote_written };
-        // An entry that a crash leaves on the witness alone would make it refuse every candidate.
+        // A witness that is needed for a majority must not receive an entry before the entry is on the leader's disk.
+        // If the leader crashed, only the witness might have the entry, and it would then refuse every candidate for
+        // having an outdated log.
         let after = if self.needs_witness(to) { self.written } else { after };
         self.send_after(after, to, body, turn);
     }
 
-    /// Whether a server is a witness, and the voters with data are no majority without the witnesses.
+    /// Whether `guards_data` is on, `server` is a witness, and the voters that aren't witnesses can't form a majority
+    /// by themselves.
     fn needs_witness(&self, server: ServerId) -> bool {
         let Config { witnesses, guards_data, .. } = self.config;
         guards_data
@@ -352,8 +361,8 @@ impl State {
 
     // ── Committed entries ──
 
-    /// All Servers 1: "If commitIndex > lastApplied: increment lastApplied, apply
-    /// log\[lastApplied\] to state machine" (§5.3). False if there is nothing to apply.
+    /// All Servers 1: "If commitIndex > lastApplied: increment lastApplied, apply log\[lastApplied\] to state machine"
+    /// (§5.3). Returns false if there is nothing to apply.
     pub(crate) fn apply_next(&mut self, leads: bool, turn: &mut Turn<'_>) -> bool {
         if !self.is_applying() {
             return false;

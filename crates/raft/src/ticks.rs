@@ -1,18 +1,19 @@
-//! Time in ticks, as etcd counts it ([`Config::ticks`]).
+//! Election timeouts that are counted in ticks, as in etcd ([`Config::ticks`]). A tick lasts one heartbeat interval.
 
 use crate::{Config, Dice, Duration, Term, Time};
 
-/// A server's ticks, each as long as a heartbeat interval.
+/// A server's tick clock, which ticks once per heartbeat interval.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Ticker {
     /// A random offset, so that servers don't tick together.
     phase: u64,
-    /// The random number for the timeout, and the term in which it was drawn.
+    /// The random number that determines the election timeout, and the term in which the number was drawn.
     drawn: (u64, Term),
 }
 
 impl Ticker {
-    /// The ticker for a term: `before`, with a new timeout if the term is new.
+    /// Returns the ticker to use in `term`, given the previous ticker `before`. The phase never changes, but each new
+    /// term draws a new random timeout.
     pub(crate) fn in_term(before: Option<Ticker>, term: Term, dice: &mut Dice) -> Ticker {
         match before {
             Some(same @ Ticker { drawn: (_, drawn_in), .. }) if drawn_in == term => same,
@@ -23,19 +24,20 @@ impl Ticker {
         }
     }
 
-    /// The election timeout: from 10 to 19 ticks for 1 s to 2 s with a heartbeat every 100 ms.
+    /// The time from `now` until the election timer expires. For example, with election timeouts of 1 s to 2 s and a
+    /// heartbeat every 100 ms, the timer expires after 10 to 19 ticks.
     pub(crate) fn timeout(self, now: Time, config: &Config) -> Duration {
         let [min, max] =
             [config.election_timeout_min, config.election_timeout_max].map(|time| in_ticks(time, config));
         self.until(min + self.drawn.0 % (max - min).max(1), now, config)
     }
 
-    /// The shortest election timeout.
+    /// The length of the shortest election timeout, counted in ticks, for a timer that starts at `since`.
     pub(crate) fn shortest(self, since: Time, config: &Config) -> Duration {
         self.until(in_ticks(config.election_timeout_min, config), since, config)
     }
 
-    /// The time until this many ticks have passed. The first one has already begun.
+    /// The time from `now` until `ticks` ticks have ended. The tick that is in progress at `now` counts as the first.
     fn until(self, ticks: u64, now: Time, config: &Config) -> Duration {
         let tick = config.heartbeat_interval.as_micros();
         Duration::from_micros(ticks * tick - (now.as_micros() + self.phase % tick) % tick)

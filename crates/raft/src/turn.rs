@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use crate::{Effect, Reason, Time};
 
-/// The current time and the effects of this step.
+/// The context of one call of `Server::step`: the current time, and the list that collects the call's effects.
 pub(crate) struct Turn<'a> {
     pub(crate) now: Time,
     out: &'a mut Vec<Effect>,

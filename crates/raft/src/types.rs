@@ -1,9 +1,9 @@
-//! The basic types of Raft. Each is a type of its own, so that a term can't be mistaken for an index.
+//! The basic types of Raft. Each is a distinct type, so that a term can't be mistaken for an index, for example.
 
 use core::fmt;
 use core::ops::{Add, Sub};
 
-/// A server of the cluster, `S1` to `S63`.
+/// Identifies a server of the cluster. Servers are named `S1` to `S63`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(u8);
 
@@ -22,7 +22,7 @@ impl ServerId {
         ServerId(number)
     }
 
-    /// The number after the `S`.
+    /// The server's number, for example 3 for `S3`.
     #[must_use]
     pub const fn number(self) -> u8 {
         self.0
@@ -210,7 +210,7 @@ impl fmt::Debug for LogIndex {
 pub struct Mark(pub u64);
 
 impl Mark {
-    /// Stands for no write.
+    /// The mark that refers to no write. It is lower than the mark of any real write.
     pub const NONE: Mark = Mark(0);
 }
 
@@ -222,13 +222,13 @@ impl Duration {
     /// A duration of zero.
     pub const ZERO: Duration = Duration(0);
 
-    /// A duration of that many microseconds.
+    /// A duration of `micros` microseconds.
     #[must_use]
     pub const fn from_micros(micros: u64) -> Duration {
         Duration(micros)
     }
 
-    /// A duration of that many milliseconds.
+    /// A duration of `millis` milliseconds.
     #[must_use]
     pub const fn from_millis(millis: u64) -> Duration {
         Duration(millis * 1_000)
@@ -258,10 +258,10 @@ impl fmt::Debug for Duration {
 pub struct Time(u64);
 
 impl Time {
-    /// Time zero.
+    /// The time at which a clock starts.
     pub const ZERO: Time = Time(0);
 
-    /// The time that many microseconds after the start.
+    /// The time `micros` microseconds after the clock's start.
     #[must_use]
     pub const fn from_micros(micros: u64) -> Time {
         Time(micros)

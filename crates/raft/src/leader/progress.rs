@@ -11,54 +11,54 @@ pub struct Progress {
     pub next_index: LogIndex,
     /// The highest index known to be replicated on the follower. It never decreases.
     pub match_index: LogIndex,
-    /// How the leader sends to it.
+    /// How the leader sends to this follower: one message at a time, pipelined, or as a snapshot.
     pub pace: Pace,
-    /// When the leader last heard from it.
+    /// When the leader last heard from this follower.
     pub heard: Time,
-    /// The latest heartbeat round that it has replied to.
+    /// The latest heartbeat round that this follower has replied to.
     pub round: Round,
-    /// The heartbeat round in which it became a member. A reply to an earlier round dates from before it was
-    /// removed and says nothing about its present log (§6).
+    /// The heartbeat round in which the follower became a member. A reply to an earlier round dates from before the
+    /// server was removed and added again, so that reply says nothing about the follower's current log (§6).
     pub since: Round,
-    /// The leader's last index when the follower finished installing a snapshot. The follower is catching up
-    /// until it has the entries up to there.
+    /// The leader's last log index at the time when the follower finished installing a snapshot. The follower counts as
+    /// catching up until it has the entries up to this index.
     pub(super) goal: LogIndex,
-    /// The entries last resent to fill a gap.
+    /// The entries that were most recently resent to fill a gap in the follower's log.
     resent: ResentEntries,
 }
 
-/// Entries that were resent during replication because the follower reported them missing.
+/// A range of entries that the leader resent during pipelining because the follower reported them missing.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 struct ResentEntries {
     first: LogIndex,
     last: LogIndex,
-    /// The heartbeat round at that time.
+    /// The heartbeat round in which the entries were resent.
     round: Round,
 }
 
-/// How to respond when a follower reports missing entries during replication.
+/// How the leader responds when a follower reports missing entries during pipelining.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum GapResponse {
     /// Do nothing: the missing entries are already in flight.
     Known,
-    /// Resend the entries from this index on.
+    /// Resend the entries starting at this index.
     At(LogIndex),
-    /// Go back to probing: resending did not help, so everything in flight is lost.
+    /// Go back to probing (one message at a time). Resending did not help, so all messages in flight are considered lost.
     Lost,
 }
 
 /// The flow control state: how a leader sends entries to a follower.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Pace {
-    /// One message at a time, because pipelining is off or the leader does not know yet where the logs match.
+    /// The leader sends one message at a time, because pipelining is off or it does not know yet where the logs match.
     Probe {
-        /// If a reply is outstanding, the first heartbeat round whose reply shows that earlier messages are
-        /// no longer in flight. Until that reply arrives, only heartbeats are sent.
+        /// `None` if the leader is not waiting for a reply. Otherwise, a reply to this heartbeat round or a later one
+        /// shows that the earlier messages are no longer in flight. The leader sends only heartbeats while it waits.
         awaiting: Option<Round>,
     },
-    /// Entries are sent without waiting for replies until the window is full.
+    /// Pipelining: the leader sends entries without waiting for replies, until `max_in_flight` messages are unacknowledged.
     Replicate {
-        /// The last index of each unacknowledged message.
+        /// The index of the last entry in each unacknowledged message.
         in_flight: VecDeque<LogIndex>,
     },
     /// The follower needs entries that have been compacted, so it receives the snapshot in chunks.
@@ -67,7 +67,8 @@ pub enum Pace {
         index: LogIndex,
         /// How many bytes the follower is known to have.
         offset: u64,
-        /// The snapshot being sent. Switching to each newer one could take forever under load.
+        /// The snapshot being sent. The leader keeps sending this snapshot even after it has taken a newer one, because
+        /// under load a transfer that restarted with every new snapshot might never finish.
         snapshot: Snapshot,
     },
 }
@@ -89,7 +90,8 @@ impl Progress {
     /// Records that the follower's log matches up to `match_index`, according to a reply to heartbeat round
     /// `round`. Returns true if the match index advanced.
     ///
-    /// This makes room in the window, and ends a probe.
+    /// Acknowledged messages no longer count against `window`, the limit on messages in flight. If the leader was
+    /// probing and was waiting for this reply, the probe ends.
     pub(super) fn matched(&mut self, match_index: LogIndex, round: Round, window: u32) -> bool {
         let advanced = self.match_index < match_index;
         let settles = self.settles(match_index, round);
@@ -114,8 +116,9 @@ impl Progress {
         advanced
     }
 
-    /// Whether a reply is the one that a probe waits for. If an older reply ended the probe, entries in
-    /// flight would be sent again, and each copy's reply would repeat that.
+    /// Whether a reply is the one that the current probe is waiting for. If the reply to an older message could end the
+    /// probe, the leader would resend entries that are still in flight. The reply to each duplicate would then trigger
+    /// another duplicate.
     fn settles(&self, match_index: LogIndex, round: Round) -> bool {
         let Pace::Probe { awaiting } = self.pace else {
             return false;
@@ -124,9 +127,11 @@ impl Progress {
         self.next_index <= match_index || self.next_index == match_index.next() && in_time
     }
 
-    /// Decides how to respond when a reply to heartbeat round `answered` reports that the entry at `missing`
-    /// is missing. Every message that overtook the entry causes such a reply. The leader resends the entry
-    /// for the first one only, unless a later heartbeat finds the gap still there.
+    /// Decides how to respond when a reply to heartbeat round `answered` reports that the follower lacks the entry at `missing`.
+    ///
+    /// Every message that overtook the missing entry causes such a reply, but the leader resends the entry only for the
+    /// first reply. If the reply to a later heartbeat round shows that the gap is still there, the leader goes back to
+    /// probing.
     pub(super) fn gap(&self, missing: LogIndex, answered: Round) -> GapResponse {
         let ResentEntries { first, last, round } = self.resent;
         let is_later = round < answered;
@@ -144,8 +149,8 @@ impl Progress {
         self.resent = ResentEntries { first, last, round };
     }
 
-    /// Whether entries are pipelined. The logs are then known to match at the match index, so a mismatch
-    /// beyond it is a gap and not a conflict.
+    /// Whether the leader is pipelining entries to this follower. If so, the logs are known to match up to the match
+    /// index, so a mismatch at a higher index means that entries are missing, not that they conflict.
     pub(super) fn is_replicating(&self) -> bool {
         matches!(self.pace, Pace::Replicate { .. })
     }
@@ -160,7 +165,7 @@ impl Progress {
         matches!(self.pace, Pace::Snapshot { .. }) || self.match_index < self.goal
     }
 
-    /// Probes from `next_index`, or from just after the match index if that is higher.
+    /// Goes back to probing (one message at a time), starting at `next_index` or just after the match index, whichever is higher.
     pub(super) fn step_back(&mut self, next_index: LogIndex) {
         self.next_index = next_index.max(self.match_index.next());
         self.pace = Pace::Probe { awaiting: None };

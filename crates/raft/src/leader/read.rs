@@ -6,7 +6,7 @@ use super::Leader;
 use crate::turn::Turn;
 use crate::{ClientId, ClientReply, Corner, Effect, Flaw, LogIndex, ReadProof, Reason, Round, State, Time};
 
-/// Reads that are not answered yet, and the heartbeat rounds behind the lease.
+/// The reads that the leader has not answered yet, and the heartbeat rounds that its read lease is based on.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Reads {
     /// Reads that wait for the first commit in the leader's term.
@@ -14,7 +14,7 @@ pub(super) struct Reads {
     waiting: Vec<Read>,
     /// The heartbeat rounds that can still renew the lease, and when each began.
     rounds: Vec<(Round, Time)>,
-    /// When the latest round that a majority replied to began.
+    /// The start time of the latest heartbeat round that a majority has replied to. The lease runs from this time.
     led_at: Option<Time>,
 }
 
@@ -28,8 +28,8 @@ struct Read {
 }
 
 impl Reads {
-    /// Ends the lease. It relies on followers ignoring candidates for as long as the old options said. With
-    /// the new ones they may have elected another leader earlier.
+    /// Ends the lease when the options change. The lease assumes that followers ignore candidates for as long as the
+    /// old options specified. With the new options, the followers could elect another leader before the lease expires.
     pub(super) fn forget_lease(&mut self) {
         Corner::LeaseForgotten.reached_if(self.led_at.is_some());
         self.rounds.clear();
@@ -40,7 +40,8 @@ impl Reads {
 impl Leader {
     pub(super) fn start_round(&mut self, state: &State, now: Time) {
         self.round = Round(self.round.0 + 1);
-        // Rounds older than a lease can't renew it, and would pile up while the leader is partitioned.
+        // Drop the rounds that began at least one lease duration ago. They can't renew the lease, and they would pile
+        // up while the leader is partitioned.
         let lease = state.config.lease();
         while self.reads.rounds.first().is_some_and(|(_, began)| lease <= now.since(*began)) {
             Corner::RoundTooOld.reached();
@@ -51,8 +52,8 @@ impl Leader {
         }
     }
 
-    /// ClientQuery 2 (thesis figure 6.1): "Wait until last committed entry is from this leader's term". Until
-    /// then it may not know the latest commit index.
+    /// ClientQuery 2 (thesis figure 6.1): "Wait until last committed entry is from this leader's term". Until then, the
+    /// leader may not know the latest commit index.
     pub(crate) fn read(&mut self, state: &State, client: ClientId, serial: u64, turn: &mut Turn<'_>) {
         if state.has_committed_in_term() || state.has(Flaw::ReadBeforeOwnCommit) {
             self.begin_read(state, client, serial, turn);
@@ -88,16 +89,19 @@ impl Leader {
         self.reads.waiting.push(Read { client, serial, read_index, proof });
     }
 
-    /// The entry that must be applied before a read is answered, once the read has begun.
+    /// The read index of a pending read: the index of the entry that must be applied before the read is answered.
+    /// Returns `None` if the read has not begun or has already been answered.
     #[must_use]
     pub fn read_index(&self, client: ClientId, serial: u64) -> Option<LogIndex> {
         let read = self.reads.waiting.iter().find(|read| (read.client, read.serial) == (client, serial));
         read.map(|read| read.read_index)
     }
 
-    /// When the lease expires, if the leader has one. Until then it may answer reads without asking the
-    /// others (thesis 6.4.1). There is no lease during a leadership transfer, or after any server was told to
-    /// take over: the leader may then be deposed at any time.
+    /// When the leader's lease expires, if it has a lease. Until then, the leader may answer reads without contacting
+    /// the other servers (thesis 6.4.1).
+    ///
+    /// There is no lease during a leadership transfer, or once the leader has sent TimeoutNow to any server in this
+    /// term. In both cases, the leader may be deposed at any time.
     #[must_use]
     pub fn lease(&self, state: &State, now: Time) -> Option<Time> {
         let until = self.reads.led_at? + state.config.lease();

@@ -5,14 +5,14 @@ use crate::{
     AppendEntries, Body, Entries, InstallSnapshot, LogIndex, Pace, Progress, Reason, Round, ServerId, State,
 };
 
-/// The entries last read from the log, shared by all followers that need the same ones.
+/// Caches the batch of entries that was last read from the log, so that followers that need the same batch can share it.
 #[derive(Default)]
 pub(super) struct Batches {
     last: Option<(LogIndex, Entries)>,
 }
 
 impl Batches {
-    /// Entries just appended to the log. Most followers need exactly those.
+    /// Starts the cache with entries that were just appended to the log, because most followers need exactly these entries.
     pub(super) fn of(first: LogIndex, entries: Entries) -> Batches {
         Batches { last: Some((first, entries)) }
     }
@@ -30,7 +30,7 @@ impl Batches {
 }
 
 impl Progress {
-    /// Sends missing entries, as many messages as the follower's pace allows.
+    /// Sends the entries that the follower lacks, in as many messages as flow control (`Pace`) allows.
     pub(super) fn replicate(
         &mut self,
         state: &State,
@@ -87,7 +87,7 @@ impl Progress {
         }
     }
 
-    /// Sends the entries from `next_index` on, or the snapshot if they have been compacted.
+    /// Sends the entries starting at `next_index`, or the snapshot if those entries have been compacted.
     fn append(
         &mut self,
         state: &State,
@@ -113,7 +113,7 @@ impl Progress {
         }
     }
 
-    /// Resends the missing entries from `first` on. Later messages remain in flight.
+    /// Resends the missing entries starting at `first`. Messages with later entries still count as in flight.
     pub(super) fn fill_gap(
         &mut self,
         state: &State,

@@ -8,15 +8,17 @@ use crate::{Body, Corner, Duration, Progress, Reason, ServerId, State, Time, Tra
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Transfer {
     under_way: Option<(ServerId, Time)>,
-    /// Whether any server was told to take over in this term. That message may still arrive.
+    /// Whether the leader has sent TimeoutNow to any server in this term. The message may still arrive after the
+    /// transfer is aborted.
     sent_timeout_now: bool,
-    /// Until this time, it doesn't hand over to a preferred server.
+    /// Until this time, the leader doesn't start a transfer to a preferred server (`Config::preferred`).
     settles_until: Time,
 }
 
 impl Transfer {
-    /// Lets some election timeouts pass before the next transfer to a preferred server. Clients wait during each one, and a server
-    /// that can't take over must not make them wait all the time.
+    /// Delays the next transfer to a preferred server by three times the longest election timeout. Clients have to wait
+    /// during every transfer, so without this delay a preferred server that fails to take over would block them all the
+    /// time.
     pub(super) fn settle(&mut self, state: &State, now: Time) {
         if !state.config.preferred.is_empty() {
             self.settles_until =
@@ -60,8 +62,9 @@ impl Leader {
         self.hand_over_if_ready(state, to, turn);
     }
 
-    /// "A leader in Raft can periodically check to see whether one of its available followers would be more suitable, and if
-    /// so, transfer its leadership to that server" (thesis 3.10). It checks when a follower has replied.
+    /// "A leader in Raft can periodically check to see whether one of its available followers would be more suitable,
+    /// and if so, transfer its leadership to that server" (thesis 3.10). The leader checks whenever a follower reports
+    /// that its log matches.
     pub(super) fn yield_if_preferred(&mut self, state: &mut State, follower: ServerId, turn: &mut Turn<'_>) {
         let preferred = state.config.preferred;
         if preferred.contains(follower)
@@ -80,7 +83,7 @@ impl Leader {
     ///
     /// # Errors
     ///
-    /// If it can't.
+    /// If the target is the leader itself, is not a voter or is a witness, or if another transfer is in progress.
     pub fn check_transfer(&self, state: &State, to: ServerId) -> Result<(), TransferRefusal> {
         match self.transfer.target() {
             _ if to == state.id => Err(TransferRefusal::LeadsAlready),
@@ -91,7 +94,7 @@ impl Leader {
         }
     }
 
-    /// Tells the target to start an election at once, if it has the whole log.
+    /// Sends TimeoutNow, which starts an election at once, if `follower` is the target of the transfer and has the whole log.
     pub(super) fn hand_over_if_ready(&mut self, state: &State, follower: ServerId, turn: &mut Turn<'_>) {
         let has_all = |progress: &mut Progress| progress.match_index == state.log.last_index();
         if self.transfer.target() == Some(follower) && self.progress(follower).is_some_and(has_all) {
@@ -111,8 +114,7 @@ impl Leader {
         }
     }
 
-    /// Aborts a transfer to a server that is no longer a voter: it can't take over, and clients would wait in
-    /// vain.
+    /// Aborts the transfer if the target is no longer a voter. Such a target can't take over, so clients would wait for nothing.
     pub(super) fn abort_transfer_if_not_voter(&mut self, state: &State, turn: &mut Turn<'_>) {
         if let Some(to) = self.transfer.target()
             && !state.membership().is_voter(to)

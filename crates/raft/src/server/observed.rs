@@ -1,4 +1,4 @@
-//! Imitating a server of another implementation. This is not part of Raft.
+//! Lets a `Server` mirror the state that a server of another Raft implementation reports. This is not part of Raft.
 
 use alloc::vec::Vec;
 
@@ -8,43 +8,44 @@ use crate::{
     Candidate, Effect, Entries, Follower, Leader, LogIndex, Reason, ServerId, ServerSet, Term, Time,
 };
 
-/// The state of a server as another implementation reports it, whether or not Raft allows it.
+/// The state of a server as another Raft implementation reports it. The state may violate the rules of Raft.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Observed {
-    /// Its role.
+    /// Whether the observed server is a follower, a candidate or a leader.
     pub role: ObservedRole,
-    /// Its current term.
+    /// The observed server's current term.
     pub term: Term,
-    /// Its vote in that term.
+    /// The candidate that the observed server voted for in `term`.
     pub voted_for: Option<ServerId>,
-    /// The last entry that its log shares with the log it had here.
+    /// The index of the last entry that the observed log shares with the log of the `Server` that imitates it.
     pub keeps: LogIndex,
-    /// The entries after `keeps`.
+    /// The entries of the observed log after the index `keeps`.
     pub entries: Entries,
-    /// Its commit index.
+    /// The observed server's commit index.
     pub commit_index: LogIndex,
 }
 
 /// A role that another implementation reports.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ObservedRole {
-    /// A follower.
+    /// The observed server reports that it is a follower.
     Follower,
-    /// A candidate.
+    /// The observed server reports that it is a candidate.
     Candidate,
     /// A leader, with the servers that are known to have voted for it.
     Leader(ServerSet),
 }
 
 impl Server {
-    /// Gives a candidate a vote that doesn't make it leader, even if it completes a majority.
+    /// Records a vote from `voter` if this server is a candidate. The candidate does not become leader, even if the
+    /// vote completes a majority.
     pub fn imitate_vote(&mut self, voter: ServerId) {
         if let Role::Candidate(candidate) = &mut self.role {
             candidate.granted.insert(voter);
         }
     }
 
-    /// Adopts an observed state, and appends the writes that lead there.
+    /// Changes this server's state to match `observed`, and appends the resulting effects, such as disk writes, to `out`.
     pub fn imitate(&mut self, now: Time, observed: Observed, out: &mut Vec<Effect>) {
         let turn = &mut Turn::new(now, out);
         let Observed { role, term, voted_for, keeps, entries, commit_index } = observed;
@@ -62,7 +63,7 @@ impl Server {
         }
         match (role, &self.role) {
             (ObservedRole::Follower, Role::Follower(_)) | (ObservedRole::Leader(_), Role::Leader(_)) => {}
-            // Votes count for one term.
+            // A candidate keeps the votes that it has received only if the term has not changed.
             (ObservedRole::Candidate, Role::Candidate(_)) if !is_new_term => {}
             (ObservedRole::Follower, _) => {
                 self.role = Role::Follower(Follower::without_leader(&mut self.state, now));
