@@ -19,9 +19,10 @@ pub enum SideEffect {
     Copy(String),
     /// Save a file.
     Save(Download),
-    /// Complete a file and save it with this function, which reports a failure as a sentence. A part brings it.
+    /// Finish building a file and save it, using the given function from a lazy chunk. The function reports a failure
+    /// by passing a message to the callback.
     SaveWith(fn(&HtmlElement, &Download, Callback<&'static str>), Download),
-    /// Run code of a part, such as saving a picture.
+    /// Run code from a lazy chunk, for example to save a picture.
     OfPart(PartEffect),
     /// Make a link for a session.
     Pack(String),
@@ -33,22 +34,23 @@ pub enum SideEffect {
     PickProgress,
     /// Remember the visitor's preferences for all playgrounds on this site.
     SavePreferences(String),
-    /// Fill the screen, or stop doing so.
+    /// Enter (`true`) or leave (`false`) full-screen mode.
     FullScreen(bool),
-    /// Remember what the visitor has learned.
+    /// Save the visitor's learning progress in the browser's storage.
     SaveProgress,
-    /// Call a function that uses the browser's storage, with this text. A part brings it, so the main bundle doesn't have its code.
+    /// Call a function that uses the browser's storage, and pass it the string. The function comes from a lazy chunk, which keeps its code
+    /// out of the main bundle.
     UseStorage(fn(&mut Player, &str) -> Option<SideEffect>, String),
-    /// Let the background worker do a piece of work ([`job`](crate::features::experiments::job)), and pass on its answer
-    /// with this number.
+    /// Have the background worker do a piece of work ([`job`](crate::features::experiments::job)). The number identifies the request, and
+    /// comes back with the answer.
     Request(u64, String),
     /// Stop the background worker.
     StopWorker,
     /// Reload the host page, and continue the run there.
     Reload,
-    /// Replace the address in the address bar.
+    /// Replace the URL in the address bar with this link.
     ReplaceAddress(String),
-    /// Let these statements happen to a learner's servers, now.
+    /// Apply these scenario statements, at the current moment, to the servers that a learner has written.
     ActOnGuests(Vec<String>),
     /// Reply to the host request with this number, with its results or an error.
     Answer(u64, Result<Vec<String>, String>),
@@ -61,26 +63,26 @@ pub enum Focus {
     On(Selected),
     /// The first control in the open card.
     Card,
-    /// The field in the card of *You*.
+    /// The request field in the card of *You*, the visitor's own client.
     Request,
-    /// The console, at this position in UTF-16 units.
+    /// The console's input, with the caret at this offset in UTF-16 code units.
     Console(u32),
-    /// The first part of the evidence of a broken guarantee.
+    /// The first item in the evidence for a broken guarantee.
     Evidence,
     /// The switch of a flaw.
     Flaw(Flaw),
-    /// A part of the scenario text, in UTF-16 units.
+    /// A selection in the scenario editor.
     Text {
-        /// Its line number, from 1.
+        /// The number of the line to scroll to, starting at 1.
         line: u32,
-        /// Where it begins.
+        /// The start of the selection, as an offset into the text in UTF-16 code units.
         from: u32,
-        /// Where it ends.
+        /// The end of the selection, as an offset into the text in UTF-16 code units.
         until: u32,
     },
     /// The playground itself.
     Root,
-    /// What had the focus before the playground moved it.
+    /// The element that had the focus before the playground moved the focus.
     Back,
     /// The open dialog. Nothing else can be used while it is open.
     Dialog,
@@ -92,39 +94,39 @@ pub enum Focus {
     Drawer,
     /// The possible answers to the open question.
     Answers,
-    /// The field for the votes of a class.
+    /// The input in which a presenter enters the votes of a class.
     Votes,
-    /// The heading of the library, or its search field if it has nothing else.
+    /// The heading of the lesson library, or its search field while the library shows only a search.
     Library,
     /// The current step of the lesson.
     Lesson,
-    /// What the visitor can do next, or the heading of a page without a cluster.
+    /// The visitor's next action: the open question or task, or else the main button. On a page without a cluster, the heading.
     Turn,
 }
 
 /// A file for the visitor to save.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Download {
-    /// Its name: *raft-playground.raft*.
+    /// The file name, such as *raft-playground.raft*.
     pub name: String,
-    /// Its media type: *text/plain*.
+    /// The media type, such as *text/plain*.
     pub kind: &'static str,
-    /// Its contents.
+    /// The contents of the file.
     pub text: String,
 }
 
 /// A picture of the page for the visitor to save.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Picture {
-    /// Selects its SVG element. The first match is used.
+    /// The CSS selector of the picture's SVG element. The first match is used.
     pub selector: &'static str,
-    /// Its file name without the extension: *raft-stage*.
+    /// The file name without its extension, such as *raft-stage*.
     pub name: String,
-    /// Its format.
+    /// The file format to save the picture in.
     pub form: PictureFormat,
 }
 
-/// A side effect that a part brings. It gets the root of the playground, and reports a failure as a sentence.
+/// A side effect whose code is in a lazy chunk. It receives the playground's root element and a callback for a failure message.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PartEffect(pub(crate) Callback<(HtmlElement, Callback<&'static str>)>);
 
@@ -141,9 +143,9 @@ impl SideEffect {
 pub enum PictureFormat {
     /// A vector image.
     Svg,
-    /// A bitmap that is fine enough for a slide.
+    /// A bitmap with a high enough resolution for a slide.
     Png,
-    /// Pages with bitmaps that are fine enough for print.
+    /// A document whose pages are bitmaps with a high enough resolution for printing.
     Pdf,
 }
 

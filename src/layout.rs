@@ -1,11 +1,14 @@
 //! The layout of the page, as a function of the state.
 //!
-//! `Screen::mode` decides once where the visitor is, and the text, the buttons and the classes follow from that by exhaustive matches.
-//! The frame is one grid, and only its room chooses the arrangement: *Column*, *Spread*, *Compact* or *Thumbnail*
-//! (`www/styles/playground/frame.css`). A lesson has one layout for all its steps (`www/styles/panels/planned.css`).
+//! `Screen::mode` is the one place that decides which kind of screen the visitor is on. The text, the buttons and the CSS classes are
+//! derived from that mode with exhaustive matches.
 //!
-//! Each step of each lesson fits a phone, a laptop, a projector and a course page, and the main button keeps its place.
-//! `tests/page/layout` checks this, because a fault in one of 500 steps isn't found by looking.
+//! The *frame*, which holds the cluster and everything around it, is one CSS grid. The available space alone selects its
+//! arrangement: *Column*, *Spread*, *Compact* or *Thumbnail* (`www/styles/playground/frame.css`). A lesson uses the same layout for
+//! all its steps (`www/styles/panels/planned.css`).
+//!
+//! Every step of every lesson must fit a phone, a laptop, a projector and a course page, and the main button must not move.
+//! `tests/page/layout` checks this, because nobody would spot a fault in one of 500 steps by eye.
 
 mod account;
 mod bar;
@@ -36,7 +39,7 @@ pub(crate) use drawings::Drawings;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use {drawings::PaneSlot, frame::shows_logs, spoken::summary};
 
-/// The frame, or a page without a cluster, and what lies over it.
+/// Renders the whole playground: the frame with the cluster (or a page without a cluster), plus notices, overlays and dialogs.
 pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -> Html {
     let cx = &page.view_context();
     let content = match LazyFeature::of_scene(cx.player.scene) {
@@ -53,7 +56,7 @@ pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -
             }
             { notices::notices(cx.player.notices.list(), on) }
             { content }
-            // It is empty unless the browser prints.
+            // This view is empty unless the browser is printing.
             if cx.player.scene == Scene::Frame {
                 { cx.feature_view_if_loaded(LazyFeature::Figure, on) }
             }
@@ -66,6 +69,6 @@ pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -
     }
 }
 
-// It renders without a browser.
+// These tests render the page natively, without a browser.
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -1,26 +1,26 @@
-//! The fragment of an address that is a link: `#r1z.` followed by a packed session.
+//! The format of shared links: a URL fragment that consists of `#r1z.` followed by a packed session.
 
 use experiment::{Session, SessionError};
 
-/// A packed session, as it appears in an address.
+/// A packed session, as it appears in a URL fragment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SessionLink {
-    /// How it is packed.
+    /// Whether the bytes are compressed.
     pub packing: Packing,
-    /// The packed bytes.
+    /// The session's text, compressed as `packing` says.
     pub bytes: Vec<u8>,
 }
 
 /// How a session is packed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Packing {
-    /// DEFLATE (RFC 1951): `z`.
+    /// Compressed with DEFLATE (RFC 1951). Marked with `z` in the link.
     Deflate,
-    /// Not compressed, for browsers without support: `t`.
+    /// Uncompressed, for browsers that can't compress. Marked with `t` in the link.
     Text,
 }
 
-/// The URL-safe alphabet of RFC 4648.
+/// The URL-safe Base64 alphabet of RFC 4648.
 const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 impl SessionLink {
@@ -28,7 +28,7 @@ impl SessionLink {
     ///
     /// # Errors
     ///
-    /// If the link has another format or is incomplete.
+    /// Fails if the link uses another format version, or is damaged or incomplete.
     pub fn read(fragment: &str) -> Option<Result<SessionLink, SessionError>> {
         let rest = fragment.trim_start_matches('#').strip_prefix('r')?;
         let payload = rest.trim_start_matches(|c: char| c.is_ascii_digit());
@@ -49,7 +49,7 @@ impl SessionLink {
         for three in self.bytes.chunks(3) {
             let bits =
                 three.iter().chain(&[0, 0]).take(3).fold(0, |bits, byte| bits << 8 | usize::from(*byte));
-            // One byte needs two digits, two need three, and three need four.
+            // Base64 without padding: a group of n bytes needs n + 1 digits.
             let digits = [18, 12, 6, 0].map(|shift| char::from(DIGITS[bits >> shift & 63]));
             text.extend(&digits[..=three.len()]);
         }
@@ -64,7 +64,7 @@ fn read_packed(payload: &str) -> Option<SessionLink> {
         "t" => Packing::Text,
         _ => return None,
     };
-    // Punctuation at the end of a sentence may have become part of the link.
+    // Ignore trailing punctuation, which may have been copied with a link that ended a sentence.
     let digits = digits.trim_end_matches(|c: char| digit(c as u32).is_none());
     let mut bytes = Vec::new();
     for four in digits.as_bytes().chunks(4) {
@@ -82,7 +82,7 @@ fn digit(code: u32) -> Option<u32> {
     DIGITS.iter().position(|digit| u32::from(*digit) == code).map(|index| index as u32)
 }
 
-/// Settings as a query.
+/// Formats settings as a URL query string.
 pub fn query<'a>(settings: impl Iterator<Item = (&'static str, &'a str)>) -> String {
     let mut query = String::new();
     for (name, value) in settings {
@@ -98,7 +98,7 @@ pub fn query<'a>(settings: impl Iterator<Item = (&'static str, &'a str)>) -> Str
     query
 }
 
-/// Adds a text to a query. Harmless characters are not encoded, to keep it readable.
+/// Percent-encodes `text` and appends it to a query string. Safe characters stay as they are, to keep the query readable.
 pub(crate) fn encode(text: &str, out: &mut String) {
     for byte in text.bytes() {
         match byte {

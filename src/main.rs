@@ -1,5 +1,4 @@
-//! The program that the page loads. On its own it only reports panics; JavaScript calls the exports of the
-//! library.
+//! The entry point of the wasm module that the page loads. It only installs the panic hook; JavaScript then calls the library's exports.
 
 fn main() {
     raft_playground::platform::panic::report_panics();

@@ -1,4 +1,4 @@
-//! The few browser features that the page uses, each cleaned up when it is dropped.
+//! Wrappers for the few browser APIs that the page uses. Each wrapper cleans up when it is dropped.
 
 pub(crate) mod compression;
 pub(crate) mod figures;
@@ -26,7 +26,7 @@ use yew::Callback;
 /// Random seeds are short, so that they are easy to read out.
 const MAX_FRESH_SEED: u32 = 999_999;
 
-/// A new element.
+/// Creates a DOM element with this tag name.
 pub(crate) fn create<T: JsCast>(tag: &str) -> Option<T> {
     document()?.create_element(tag).ok()?.dyn_into().ok()
 }
@@ -44,7 +44,7 @@ pub(crate) fn today() -> u32 {
     ((now.get_time() / 60_000.0 - now.get_timezone_offset()) / 1_440.0) as u32
 }
 
-/// Passes on the result of some work when it is done.
+/// Runs `work` in the background, and passes its result to the callback.
 pub(crate) fn when_done<T: 'static>(on: &Callback<T>, work: impl Future<Output = impl Into<T>> + 'static) {
     let on = on.clone();
     yew::platform::spawn_local(async move { on.emit(work.await.into()) });
@@ -60,7 +60,7 @@ pub(crate) fn reduced_motion() -> Option<MediaQueryList> {
     window()?.match_media("(prefers-reduced-motion: reduce)").ok()?
 }
 
-/// Lets an element fill the screen, or nothing any more. Some browsers and host pages don't allow this.
+/// Shows `element` in full-screen mode, or leaves that mode if `is_on` is false. Some browsers and host pages don't allow this.
 pub(crate) fn set_full_screen(element: Option<Element>, is_on: bool) {
     let (target, name) = if is_on {
         (element.map(JsValue::from), "requestFullscreen")
@@ -73,16 +73,15 @@ pub(crate) fn set_full_screen(element: Option<Element>, is_on: bool) {
         function.call0(&target).ok()?.dyn_into::<Promise>().ok()
     };
     if let Some(asked) = ask() {
-        // Nothing depends on it, but a refusal must not count as an error of the page.
+        // The result doesn't matter, but the promise must be awaited so that a refusal isn't reported as an unhandled rejection.
         yew::platform::spawn_local(async move { drop(JsFuture::from(asked).await) });
     }
 }
 
-/// Replaces the address in the address bar with a link, without loading it; false if the browser does not
-/// allow this.
+/// Puts a link's fragment into the address bar, without navigating. Returns false if the browser doesn't allow this.
 pub(crate) fn replace_address(link: &str) -> bool {
     let put = |window: Window| {
-        // The link may lead to the published page, which is not this one.
+        // Use only the link's fragment, because the link may point to the published site instead of the current page.
         let (here, (_, moment)) = (window.document()?.url().ok()?, link.split_once('#')?);
         let address = format!("{}#{moment}", here.split(['?', '#']).next()?);
         window.history().ok()?.replace_state_with_url(&JsValue::NULL, "", Some(&address)).ok()
@@ -90,7 +89,7 @@ pub(crate) fn replace_address(link: &str) -> bool {
     window().and_then(put).is_some()
 }
 
-/// Asks the custom element around this one to keep the run and to reload its page (`www/element/playground-run.js`).
+/// Asks the enclosing custom element to save the run and reload the page (`www/element/playground-run.js`).
 pub(crate) fn ask_to_reload(element: Option<Element>) {
     if let Some((element, event)) = element.zip(Event::new("raft-playground-reload").ok()) {
         // This only fails for an event that is already being dispatched.
@@ -102,13 +101,13 @@ pub(crate) fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// The first match of a selector, which must be of this type. An SVG element can have the focus like an HTML one, though
-/// web-sys uses another type for it.
+/// The first element that matches a selector. The cast to `T` is unchecked, so that an SVG element can be focused as an `HtmlElement`, even
+/// though web-sys gives it another type.
 pub(crate) fn find<T: JsCast>(root: &Element, selector: &str) -> Option<T> {
     root.query_selector(selector).ok().flatten().map(JsCast::unchecked_into)
 }
 
-/// Whether an element is within a match of a selector.
+/// Whether an element or one of its ancestors matches a selector.
 pub(crate) fn is_in(element: &Element, selector: &str) -> bool {
     element.closest(selector).is_ok_and(|found| found.is_some())
 }

@@ -1,6 +1,7 @@
-//! What the pages of the site show before the program has loaded, or without it. The program's own views draw it, natively.
+//! Prerenders what the site's pages show before the wasm has loaded, or if it never loads. The app's own views render
+//! this content in a native build.
 //!
-//! `cargo xtask dist` runs `src/bin/prerender.rs`, and `xtask/site/places.mjs` puts the result into the page of each place.
+//! `cargo xtask dist` runs `src/bin/prerender.rs`, and `xtask/site/places.mjs` inserts the result into the HTML page of each route.
 
 mod lesson;
 mod lists;
@@ -22,24 +23,24 @@ use crate::features::shared::route::{PAGES, Route, page_href};
 pub use lists::glossary;
 pub use picture::start_page;
 
-/// The content of a place's page.
+/// The prerendered content for one route of the site.
 #[derive(Serialize)]
 pub struct Place {
-    /// Its address, from the top folder.
+    /// The page's path, relative to the site's root.
     pub path: String,
-    /// The title of its tab.
+    /// The title in the browser tab.
     pub title: String,
-    /// For search engines and previews. It says no more than the list of the chapter's lessons.
+    /// The description for search engines and link previews. It reveals no more than the chapter's list of lessons does.
     pub description: String,
     /// The prerendered picture, as HTML.
     pub picture: String,
-    /// The cluster of the prerendered picture for stages of less and less height.
+    /// The prerendered cluster in several sizes, by decreasing height.
     pub shapes: Vec<picture::Shape>,
-    /// What can be read without the program, as HTML.
+    /// The text that can be read without the wasm, as HTML.
     pub text: String,
 }
 
-/// All that is drawn in one language.
+/// All prerendered content in one language.
 #[derive(Serialize)]
 pub struct Content {
     /// The prerendered picture of the start page.
@@ -49,7 +50,7 @@ pub struct Content {
     places: Vec<Place>,
 }
 
-/// The content in the language of each catalog, by its tag.
+/// Prerenders the site once for each translation catalog. The result is keyed by language tag.
 pub fn contents(catalogs: Vec<String>) -> BTreeMap<&'static str, Content> {
     let draw = |catalog| {
         language::install(catalog);
@@ -60,12 +61,12 @@ pub fn contents(catalogs: Vec<String>) -> BTreeMap<&'static str, Content> {
         let glossary = format!("# {}\n\n{about}\n\n{note}\n\n{}", translated("Glossary"), glossary());
         (language::tag(), Content { start: start_page(), glossary, places: places() })
     };
-    // Each thread has a language of its own.
+    // The installed language is thread-local, so each catalog gets its own thread.
     let threads: Vec<_> = catalogs.into_iter().map(|catalog| thread::spawn(move || draw(catalog))).collect();
     threads.into_iter().map(|thread| thread.join().expect("drawing doesn't panic")).collect()
 }
 
-/// The places that have something to read.
+/// Prerenders every route that has text to read.
 pub fn places() -> Vec<Place> {
     Route::all().into_iter().filter_map(place).collect()
 }
@@ -101,9 +102,9 @@ fn place(route: Route) -> Option<Place> {
     })
 }
 
-/// The site, as a page in one of its folders sees it.
+/// Builds links to the rest of the site, relative to one page's folder.
 struct Site {
-    /// The way to the top folder.
+    /// The relative path to the site's root, such as `../../`.
     root: String,
 }
 
@@ -137,7 +138,7 @@ fn Document(DocumentProps { content }: &DocumentProps) -> Html {
     content.clone()
 }
 
-/// A view as HTML.
+/// Renders a view to an HTML string.
 pub(crate) fn render(content: Html) -> String {
     let renderer = yew::LocalServerRenderer::<Document>::with_props(DocumentProps { content });
     match pin!(renderer.hydratable(false).render()).poll(&mut Context::from_waker(Waker::noop())) {

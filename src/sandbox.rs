@@ -5,19 +5,19 @@ use wasm_bindgen::prelude::*;
 use crate::features::parts::sandbox::{Judged, SimulationCode, runs};
 use crate::platform::learner::LearnersServers;
 
-/// The simulated world and its judge.
+/// Runs a learner's servers in a simulated cluster, and checks their behavior.
 #[wasm_bindgen]
 pub struct Simulation(&'static SimulationCode);
 
-/// A run that is over.
+/// A finished run, with the result of checking it.
 #[wasm_bindgen]
 pub struct JudgedRun(Box<dyn Judged>);
 
-/// The simulation, whose verdicts are in the language of the catalog; an empty one means English.
+/// Loads the simulation. Its verdicts use the language of the translation `catalog`, or English if the catalog is empty.
 ///
 /// # Errors
 ///
-/// If its part is missing.
+/// Fails if the simulation's lazy chunk can't be loaded.
 #[wasm_bindgen]
 pub async fn open_simulation(catalog: String) -> Result<Simulation, JsValue> {
     language::install(catalog);
@@ -26,17 +26,18 @@ pub async fn open_simulation(catalog: String) -> Result<Simulation, JsValue> {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Tries the servers for some seconds, under random faults with these names, or against the `adversary`.
+    /// Runs the servers for this many `seconds`. `faults` names the random faults to inject, or is `adversary` to run
+    /// against the adversary.
     pub fn attempt(&self, servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> JudgedRun {
         JudgedRun((self.0.attempt)(servers, seed, faults, seconds))
     }
 
-    /// Runs the cluster of this seed for as long as `servers.nextStep()` returns a step, such as `2300000 crash S1`: the
-    /// microseconds, and perhaps an action.
+    /// Runs the cluster with this seed for as long as `servers.nextStep()` returns a step. A step is a time in microseconds, optionally
+    /// followed by an action, such as `2300000 crash S1`.
     ///
     /// # Errors
     ///
-    /// If it returns something else.
+    /// Fails if `servers.nextStep()` returns a string that isn't a valid step.
     pub fn direct(&self, servers: &LearnersServers, seed: u32) -> Result<JudgedRun, String> {
         (self.0.direct)(servers, seed).map(JudgedRun)
     }
@@ -49,7 +50,7 @@ impl JudgedRun {
         self.0.verdict()
     }
 
-    /// The run with as few actions as can be found with this many calls.
+    /// Shrinks the run to as few actions as possible, within a budget of `calls` calls to the learner's functions.
     pub fn shortened(self, servers: &LearnersServers, calls: f64) -> JudgedRun {
         JudgedRun(self.0.shortened(servers, calls))
     }
@@ -59,12 +60,12 @@ impl JudgedRun {
         self.0.contradiction()
     }
 
-    /// Its actions up to its end, as steps for [`Simulation::direct`].
+    /// The run's actions up to its end, as steps for [`Simulation::direct`].
     pub fn actions(&self) -> String {
         self.0.actions()
     }
 
-    /// Its log, for the picture.
+    /// The run's recorded log, which the playground can display.
     pub fn log(&self) -> String {
         self.0.log()
     }

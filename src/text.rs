@@ -7,7 +7,7 @@ use sim::{BranchId, Host, Status};
 
 pub use player::text::*;
 
-/// Says that a name is unknown, with the closest one, or else with what to choose.
+/// The error message for an unknown name. It suggests the closest `known` name or, if none is close, appends `choice`.
 pub(crate) fn unknown(name: &str, what: &str, known: &[&'static str], choice: &str) -> String {
     match scenario::nearest(name, known) {
         Some(known) => format!("“{}” is {what}. Did you mean “{known}”?", short(name)),
@@ -15,12 +15,13 @@ pub(crate) fn unknown(name: &str, what: &str, known: &[&'static str], choice: &s
     }
 }
 
-/// The reference is generated natively, so its texts are left out of the download.
+/// Returns `text` in native builds and an empty string in wasm. The reference docs are generated natively, so this
+/// keeps their texts out of the download.
 pub(crate) const fn only_in_docs(text: &'static str) -> &'static str {
     if cfg!(target_arch = "wasm32") { "" } else { text }
 }
 
-/// Thousandths as people write them: 1500 is *1.5*.
+/// Formats a number of thousandths as a decimal without trailing zeros: 1500 becomes *1.5*.
 pub(crate) fn decimal(thousandths: u64) -> String {
     let text = format!("{}.{:03}", thousandths / 1_000, thousandths % 1_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
@@ -59,7 +60,7 @@ pub fn millis(length: Duration) -> String {
     }
 }
 
-/// A number with three decimals: *0.125*. The formatting of the standard library would add 5 KB.
+/// Formats a number with three decimals, such as *0.125*. The standard library's float formatting would add 5 KB to the download.
 pub fn thousandths(value: f64) -> String {
     let all = (value * 1_000.0).round() as i64;
     format!("{}{}.{:03}", if all < 0 { "-" } else { "" }, all.abs() / 1_000, all.abs() % 1_000)

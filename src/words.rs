@@ -1,5 +1,4 @@
-//! Technical words in sentences. Each is explained when the visitor points at it, touches it or moves the
-//! focus to it.
+//! Glossary words in sentences. Each word shows an explanation when the visitor hovers over it, taps it or focuses it.
 
 pub(crate) mod glossary;
 mod phrases;
@@ -18,17 +17,18 @@ use crate::ui::{use_stored, with_spoken_forms};
 pub(crate) use crate::words::glossary::{GlossaryWord, WORDS};
 pub(crate) use servers::{Looks, term_class};
 
-/// A sentence whose technical words are marked. It belongs into [`Explained`].
+/// Renders a sentence with its glossary words underlined. Place the result inside [`Explained`].
 pub(crate) fn marked(sentence: &str) -> Html {
     typeset(sentence, &|_| true)
 }
 
-/// A sentence of a lesson, in which only the new words are marked. Outside the course, all are new.
+/// Renders a lesson's sentence, and underlines only glossary words that no earlier lesson has explained. If `lesson` is `None`, all
+/// glossary words count as new.
 pub(crate) fn marked_in(lesson: Option<&Lesson>, sentence: &str) -> Html {
     typeset(sentence, &|word| lesson.is_none_or(|lesson| word.is_new_in(lesson)))
 }
 
-/// A text without marks, whose lines don't break in a phrase such as *term 1*.
+/// Renders a text without underlining glossary words. It still prevents line breaks inside phrases such as *term 1*.
 pub(crate) fn unmarked(text: &str) -> Html {
     typeset(text, &|_| false)
 }
@@ -67,9 +67,9 @@ pub(crate) struct ExplainedProps {
 #[derive(Clone, PartialEq)]
 struct OpenWord {
     word: &'static GlossaryWord,
-    /// The word in the sentence.
+    /// The word's element in the sentence.
     at: Element,
-    /// Whether it stays open when the pointer leaves.
+    /// Whether the explanation stays open when the pointer leaves the word.
     stays: bool,
 }
 
@@ -152,8 +152,8 @@ fn word_of(event: &Event) -> Option<(&'static GlossaryWord, Element)> {
     Some((WORDS.iter().find(|word| word.name == name)?, at))
 }
 
-/// Closes the explanation when the text scrolls away below it. One that follows the pointer also closes with
-/// any key, like the tooltips of the browser.
+/// Adds listeners that close the explanation when the visitor scrolls. An explanation that was opened by hovering also closes on any key
+/// press, like the browser's own tooltips.
 fn close_later(now: &OpenWord, open: &UseStateSetter<Option<OpenWord>>) -> Vec<Listener> {
     let Some(app) = now.at.closest(".app").ok().flatten() else {
         return Vec::new();
@@ -167,7 +167,7 @@ fn close_later(now: &OpenWord, open: &UseStateSetter<Option<OpenWord>>) -> Vec<L
     events.map(close).collect()
 }
 
-/// The name of a word, and after a translation also the English one, which engineers use.
+/// A glossary word's name. A translated name is followed by the English one, because that is what engineers use.
 pub(crate) fn name_of(word: &GlossaryWord) -> String {
     let (english, name) = (word.name, translated(word.name));
     if name == english { name.to_owned() } else { tr!("{name} ({english})") }
@@ -184,7 +184,7 @@ fn explanation(word: &GlossaryWord) -> Html {
     }
 }
 
-/// How the logs show whether a server knows that an entry is committed.
+/// A legend item that shows how the logs draw an entry, depending on whether its server knows that it is committed.
 pub(crate) fn entry_symbol(committed: bool) -> Html {
     let (class, name) = if committed {
         ("done", translated("known to be committed"))

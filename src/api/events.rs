@@ -1,7 +1,7 @@
 //! The events for the host page.
 //!
-//! They come from comparing the model before and after each change. That costs a few comparisons; the JSON
-//! is only made for real changes.
+//! The events are found by comparing the model before and after each change. That costs only a few comparisons, because an event's JSON is
+//! built only if something has changed.
 
 use check::Property;
 use homework::Task;
@@ -17,7 +17,7 @@ use crate::features::prelude::*;
 /// An event for the host page, with its detail as JSON.
 pub type OutgoingEvent = (HostEvent, String);
 
-/// Declares the events: the type of each, when it is sent, and the fields of its detail.
+/// Declares the events. Each declaration gives the event's type name, when the event is sent, and the fields of its `detail`.
 macro_rules! events {
     ($($event:ident = $name:literal, $about:literal, $detail:literal;)+) => {
         /// An event for the host page.
@@ -30,17 +30,17 @@ macro_rules! events {
             /// All event types.
             pub const ALL: [HostEvent; [$($name),+].len()] = [$(HostEvent::$event),+];
 
-            /// The event type.
+            /// The DOM event type, such as `change`.
             pub const fn name(self) -> &'static str {
                 [$($name),+][self as usize]
             }
 
-            /// When it is sent.
+            /// Describes when the event is sent.
             pub const fn about(self) -> &'static str {
                 [$($about),+][self as usize]
             }
 
-            /// The fields of its detail, with their types.
+            /// The fields of the event's `detail`, with their types.
             pub const fn detail(self) -> &'static str {
                 [$($detail),+][self as usize]
             }
@@ -80,13 +80,13 @@ events! {
         "message: string";
 }
 
-/// What the host page already knows.
+/// The state that was last reported to the host page. Comparing it with the current state yields the new events.
 #[derive(Default)]
 pub struct HostSnapshot {
     shown: Option<ViewState>,
     leader: Option<(Option<ServerId>, Term)>,
     commit: LogIndex,
-    /// The lines of the goals that are reached.
+    /// The scenario line numbers of the goals that have been reached.
     goals: Vec<u32>,
     violations: Vec<(Property, u64)>,
     line: Option<(u64, u32)>,
@@ -94,13 +94,13 @@ pub struct HostSnapshot {
     answers: String,
     /// The completion code.
     code: Option<String>,
-    /// How often a presenter or a student has gone on after the last step.
+    /// How many times a presenter or a student has continued past the last step of a lesson.
     gone_on: u64,
     /// The number of notices so far.
     notice_count: u64,
 }
 
-/// What does not change during playback.
+/// The state that the `change` event watches. None of these values changes during normal playback.
 #[derive(Clone, Copy, PartialEq)]
 struct ViewState {
     run: u64,
@@ -114,7 +114,7 @@ struct ViewState {
 }
 
 impl HostSnapshot {
-    /// The new events; usually none.
+    /// Returns the events since the previous call (usually none), and updates the snapshot.
     pub fn diff(&mut self, page: &Page) -> Vec<OutgoingEvent> {
         let mut events = Vec::new();
         self.reset_for_new_run(page);
@@ -131,7 +131,7 @@ impl HostSnapshot {
         events
     }
 
-    /// Starts again for another run or branch.
+    /// Forgets the reported goals, violations and scenario line when another run or branch is shown.
     fn reset_for_new_run(&mut self, page: &Page) {
         let here = (page.player.runs(), page.player.run.branch().id());
         if self.shown.is_some_and(|shown| (shown.run, shown.branch) != here) {
@@ -155,7 +155,7 @@ impl HostSnapshot {
 
     fn diff_commit(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let index = page.player.world().highest_commit();
-        // Going back lowers the commit index. That is not an event, but the next rise is.
+        // Going back in time lowers the commit index. The drop sends no event, but it is recorded so that the next rise does.
         if std::mem::replace(&mut self.commit, index) < index {
             let term = page.player.world().highest_term().0;
             let leader = page.player.world().leader().map(number);
@@ -247,7 +247,7 @@ impl HostSnapshot {
             tab: page.screen.tab,
             rest: is_still.then(|| page.player.run.moment()),
         };
-        // During a jump there is no resting position.
+        // `rest` is `None` while a jump is in progress. Ignore the previous `rest` too, so that starting a jump isn't a change.
         let known = self
             .shown
             .map(|known| if page.player.is_under_way() { ViewState { rest: None, ..known } } else { known });
@@ -309,7 +309,7 @@ mod tests {
     use crate::features::shared::options::Options;
     use crate::features::{cluster, files, look, time};
 
-    /// A playground, and what its host page knows.
+    /// A playground, and the state that was last reported to its host page.
     struct Watched {
         page: Page,
         known: HostSnapshot,
@@ -406,7 +406,7 @@ mod tests {
         let events = page.act(Command::from(chosen));
         assert_eq!(detail(&events, HostEvent::Change)["selected"], "S2");
         assert_eq!(change(&page.act(Command::Cluster(cluster::Command::StartAgain))), 1);
-        // It takes several frames.
+        // This seek takes several frames, but must send only one `change` event.
         let events = page.all(Command::Time(time::Command::Seek(Place::parse("60s").expect("a moment"))));
         assert_eq!(change(&events), 1);
         assert_eq!(detail(&events, HostEvent::Change)["now_us"], 60_000_000);

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// An object with these fields, in this order. It is written like a struct, but needs no declaration.
+/// Builds a serializable object with these fields, in this order. The syntax is that of a struct literal, but no struct has to be declared.
 macro_rules! object {
     ($($name:ident $(: $value:expr)?),+ $(,)?) => {{
         #[allow(non_camel_case_types, reason = "the type of each field is named after it")]

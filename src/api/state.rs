@@ -3,7 +3,8 @@
 //! This is a public contract: fields may be added, but never changed or removed, even if the types of the
 //! core change.
 //!
-//! So core types are not `Serialize`, and this module builds its own objects: refactoring must not change the JSON.
+//! For that reason the core types don't implement `Serialize`, and this module builds its own objects. Refactoring the
+//! core then can't change the JSON.
 
 use player::servers::cut;
 use raft::{AppendOutcome, Body, Timer};
@@ -19,7 +20,7 @@ pub fn to_json(page: &Page) -> String {
     let world = page.player.world();
     json(object! {
         version: 1_u64,
-        // The exact value; JavaScript rounds numbers above 2^53.
+        // The JSON has the exact seed, although JavaScript rounds numbers above 2^53.
         seed: page.player.seed(),
         now_us: world.now().as_micros(),
         events: world.events(),
@@ -28,19 +29,19 @@ pub fn to_json(page: &Page) -> String {
         speed: page.player.speed().ratio().to_string(),
         leader: world.leader().map(number),
         servers: list(world.hosts().iter().map(|host| server(host, world))),
-        // The links that are cut: from one server to another.
+        // The cut links, as `[from, to]` pairs of server numbers.
         cut: list(cut(world).map(|(from, to)| (number(from), number(to)))),
         messages: list(world.flights().map(|(id, flight)| message(id, flight))),
         violations: list(page.player.run.judges().violations().iter().map(violation)),
         notices: list(page.player.notices.list().iter().map(|notice| notice.text.clone())),
-        // The latest event in words. The element adds the `headline` that the visitor sees.
+        // A description of the latest event. The custom element adds a `headline` field with the text that the visitor sees.
         caption: page.player.headline().map(|sentence| sentence.headline.clone()),
         // The current branch.
         branch: u64::from(page.player.run.branch().id().0),
         branches: list(page.player.run.history().branches().iter().map(branch)),
-        // The end of that branch.
+        // The time at which the current branch ends.
         end_us: page.player.run.end().at.as_micros(),
-        // Whether this is its end. Elsewhere, an action creates a new branch.
+        // Whether the current moment is the end of the branch. At any earlier moment, an action creates a new branch.
         is_at_end: page.player.run.is_at_end(),
         scenario: page.player.scenario_title().map(|title| scenario(page, title)),
     })
@@ -50,7 +51,7 @@ fn list<T>(items: impl Iterator<Item = T>) -> Vec<T> {
     items.collect()
 }
 
-/// All numbers have the same type, because each other type would add its own code to the page.
+/// A server's number as a `u64`. The JSON uses one integer type, because each additional type would add serialization code to the download.
 pub(super) fn number(server: ServerId) -> u64 {
     server.number().into()
 }
@@ -70,12 +71,12 @@ fn server(host: &Host, world: &World) -> impl Serialize {
         commit_index: state.map_or(0, |state| state.commit_index().0),
         last_applied: state.map_or(0, |state| state.last_applied().0),
         machine: MachineValues(host),
-        // Null for leaders and crashed servers.
+        // The time left on the election timer. Null for leaders and crashed servers.
         timeout_us_left: running.and_then(|server| match server.timer() {
             Some((Timer::Election, at)) => Some(at.since(host.local_time(world.now())).as_micros()),
             _ => None,
         }),
-        // Its configuration: voters, old voters of a joint configuration, and learners.
+        // The server's configuration: the voters, the old voters of a joint configuration, and the learners.
         voters: numbers(membership.voters),
         outgoing: numbers(membership.outgoing),
         learners: numbers(membership.learners),
@@ -108,10 +109,10 @@ fn message(id: MessageId, flight: &Flight) -> impl Serialize {
     let body = raft.map(|message| &message.body);
     object! {
         id: id.0,
-        // The numbers of the servers; null for a client.
+        // The server numbers of the sender and the receiver. Either is null if that end is a client.
         from,
         to,
-        // The number of the client that sends or receives it, if any.
+        // The number of the client that sends or receives the message, if any.
         client: from_client.or(to_client),
         kind: text::kind(packet),
         // Null for messages from and to clients.
@@ -120,7 +121,7 @@ fn message(id: MessageId, flight: &Flight) -> impl Serialize {
             Some(Body::AppendEntries(request)) => Some(request.entries.len() as u64),
             _ => None,
         },
-        // Whether a reply is positive.
+        // Whether a reply grants the vote or accepts the entries. Null for all other messages.
         success: match body {
             Some(Body::RequestVoteReply(reply)) => Some(reply.vote_granted),
             Some(Body::AppendEntriesReply(reply)) => {
@@ -138,7 +139,7 @@ fn branch(branch: &sim::Branch) -> impl Serialize {
     object! {
         id: u64::from(branch.id().0),
         name: branch.name(),
-        // When it split off; for the first branch, the beginning of the history.
+        // When this branch split off. For the first branch, this is the beginning of the history.
         fork_us: branch.fork().at.as_micros(),
         end_us: branch.end().at.as_micros(),
     }
@@ -147,13 +148,13 @@ fn branch(branch: &sim::Branch) -> impl Serialize {
 fn scenario(page: &Page, title: &str) -> impl Serialize {
     object! {
         title,
-        // Its name, if it is a lesson.
+        // The lesson's name, or null if the scenario is not a lesson.
         name: page.player.lesson(),
-        // The number of steps, and the number of the current one; 0 before the first.
+        // The number of steps, and the number of the current step (0 before the first step).
         sentences: page.player.sentences().count() as u64,
         sentence: page.player.sentence().map_or(0, |index| index as u64 + 1),
         over: page.player.is_over(),
-        // What went differently than expected.
+        // The scenario's expectations that were not met.
         failures: list(page.player.run.failures().iter().map(ToString::to_string)),
     }
 }

@@ -10,18 +10,18 @@ use crate::features::Page;
 use crate::features::prelude::*;
 use crate::text::{decimal, only_in_docs};
 
-/// A value at the current moment.
+/// A parsed value name, such as `leader` or `S3 role`, which can be evaluated at the current moment.
 #[derive(Clone, Copy, Debug)]
 pub enum NamedValue {
     /// A value of the whole run.
     Whole(fn(&Page) -> String),
     /// A value of a server, or of the leader if none is named.
     Server(Option<ServerId>, fn(&Host) -> String),
-    /// The value of a key in its state machine.
+    /// The value of a key in a server's state machine, or in the leader's if no server is named.
     Key(Option<ServerId>, Key),
 }
 
-/// Something with values: the name of each, how to read it, and a description for the reference.
+/// A value that can be read from a `T`: the value's name, the function that reads it, and its description in the reference docs.
 type Named<T> = (&'static str, fn(&T) -> String, &'static str);
 
 const fn named<T>(name: &'static str, about: &'static str, read: fn(&T) -> String) -> Named<T> {
@@ -46,7 +46,7 @@ pub const WHOLE: &[Named<Page>] = &[
     named("running", "the number of running servers", |page| {
         page.player.world().hosts().iter().filter_map(Host::server).count().to_string()
     }),
-    // In a joint configuration, those of the new voters.
+    // In a joint configuration, this is the majority of the new voters.
     named("majority", "the number of voters in a majority", |page| {
         raft::majority(membership(page.player.world()).voters).to_string()
     }),
@@ -83,7 +83,7 @@ pub const WHOLE: &[Named<Page>] = &[
     }),
 ];
 
-/// The values of a server, which follow `S3` or `leader`.
+/// The values of one server. Their names come after a server's name or `leader`, as in `S3 role`.
 pub const SERVER: &[Named<Host>] = &[
     named("role", "`follower`, `candidate`, `leader`, `crashed` …", |host| host.status().name().to_owned()),
     named("term", "its term", |host| host.term().to_string()),
@@ -93,12 +93,12 @@ pub const SERVER: &[Named<Host>] = &[
     named("vote", "the server it voted for in its current term, or `none`", |host| text::server(host.vote())),
 ];
 
-/// An index that a server keeps in memory.
+/// Reads a volatile index, such as the commit index. A crashed server reports 0.
 fn index(host: &Host, of: fn(&raft::State) -> LogIndex) -> String {
     host.server().map_or(LogIndex::ZERO, |server| of(server.state())).to_string()
 }
 
-/// The word before a key, for its value in a server's state machine.
+/// The keyword that reads a key from a server's state machine, as in `S3 value x`.
 pub const VALUE: &str = "value";
 
 const NONE: &str = "none";
@@ -108,7 +108,7 @@ impl NamedValue {
     ///
     /// # Errors
     ///
-    /// If the name is unknown, with the closest one.
+    /// Fails if the name is unknown. The message suggests the closest known name.
     pub fn parse(name: &str) -> Result<NamedValue, String> {
         let words: Vec<&str> = name.split_ascii_whitespace().collect();
         let server_id = match words.first() {
@@ -148,10 +148,10 @@ impl NamedValue {
 ///
 /// # Errors
 ///
-/// If it is invalid: what is wrong, where, and the closest word.
+/// Fails if the condition is invalid. The message says what is wrong and where, and suggests the closest known word.
 pub fn holds(condition: &str, page: &Page) -> Result<bool, String> {
     let condition = Condition::parse(condition.trim()).map_err(|error| error.to_string())?;
-    // What *Show me* does isn't the visitor's achievement.
+    // While *Show me* demonstrates something, check the visitor's own run, so that the visitor gets no credit for the demonstration.
     if let Some(own) = page.player.run_aside() {
         return Ok(own.holds(&condition));
     }
@@ -164,7 +164,8 @@ fn server(word: &str) -> Option<ServerId> {
     (1..=sim::Setup::MAX_SERVERS).contains(&number).then(|| ServerId::new(number))
 }
 
-/// Finds a value by its name. If there is none, the error lists them, with the `others` and an example.
+/// Finds a value by name. For an unknown name, the error suggests the closest name, or else lists the names in `all`
+/// and `others`, followed by `example`.
 fn find<T>(
     all: &[Named<T>],
     name: &str,

@@ -20,7 +20,7 @@ pub(crate) fn copy(text: &str, on: &Callback<Command>) {
     platform::when_done(on, async { JsFuture::from(done).await.map_or(Notify(REFUSED), |_| Inform(COPIED)) });
 }
 
-/// `None` if there is no clipboard, as on pages without HTTPS.
+/// Starts writing the text to the clipboard. Returns `None` if there is no clipboard API, as on pages without HTTPS.
 fn write(text: &str) -> Option<Promise> {
     #[wasm_bindgen]
     extern "C" {

@@ -1,4 +1,4 @@
-//! Downloads parts and lessons, with `www/element/program/parts.js`.
+//! Downloads lazy chunks of the wasm ("parts") and lesson texts, using `www/element/program/parts.js`.
 
 use std::cell::OnceCell;
 
@@ -14,19 +14,19 @@ use crate::features::shared::need::Need;
 use crate::features::shared::part::DownloadError;
 use crate::layout::screens;
 
-/// The error message for the host page.
+/// The error message that the host page gets when a download fails.
 pub(crate) const FAILED: &str = "A part of Raft Playground could not be downloaded.";
 
 #[wasm_bindgen]
 extern "C" {
-    /// The files of a program that comes in parts.
+    /// The JavaScript object that downloads the files of a build that is split into lazy chunks.
     pub type Downloads;
 
     /// A promise of the text of a lesson; undefined if lessons have no files of their own.
     #[wasm_bindgen(method)]
     fn lesson(this: &Downloads, name: &str) -> Option<Promise>;
 
-    /// Whether the latest failed download found that its file is gone.
+    /// Whether the most recent download failed because its file no longer exists on the server.
     #[wasm_bindgen(method, getter, js_name = isOutdated)]
     fn is_outdated(this: &Downloads) -> bool;
 }
@@ -35,13 +35,13 @@ thread_local! {
     static DOWNLOADS: OnceCell<Downloads> = const { OnceCell::new() };
 }
 
-/// Sets where the files of the program are. A program in one file needs none.
+/// Sets the object that downloads this build's files. A single-file build doesn't need one.
 #[wasm_bindgen]
 pub fn set_downloads(downloads: Downloads) {
     DOWNLOADS.with(|known| _ = known.set(downloads));
 }
 
-/// Downloads all of these that are missing.
+/// Downloads each of the `needs` that isn't loaded yet.
 pub(crate) async fn load_all(needs: impl IntoIterator<Item = Need>) -> Result<(), DownloadError> {
     for need in needs.into_iter().filter(Need::is_missing) {
         match need {
@@ -53,7 +53,7 @@ pub(crate) async fn load_all(needs: impl IntoIterator<Item = Need>) -> Result<()
     Ok(())
 }
 
-/// Downloads a part or a lesson. The error has the reason to show to the visitor.
+/// Downloads a lazy chunk or a lesson. The error gives the reason to show to the visitor.
 pub(crate) async fn load(need: Need) -> Result<(), DownloadFailure> {
     let is_outdated = || DOWNLOADS.with(|downloads| downloads.get().is_some_and(Downloads::is_outdated));
     load_all([need])
@@ -66,7 +66,7 @@ async fn load_lesson(lesson: &Lesson) -> Result<(), DownloadError> {
         return Part::Texts.load().await;
     };
     let text = JsFuture::from(text).await.ok().and_then(|text| text.as_string()).ok_or(DownloadError)?;
-    // A server may change the text on the way, for example its line ends.
+    // A web server may alter the text in transit, for example its line endings. If so, load the chunk with all lesson texts instead.
     if lesson.provide(text) { Ok(()) } else { Part::Texts.load().await }
 }
 

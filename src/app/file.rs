@@ -11,7 +11,7 @@ use yew::Callback;
 use crate::features::{Command, files};
 use crate::platform::{create, document};
 
-/// Lets the visitor choose a file, and opens it.
+/// Opens the browser's file picker, and then opens the chosen files.
 pub(crate) fn pick(on: &Callback<Command>) {
     let Some(input) = create::<HtmlInputElement>("input") else {
         return;
@@ -28,7 +28,7 @@ pub(crate) fn pick(on: &Callback<Command>) {
         // This never fails for an element.
         let _ = input.add_event_listener_with_callback(end, chosen.unchecked_ref());
     }
-    // iPhones only tell an input on the page which file was chosen.
+    // On iPhones, the input only receives the chosen file if it is attached to the document.
     if let Some(body) = document().and_then(|document| document.body()) {
         drop(body.append_child(&input));
     }
@@ -45,7 +45,7 @@ pub(crate) fn open_dropped(event: &DragEvent, on: &Callback<Command>) {
     open_all(files_in(event.data_transfer().and_then(|data| data.files())), on);
 }
 
-/// Hands the files to the part that reads them.
+/// Passes the files to the `files` feature, whose lazy chunk reads them.
 fn open_all(files: Vec<File>, on: &Callback<Command>) {
     if !files.is_empty() {
         on.emit(files::Command::read(files, on.clone()).into());

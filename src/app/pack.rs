@@ -1,4 +1,4 @@
-//! Links: the browser compresses and decompresses sessions.
+//! Packs sessions into links and unpacks them, using the browser's compression streams.
 
 use experiment::{Session, SessionError};
 use player::SessionSource;
@@ -9,12 +9,12 @@ use crate::link::{Packing, SessionLink};
 use crate::platform::compression::{CompressionStream, DecompressionStream, pipe};
 use crate::platform::when_done;
 
-/// Makes a link to a page that opens a session there.
+/// Builds the link to a session in the background, and emits it as `share::Command::Packed`.
 pub(crate) fn pack(session: String, page: String, on: &Callback<Command>) {
     when_done(on, async move { share::Command::Packed(link(session, &page).await) });
 }
 
-/// A link to a page that opens a session there.
+/// Builds a link that opens `session` on the page with the URL `page`.
 pub(crate) async fn link(session: String, page: &str) -> String {
     let link = match compress(session.as_bytes()).await {
         Some(bytes) => SessionLink { packing: Packing::Deflate, bytes },

@@ -1,6 +1,8 @@
-//! A web worker (`www/element/program/background-worker.js`) for long work, such as an experiment. A job is a text that any instance of the program can
-//! answer piece by piece (`experiments::job`). Where there can't be a worker, the page does the work itself, in short
-//! pieces: the host page's policy may forbid workers, or the playground may be a single file.
+//! A web worker (`www/element/program/background-worker.js`) for long jobs, such as experiments. A job is described by a string, which any
+//! wasm instance can process piece by piece (`experiments::job`).
+//!
+//! If no worker is available, the main thread does the work in short pieces. This happens if the host page's security policy forbids
+//! workers, or if the playground is a single-file build.
 
 use std::cell::Cell;
 
@@ -17,29 +19,30 @@ use crate::features::shared::part::DownloadError;
 use crate::platform::panic::has_panicked;
 
 thread_local! {
-    /// Creates a worker.
+    /// The JavaScript function that creates a web worker.
     static CREATE_WORKER: Cell<Option<Function>> = const { Cell::new(None) };
 }
 
-/// Sets the function that creates a worker that passes its messages to [`work`].
+/// Registers the JavaScript function that creates a web worker. That worker must pass its messages to [`work`].
 #[wasm_bindgen]
 pub fn set_worker(create: Function) {
     CREATE_WORKER.set(Some(create));
 }
 
-/// Does a part of a request; see [`job::work`](experiments::job::work).
+/// Does one piece of the work for a request; see [`job::work`](experiments::job::work).
 ///
 /// # Errors
 ///
-/// If the code for it can't be downloaded.
+/// Fails if the code that the request needs can't be downloaded.
 #[wasm_bindgen]
 pub async fn work(request: String) -> Result<String, JsValue> {
     Ok(work_for(&request, IN_WORKER_MS).await?)
 }
 
-/// How long a piece of work takes, at least one run: often enough for curves that grow smoothly.
+/// How long the worker spends on one piece of work, though it always finishes at least one run. Results then arrive often enough for the
+/// charts to grow smoothly.
 const IN_WORKER_MS: f64 = 120.0;
-/// On the page, a piece of work must fit between two frames.
+/// On the main thread, a piece of work must fit between two animation frames.
 const ON_PAGE_MS: f64 = 6.0;
 
 async fn work_for(request: &str, ms: f64) -> Result<String, DownloadError> {
@@ -48,7 +51,7 @@ async fn work_for(request: &str, ms: f64) -> Result<String, DownloadError> {
     Ok(work(request, &|| end <= Date::now()))
 }
 
-/// A web worker, or its fallback on the main thread. When it is dropped, it stops at once.
+/// A web worker, or its fallback on the main thread. Dropping it stops the work immediately.
 pub(crate) struct BackgroundWorker {
     job: Rc<WorkerJob>,
     worker: Option<Worker>,
@@ -63,7 +66,7 @@ struct WorkerJob {
     number: Cell<u64>,
     request: Cell<Rc<str>>,
     since: Cell<f64>,
-    /// Whether the page does the work itself.
+    /// Whether the work runs on the main thread, because the web worker is unavailable or has failed.
     runs_on_page: Cell<bool>,
 }
 
@@ -97,7 +100,7 @@ impl BackgroundWorker {
         self.job.number.set(number);
         self.job.request.set(text.into());
         match &self.worker {
-            // A text can always be sent.
+            // Posting a string cannot fail.
             Some(worker) if !self.job.runs_on_page.get() => _ = worker.post_message(&message),
             _ => self.job.work_on_page(),
         }
@@ -120,24 +123,24 @@ impl WorkerJob {
         }
     }
 
-    /// Does the next piece when the page has time.
+    /// Schedules the next piece of work on the main thread, with a timer.
     fn work_on_page(self: &Rc<WorkerJob>) {
         let job = Rc::downgrade(self);
         let callback = Closure::once_into_js(move || {
-            // After the worker is dropped, nothing waits for an answer.
+            // If the `BackgroundWorker` was dropped, nobody is waiting for the answer.
             if let Some(job) = job.upgrade()
                 && !has_panicked()
             {
                 let request = job.request.take();
                 job.request.set(Rc::clone(&request));
-                // The panel that asks has brought the code.
+                // A download error is ignored, because the panel that made the request has already loaded the code.
                 yew::platform::spawn_local(async move {
                     job.answer(work_for(&request, ON_PAGE_MS).await.unwrap_or_default())
                 });
             }
         });
         if let Some(window) = crate::platform::window() {
-            // A timer can always be set.
+            // Setting a timer cannot fail.
             let _ = window.set_timeout_with_callback(callback.unchecked_ref());
         }
     }

@@ -1,5 +1,5 @@
-//! Writes the content of the site's pages as JSON into a file, for `xtask/site.mjs`: in English, and in the language of each
-//! catalog that is named after that file.
+//! Writes the content of the site's pages to a JSON file, for `xtask/site.mjs`. The first argument is the output file, and any further
+//! arguments are translation catalogs. The content is written in English and in the language of each catalog.
 
 fn main() -> Result<(), String> {
     #[cfg(not(target_arch = "wasm32"))]

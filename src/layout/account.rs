@@ -1,4 +1,5 @@
-//! *What happened*, beside the cluster in free play. The bar is its heading (`www/styles/panels/cluster.css`).
+//! The *What happened* list, which appears beside the cluster in free play. The top bar serves as its heading
+//! (`www/styles/panels/cluster.css`).
 
 use player::account::{Account, Episode};
 

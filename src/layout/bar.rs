@@ -1,4 +1,4 @@
-//! The bar above the frame: where the run belongs, its title, whether all guarantees hold, and the way to the tools.
+//! The bar above the frame: breadcrumbs, the run's title, whether all guarantees hold, and the button that opens the tools.
 
 use super::requests;
 use super::screens;
@@ -7,7 +7,8 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::{self, labeled_button};
 use crate::features::{figure, help, look, share};
 
-/// The bar. Above the drawer, it shares the row of the tabs, and *More* has its title. On the site, the header has *Share* and *Help*.
+/// Renders the bar. While the drawer is open, the bar shares a row with the tabs, and the title moves to the *More* menu. On the
+/// playground's own site, *Share* and *Help* are in the site's header instead.
 fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
     let has_drawer = cx.screen.has_drawer(player);
@@ -22,7 +23,7 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { title(cx, on) }
             }
             if by_hand.is_some() {
-                // The list comes much later in the reading order, and has a heading of its own.
+                // Hidden from screen readers: the list comes much later in the reading order, and has its own heading there.
                 <h2 aria-hidden="true">{ translated("What happened") }</h2>
             } else if let Some(playing) = playing && !has_more {
                 { (playing.sizes)(cx, on) }
@@ -52,7 +53,7 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The title of the run, after its place.
+/// The breadcrumbs, followed by the title of the run.
 pub(super) fn title(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let title = cx.player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
     html! { <><div class="crumbs">{ crumbs(cx, on) }</div><b class="played">{ title }</b></> }
@@ -63,7 +64,8 @@ pub(super) fn lacks_title(cx: &ViewContext) -> bool {
     cx.player.has_scenario() && cx.screen.has_drawer(cx.player) && cx.screen.panels.shows(Panel::Header)
 }
 
-/// Where the run belongs: a chapter, the practice, a plan or an incident. Homework with questions has its rule there.
+/// The breadcrumbs, which link to where the run came from: a chapter, the practice page, a plan or an incident. Homework with questions
+/// shows its scoring rule here instead.
 fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let list = |page: LibraryPage| {
         cx.screen.location.site.as_ref().map(|_| cx.link(Route::Library(page), page.title(), on))
@@ -75,7 +77,7 @@ fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
         (Some(lesson), _) => {
             let page = LibraryPage::Chapter(lesson.chapter()?);
             let (path, number, all) = cx.player.progress.path.position(lesson);
-            // A phone has room for the name of the path or for that of the chapter.
+            // A phone has room for either the learning path's name or the chapter's name, but not both.
             let (count, chapter) = match path {
                 Some(path) => (tr!("{}-minute path, {number} of {all}", path.minutes()), None),
                 None => (tr!("{number} of {all}"), Some(page.title())),
@@ -99,12 +101,12 @@ fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
     let command = if is_open { look::Command::HideTools } else { look::Command::ShowTools };
     let control = command.control();
     html! {
-        // A host page that names only a few panels has chosen them for good.
+        // If the host page lists only a few panels, that choice is fixed, so there is no button.
         if cx.screen.open_panel() != Tab::Logs {
             <button type="button" data-control={control.id} title={translated(control.about())} aria-expanded={is_open.to_string()}
                 onclick={click(command, on)}>
                 <span class={if is_open { "unseen" } else { "of-tools" }}>{ translated(control.label) }</span>
-                // Without room for the account, this button leads to it.
+                // If there is no room for the *What happened* list, this button opens it and gets this label.
                 if cx.screen.plays_by_hand(cx.player) { <span class="of-account">{ translated("What happened") }</span> }
                 { draw::icon(if is_open { icon::CLOSE } else { icon::FORWARD }) }
             </button>

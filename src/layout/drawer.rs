@@ -1,4 +1,4 @@
-//! The drawer of *Details*: the row of tabs, the card of the selection, the open tool, and the signs of a modified Raft.
+//! The drawer of *Details*: the tabs, the card for the selected item, the open tool, and the badges for enabled flaws and options.
 
 use super::tabs::{self, PANEL};
 use crate::control::icon;
@@ -29,7 +29,7 @@ pub(super) fn drawer(cx: &ViewContext, contents: DrawerContents, on: &Callback<C
     }
 }
 
-/// The heading of the logs above the drawer. It folds them to one row.
+/// The heading of the logs above the drawer. It is a button that collapses the logs to one row, or expands them again.
 pub(super) fn fold_logs(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let is_folded = logs::is_folded(cx);
     let command = Command::from(logs::Command::Fold(!is_folded));

@@ -1,12 +1,13 @@
-//! Draws again what has changed.
+//! Caches the rendered panes, and redraws the ones that have changed.
 //!
-//! After a command, that is everything. During playback the panes take turns, because one frame can't draw them all, and
-//! visitors can't read that fast.
+//! After a command, all panes are redrawn. During playback, the panes are redrawn in rotation, because drawing them all takes longer than
+//! one animation frame, and visitors can't read that fast anyway.
 //!
 //! # Invariants
 //!
-//! - What changes in every frame redraws when its values differ (`PartialEq`, `ui::memo`). Each other [`Pane`] says what it
-//!   follows, and is drawn a few times a second if that has changed. So there are no dirty flags or counters to forget.
+//! - Views that change in every animation frame are redrawn when their values differ (`PartialEq`, `ui::memo`). Every other [`Pane`]
+//!   declares what it depends on (`Follows`), and is redrawn a few times a second if that has changed. There are therefore no dirty flags
+//!   or counters that someone could forget to update.
 //! - Hidden panels are not rendered, which saves time in every frame.
 
 use experiment::Landmark;
@@ -51,18 +52,18 @@ const SLOTS: [PaneSlot; 12] = [
     PaneSlot::Branches,
 ];
 
-/// The panes that are drawn in the same frame.
+/// The groups of panes that take turns during playback. The panes of one group are drawn in the same animation frame.
 const TURNS: [&[PaneSlot]; 3] = [
     &[PaneSlot::Logs, PaneSlot::Entry, PaneSlot::LastEntries],
     &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card, PaneSlot::Signs, PaneSlot::Branches],
     &[PaneSlot::Panel, PaneSlot::Account, PaneSlot::More],
 ];
 
-/// The wall-clock time in which each has its turn.
+/// The wall-clock time in which every group in `TURNS` gets one turn.
 const ROUND_US: u64 = 120_000;
 
 impl PaneSlot {
-    /// What stands there at the moment, with its name.
+    /// The pane that currently occupies this slot, and the pane's name.
     fn pane(self, cx: &ViewContext) -> Option<(&'static str, Pane)> {
         let of = |tab: Tab| (tab.name(), tab.entry().pane);
         let (name, pane) = match self {
@@ -85,7 +86,7 @@ impl PaneSlot {
                 let drawer = screens::of_drawer(cx).filter(|_| cx.screen.has_sheet(cx.player));
                 return Some(("last-entries", drawer?.last_entries));
             }
-            // Otherwise the tool *Branches* lists them.
+            // If the *Branches* tool is available, it lists the branches, so this slot stays empty.
             PaneSlot::Branches if cx.screen.panels.shows(Panel::Tab(Tab::Compare)) => return None,
             PaneSlot::Branches => ("tape", screens::of_details(cx)?.branches),
             PaneSlot::Header => ("header", bar::PANE),
@@ -97,7 +98,7 @@ impl PaneSlot {
 }
 
 const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
-    // A lesson has its title above its text.
+    // A lesson shows its title above its text, so the menu needs the title only in `Mode::Watching`.
     let has_title = bar::lacks_title(cx) && cx.screen.mode(cx.player) == Mode::Watching;
     let heading = html! {
         if has_title {
@@ -107,7 +108,8 @@ const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
     screens::of_playing().map(|playing| (playing.more)(cx, heading, on)).unwrap_or_default().into()
 });
 
-/// Whether free play has *What happened* beside the cluster, if there is room. A class only watches.
+/// Whether free play shows the *What happened* list beside the cluster, room permitting. The list is left out while presenting, because a
+/// class only watches.
 pub(super) fn has_account(cx: &ViewContext) -> bool {
     let panels = cx.screen.panels;
     cx.screen.plays_by_hand(cx.player)
@@ -120,7 +122,7 @@ pub(super) fn has_account(cx: &ViewContext) -> bool {
 pub(crate) struct Drawings {
     cache: [Option<CachedPane>; SLOTS.len()],
     turn: usize,
-    /// The wall-clock time since the latest turn.
+    /// The wall-clock time since a group of panes was last redrawn.
     waited_us: u64,
     /// Whether lists are cut to the visible part.
     extent: Extent,
@@ -134,16 +136,16 @@ struct CachedPane {
     stamp: Option<PaneStamp>,
 }
 
-/// What a pane that doesn't follow the time depends on.
+/// The values that a pane depends on, for panes that don't change continuously with time. The pane is stale when they change.
 #[derive(PartialEq)]
 enum PaneStamp {
-    /// The number of events, and what the current step names.
+    /// The number of events, and the things that the current step's text mentions by name.
     Events(u64, Named),
-    /// The latest action, the latest line of the scenario, and whether there is an entry.
+    /// The moments of the latest action and the latest scenario line, and whether there is a log entry.
     Actions([Option<Moment>; 2], bool),
 }
 
-/// The cache key of a pane; `None` if it follows the time, so that it is always stale.
+/// The cache key of a pane. `None` means that the pane changes with time, so it is always stale.
 fn stamp(follows: Follows, player: &Player) -> Option<PaneStamp> {
     let last = || [Landmark::Action, Landmark::Line].map(|landmark| player.run.last(landmark));
 
@@ -173,12 +175,12 @@ impl Drawings {
         drawings
     }
 
-    /// Whether a list was truncated, and is still to be completed.
+    /// Whether lists were drawn only as far as they are visible, and still have to be drawn in full.
     pub(crate) fn is_truncated(&self) -> bool {
         self.extent == Extent::Visible
     }
 
-    /// Draws what may have changed. If that is everything, lists have this extent.
+    /// Redraws the panes that `redraw` asks for. `extent` applies only to a full redraw, and says how much of each list to draw.
     pub(crate) fn refresh(&mut self, page: &Page, redraw: Redraw, extent: Extent) {
         match redraw {
             Redraw::All => *self = Drawings::new(page, extent, &self.on),
@@ -200,7 +202,7 @@ impl Drawings {
                 if player.subject_receipt().is_some() || player.is_at_step() || player.is_replaying_moves() {
                     self.draw(PaneSlot::Logs, page);
                 }
-                // This frame has enough to do, so the others can wait for another one.
+                // This animation frame has already done enough work, so postpone the other panes to a later frame.
                 round_us = 4 * ROUND_US;
             }
         }
@@ -213,7 +215,7 @@ impl Drawings {
         }
     }
 
-    /// Draws the next panes that have something new to show.
+    /// Redraws the next group in `TURNS` that has a stale pane.
     fn take_turn(&mut self, page: &Page) {
         for _ in TURNS {
             let slots = TURNS[self.turn];

@@ -1,5 +1,5 @@
-//! The one frame for the start page, lessons, free play, presenting and embedding. Its children are the areas of one grid, which
-//! `www/styles/playground/frame.css` arranges by the room that it has.
+//! The frame: the layout shared by the start page, lessons, free play, presenting and embedding. Its children are the areas of one CSS
+//! grid, which `www/styles/playground/frame.css` arranges to fit the available space.
 
 use super::drawings::{Drawings, PaneSlot, has_account};
 use super::{planned, requests, screens, spoken};
@@ -10,14 +10,14 @@ use crate::features::shared::plan::{Desk, Plan};
 use crate::features::{logs, look, server, stage};
 use crate::ui::style;
 
-/// The frame for where the visitor is.
+/// Renders the frame for the current mode.
 pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html {
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
     let details = screens::of_details(cx);
-    // The drawer has its place before its views arrive, so that nothing moves then.
+    // Reserve space for the drawer before its views are downloaded, so that nothing moves when they load.
     let has_drawer = details.is_some() && cx.screen.has_drawer(player);
     let drawer = screens::of_drawer(cx);
-    // It is beside the stage, or in the panel on narrow screens. The style sheet decides.
+    // The other run of a comparison appears beside the cluster or, on narrow screens, in the panel. The style sheet decides which.
     let compares = cx.screen.tab == Tab::Compare || requests::shows_both_runs(cx);
     let beside = if compares && player.comparison().is_some() {
         details.map(|details| (details.beside)(cx, on))
@@ -27,7 +27,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     let (card, entry) = (drawings.show(PaneSlot::Card, cx), drawings.show(PaneSlot::Entry, cx));
     let class = classes(cx, mode, has_drawer);
     let (popup, after_logs) = if has_drawer {
-        // The headline tells a decision, so a step leaves the room to the tool.
+        // When a step shows a server's decision, the headline already describes it, so omit the card to leave room for the tool.
         let card = if player.shows_decision() { Html::default() } else { card };
         let contents = DrawerContents {
             cards: html! { <>{ card }{ entry }</> },
@@ -42,7 +42,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     } else {
         (popup(cx, card), entry)
     };
-    // A server doesn't see the other logs, and they would give its decision away.
+    // Hide the logs while the reader decides for a server. A server can't see the other logs, and they would give the answer away.
     let has_logs = shows_logs(cx) && deciding(player).is_none();
     let size = match cx.screen.plan_of_frame(player) {
         Some(plan) => planned::lengths_of(plan, cx),
@@ -55,7 +55,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
             )
         }
     };
-    // A prerendered frame has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
+    // Prerendering can't set the `style` property, so the sizes go into a `data-style` attribute. `xtask/site/places.mjs` writes a CSS rule
+    // for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     let wrong = player.mistaken_guest().map(|(server, _)| server.number().to_string());
     html! {
@@ -75,7 +76,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
                     { drawings.show(PaneSlot::Logs, cx) }
                 </div>
             } else {
-                // Yew can't insert the board before an empty component whose next sibling goes away in the same frame.
+                // This placeholder works around Yew, which can't insert the board before an empty component if that component's next
+                // sibling is removed in the same frame.
                 <div hidden=true />
             }
             { after_logs }
@@ -85,7 +87,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
             if cx.screen.has_more(player) {
                 <div class="more-menu">{ drawings.show(PaneSlot::More, cx) }</div>
             }
-            // It comes last, so that the keyboard reaches all else before its many rows.
+            // The *What happened* list comes last, so that keyboard users reach everything else before its many rows.
             if has_account(cx) {
                 <div class="account"><h2 class="unseen">{ translated("What happened") }</h2>{ drawings.show(PaneSlot::Account, cx) }</div>
             }
@@ -93,7 +95,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     }
 }
 
-/// The tool for the network that is in use. With *Details*, also the buttons that aren't in *More*.
+/// The toolbar, which shows the network tool that is in use. While *Details* is open, it also has the buttons that
+/// aren't in the *More* menu.
 fn toolbar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
     let Some(playing) = screens::of_playing().filter(|_| has_tools || cx.screen.plays_by_hand(cx.player))
@@ -104,7 +107,7 @@ fn toolbar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     (playing.toolbar)(&cx.for_feature(), cx.screen.has_toolbar(cx.player), named, on)
 }
 
-/// The kind of screen, and the areas that it has.
+/// The frame's CSS classes, which say what kind of screen this is and which areas it has.
 fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     let player = cx.player;
     let (kind, has_desk) = match mode {
@@ -155,7 +158,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }
 
-/// Logs that stay empty are hidden in a lesson. Empty ones are also hidden in free play before its first request.
+/// Whether the logs are shown. A lesson hides them if they stay empty throughout. Free play hides empty logs until the first request.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
     let player = cx.player;
     let waits_for_entry = cx.screen.plays_by_hand(player)
@@ -172,7 +175,7 @@ pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
         && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
 }
 
-/// The picture, and `beside` it that of another branch.
+/// Renders the picture of the cluster. `beside` is the picture of another branch, during a comparison.
 fn cluster(cx: &ViewContext, picture: Html, beside: Option<Html>) -> Html {
     let (class, name) = if beside.is_some() {
         ("pictures compared", stage::name_of_shown(cx.player))
@@ -197,8 +200,8 @@ fn has_card(cx: &ViewContext) -> bool {
     is_wanted && exists && cx.screen.visible(cx.player).shows(Panel::Card)
 }
 
-/// The card of the selection, if there is no drawer for it. A server's menu takes a free place beside its server if there is
-/// one; `inspector.css` and `tray.css` in `www/styles/panels` place the rest.
+/// The card for the selected item, as a popup for when there is no drawer. A server's menu opens beside that server if there is free space.
+/// In all other cases, `inspector.css` and `tray.css` in `www/styles/panels` position the card.
 fn popup(cx: &ViewContext, card: Html) -> Html {
     if !has_card(cx) {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The card of a server or a message, while there are no tools.
+//! The card for the selected server or message, shown while the tools are closed.
 
 use crate::features::look;
 use crate::features::prelude::*;
@@ -12,7 +12,7 @@ pub(super) fn card(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     Some(inspected(LazyFeature::MessageCard, translated(text::kind(&flight.packet)).to_owned(), cx, on))
 }
 
-/// Until its part has arrived, its frame and its name show that the tap was heard.
+/// Renders the feature's card. Until its lazy chunk has loaded, a placeholder card with the `name` shows that the tap registered.
 fn inspected(feature: LazyFeature, name: String, cx: &ViewContext, on: &Callback<Command>) -> Html {
     cx.feature_view_if_loaded(feature, on).unwrap_or_else(|| {
         let top = html! { <><h2>{ &name }</h2>{ button(look::Command::Close, None, on) }</> };

@@ -1,4 +1,4 @@
-//! On a phone, *Details* has no room for the logs. Instead, each server of its row shows the terms of its last entries.
+//! On a phone, *Details* has no room for the logs. Instead, each server in the row of servers shows the terms of its last entries.
 
 use raft::LogIndex;
 
@@ -10,7 +10,7 @@ use crate::ui::style;
 
 const ENTRIES: usize = 3;
 
-/// One button with all of them, which opens the logs.
+/// Renders the last entries of all servers as a single button, which opens the logs.
 fn last_entries(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let player = cx.player;
     let open = look::Command::Open(Tab::Logs);
@@ -29,7 +29,7 @@ fn last_entries(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
             };
             html! { <i class={classes!("swatch", term_class(entry.term), look)}>{ entry.term.to_string() }</i> }
         });
-        // Otherwise compacted entries would seem to be lost.
+        // If compaction left fewer than `ENTRIES` entries, show a snapshot marker, so that the compacted entries don't seem lost.
         let has_snapshot = host.log().iter().take(ENTRIES).count() < ENTRIES
             && LogIndex::ZERO < player.world().snapshot_index(host);
         let snapshot = has_snapshot.then(|| html! { <i class="swatch snapshot" /> });

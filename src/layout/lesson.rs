@@ -1,5 +1,5 @@
-//! The guide of a lesson. It has three places, each filled by one match on the [`Phase`]: the `caption` with its text, the
-//! reader's `turn`, and the `way` with the main button.
+//! The guide of a lesson: its text and buttons. The guide has three areas, each filled by one match on the [`Phase`]: the text (`caption`),
+//! the reader's answers or task (`turn`), and the navigation row with the main button (`way`).
 
 mod announcements;
 mod caption;
@@ -13,7 +13,7 @@ use crate::features::lesson::{self, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 
-/// The guide in one phase.
+/// Renders the lesson's text and buttons for the given phase.
 pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     html! {
         <>
@@ -24,7 +24,7 @@ pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> H
     }
 }
 
-/// The guide while a beginner tries a question with the `actions` of free play.
+/// Renders the lesson's text and buttons while a beginner tries out a question with the `actions` buttons of free play.
 pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let told = player.quiz().map(|quiz| {
@@ -34,7 +34,7 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     html! {
         <>
             { text::area(cx, caption::of_trial(cx), turn::group(player, true, told.unwrap_or_default(), actions), on) }
-            // The place of the desk, so that the way stays the same element and keeps the focus.
+            // A placeholder for the `desk` in `guide`, so that Yew reuses the navigation row's element and the row keeps the focus.
             <></>
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }
         </>

@@ -25,9 +25,9 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
     let has_transport = panels.shows(Panel::Transport);
     let has_network = !cx.screen.has_toolbar(player);
     let lacks_actions = has_network && cx.screen.mode(player) != Mode::Playing;
-    // What concerns the run as a whole belongs to the panel `header`.
+    // Controls that affect the whole run belong to the `header` panel.
     let has_header = panels.shows(Panel::Header) || cx.screen.plays_by_hand(player);
-    // A class and the readers of a host page aren't authors.
+    // Authoring tools are offered only on the site, because a class or the readers of a host page aren't authors.
     let is_site = has_header && cx.screen.location.site.is_some();
     let is_embed = has_header && cx.screen.location.site.is_none();
     let has_scenario = has_header && player.has_scenario();
@@ -95,12 +95,12 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
     groups.map(|group| group.into_iter().flatten().collect())
 }
 
-/// An item for the picture of *Write Raft*, which `www/write/view/picture.js` carries out.
+/// A menu item for the cluster view in *Write Raft*. `www/write/view/picture.js` handles the click.
 fn for_picture(name: &'static str, label: &'static str) -> Item {
     (name, html! { <button type="button" data-for-picture={name}>{ label }</button> })
 }
 
-/// A second way to *Details*, because a phone calls that button *What happened*.
+/// A menu item that opens *Details*. It is needed because on a phone the *Details* button is labeled *What happened*.
 fn open_tools(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
     let command = look::Command::ShowTools;
     let has_tools =
@@ -123,7 +123,7 @@ fn start_again(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
     })
 }
 
-/// The number of servers in free play, unless that can't be changed.
+/// The dropdown for the number of servers in free play, or `None` if the number can't be changed.
 pub(super) fn sizes(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let name = |size| if size == 1 { tr!("1 server") } else { tr!("{size} servers") };
     let names: Vec<String> = (1..=Setup::MAX_SERVERS).map(name).collect();
@@ -153,14 +153,14 @@ fn things_to_try(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
     })
 }
 
-/// The controls that the host page has named, which keep their buttons outside the menu.
+/// The controls that the host page has listed by name. They get their own buttons instead of items in the menu.
 pub(super) fn named_by_host(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let groups = cx.screen.allowed.names_any().then(|| groups(cx, on))?;
     let named: Vec<Item> = groups.into_iter().flatten().filter(|(id, _)| cx.keeps_button(id)).collect();
     (!named.is_empty()).then(|| named.into_iter().map(|(_, control)| control).collect())
 }
 
-/// The menu. `heading` says where the run belongs, if the bar has no room for that.
+/// Renders the *More* menu. `heading` has the breadcrumbs and the title, if the bar has no room for them.
 pub(super) fn more(cx: &ViewContext, heading: Html, on: &Callback<Command>) -> Html {
     let group = |mut items: Vec<Item>| {
         items.retain(|(id, _)| !cx.keeps_button(id));
@@ -175,7 +175,7 @@ pub(super) fn more(cx: &ViewContext, heading: Html, on: &Callback<Command>) -> H
         <>
             { heading }
             { for groups }
-            // On a phone, this menu has the place of the site's (www/site/navigation.js).
+            // On a phone, this menu replaces the site's menu, so it needs a button that opens the site's menu (`www/site/navigation.js`).
             if cx.screen.location.site.is_some() && !cx.player.is_presenting {
                 <button type="button" class="site-menu">{ translated("Sharing, help and other pages") }{ draw::icon(icon::FORWARD) }</button>
             }

@@ -1,4 +1,4 @@
-//! The headline of a run without a lesson, for the eye and for screen readers.
+//! The narrator: the headline that describes a run outside a lesson, both on screen and for screen readers.
 
 use player::account::words::{Voice, Words, joined, of_action};
 use player::account::{Author, Deed, Episode, Kind};
@@ -13,9 +13,9 @@ use crate::ui::announcement::{Due, announcement};
 use crate::ui::{memo, with_spoken_forms};
 use crate::words::{Explained, marked};
 
-/// For so long, an outcome stands alone before a suggestion joins it. At the speed *auto*, that is nine seconds.
+/// How long an outcome is shown, in virtual time, before a suggestion is added. At the *auto* speed, this takes nine seconds.
 const SUGGESTS_AFTER: Duration = Duration::from_millis(180);
-/// A gray line that is wider than this has no room for a suggestion.
+/// If the gray line below the headline is wider than this, it has no room for a suggestion.
 const MAX_WIDTH_BESIDE_SUGGESTION: usize = 90;
 
 fn narration(cx: &ViewContext) -> Words {
@@ -23,13 +23,13 @@ fn narration(cx: &ViewContext) -> Words {
     cx.player.narration(if is_beginner { Voice::Beginner } else { Voice::Visitor })
 }
 
-/// The headline and the gray line, in words that this reader knows.
+/// The headline and the gray line of detail below it, in words that suit the reader's level.
 pub(super) fn words(cx: &ViewContext) -> (String, String) {
     let Words { headline, detail, .. } = narration(cx);
     (headline, detail)
 }
 
-/// The headline with the gray line, and what a screen reader announces.
+/// Returns the rendered headline with its line of detail, and the announcements for screen readers.
 pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let player = cx.player;
     if let Some(sight) = &cx.player.sight {
@@ -67,12 +67,12 @@ pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html)
     (drawn, spoken)
 }
 
-/// The announcements for a run whose headline another view draws.
+/// Only the screen reader announcements, for a run whose headline is drawn by another view.
 pub(super) fn announcements(cx: &ViewContext) -> Html {
     announce(cx.player, &narration(cx))
 }
 
-/// One announcement for the visitor's action, and one for its outcome. The steps in between would only delay the outcome.
+/// Announces the visitor's action and its outcome. The steps in between are skipped, because they would only delay the outcome.
 fn announce(player: &Player, Words { headline, detail, .. }: &Words) -> Html {
     if hears_single_events(player) {
         return html! { <>{ single_event(player) }{ action(player) }</> };
@@ -81,7 +81,7 @@ fn announce(player: &Player, Words { headline, detail, .. }: &Words) -> Html {
     let is_outcome = |episode: &Episode| {
         !episode.is_open() || episode.is_harm() || episode.outlook(&player.run).is_blocked()
     };
-    // The story's clients announce their own outcomes.
+    // In a story, where clients have names, the clients announce their own outcomes.
     let outcome = (subject.is_none_or(is_outcome) && !player.names().are_given()).then(|| {
         let repeats_action = subject.is_some_and(|episode| {
             matches!(episode.kind, Kind::Action { .. }) && episode.author() == Some(Author::Visitor)
@@ -91,7 +91,7 @@ fn announce(player: &Player, Words { headline, detail, .. }: &Words) -> Html {
     html! { <>{ action(player) }{ outcome.unwrap_or_default() }</> }
 }
 
-/// What the visitor has just done.
+/// Announces the action that the visitor has just taken.
 fn action(player: &Player) -> Html {
     let deed = player.account().and_then(|account| account.visitors_deed());
     let is_new = |deed: &&Deed| player.caption.arrived_at < Some(deed.moment);
@@ -106,16 +106,17 @@ fn action(player: &Player) -> Html {
     announcement(player, "action", Due::Again(deed.map_or(0, |deed| deed.moment.events)), &words)
 }
 
-/// The headline and its reason. While the cluster plays, they wait for a pause in the speech.
+/// Announces the headline and its explanation. During playback, the announcement waits until the previous one has finished.
 fn as_news(player: &Player, headline: &str, detail: &str) -> Html {
     let detail = if player.caption.verbosity == Verbosity::Changes { "" } else { detail };
     let due = if player.is_playing() { Due::AsNews } else { Due::WhenChanged };
     announcement(player, "outcome", due, &joined([headline.to_owned(), detail.to_owned()]))
 }
 
-/// The words about the selected server, or about its decision.
+/// The headline and the announcements about the selected server, or about its decision.
 fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
-    // The card may cover the receipts, so the gray line begins with what has become of a request since it was opened.
+    // The server's card may cover the list of request outcomes. So if a request's status has changed since the card was opened, the line of
+    // detail begins with that news.
     let has_news =
         |episode: &&Episode| episode.request().is_some_and(|request| request.receipt.changed > sight.opened);
     let request = player.subject().filter(has_news).filter(|_| !player.shows_decision());
@@ -128,7 +129,8 @@ fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
     )
 }
 
-/// What the rule has just changed, or the moves that are playing again.
+/// The headline and detail while the visitor's moves are replayed with the Raft rule restored: the difference that the rule has just made,
+/// or else the moves being replayed.
 fn of_replay(player: &Player) -> Option<(String, String)> {
     match player.turning_point() {
         Some(point) => {
@@ -141,13 +143,13 @@ fn of_replay(player: &Player) -> Option<(String, String)> {
     }
 }
 
-/// The words about a run that isn't the visitor's own doing: a learner's servers, a log, or a scenario as it was written. With the
-/// tools, they are its latest event, unless the list of events has that.
+/// The headline and detail for a run that the visitor didn't create: a learner's servers, an imported log, or an unchanged scenario. While
+/// the tools are open, they describe the latest event, unless the event list already shows it.
 fn of_others(cx: &ViewContext) -> Option<(String, String)> {
     let player = cx.player;
     let situation = || Situation::of(player.world());
     if player.has_guests() {
-        // The reason stands beside the learner's code.
+        // Leave out the detail, because the reason for a mistake is shown beside the learner's code.
         let mistake =
             player.mistaken_guest().map(|(server, mistake)| scenario::narrate_mistake(server, mistake));
         return Some((
@@ -155,7 +157,7 @@ fn of_others(cx: &ViewContext) -> Option<(String, String)> {
             String::new(),
         ));
     }
-    // The chronicle knows nothing of what a log has replayed.
+    // The run's chronicle doesn't record events replayed from an imported log, so such a run never counts as the visitor's own.
     let is_own = player.is_free_play() || player.has_changed_run() && player.world().setup().trace.is_none();
     if is_own || cx.screen.detail(player) != Detail::Tools {
         return None;
@@ -167,7 +169,7 @@ fn of_others(cx: &ViewContext) -> Option<(String, String)> {
     })
 }
 
-/// What to try next, if the cluster is calm, and the latest outcome has had time to be read.
+/// Suggests what to try next, once the cluster is stable and the visitor has had time to read the latest outcome.
 fn suggestion(cx: &ViewContext) -> Option<&'static str> {
     let player = cx.player;
     let is_read =
@@ -192,7 +194,7 @@ fn draw((headline, detail): &(String, String)) -> Html {
     }
 }
 
-/// Without the tools, no word is underlined except the link to the next thing to try.
+/// Renders the headline while the tools are closed. Glossary words aren't underlined, so the only link is the next thing to try.
 fn draw_calm(
     (headline, detail, next, on): &(String, String, Option<&'static str>, Callback<Command>),
 ) -> Html {

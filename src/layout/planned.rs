@@ -1,4 +1,4 @@
-//! The numbers from which `www/styles/panels/planned.css` works out the one layout of a lesson.
+//! The numbers from which `www/styles/panels/planned.css` computes a single layout for all steps of a lesson.
 
 use player::servers::all_servers;
 
@@ -6,10 +6,10 @@ use crate::features::logs;
 use crate::features::prelude::*;
 use crate::features::shared::plan::Plan;
 
-/// The plan as custom properties for the frame's `style`.
+/// The lesson's layout plan, as CSS custom properties for the frame's `style`.
 pub(super) fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
     let player = cx.player;
-    // A server's view of the logs has its own words below them.
+    // When the logs are shown from one server's point of view, they have a different footer, which the plan doesn't cover.
     let foot_lines =
         if player.sight.is_some() { logs::foot_lines(cx) } else { logs.foot_lines + logs.mark_lines };
     format!(

@@ -1,4 +1,4 @@
-//! Free play: a request, a timeout, a crash and a split are one click each.
+//! The text and buttons of free play. One click sends a request, times out a server, crashes a server or splits the network.
 
 use player::servers::is_any_cut;
 
@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::{self, labeled_button};
 use crate::features::{evidence_card, server, stage, time};
 
-/// The guide of a run without a lesson.
+/// Renders the headline and the buttons for a run outside a lesson.
 pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
     let (has_caption, (headline, spoken)) = (cx.screen.panels.shows(Panel::Caption), narrator(cx, on));
     html! {
@@ -22,7 +22,8 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
                 }
                 { spoken }
             </div>
-            // Yew pairs children from the last one, so a `None` that took no place would rebuild those before it.
+            // Use an empty node instead of `None`. Yew matches children starting from the last one, so a missing child would make it
+            // rebuild all the children before it.
             { cx.feature_view_if_loaded(LazyFeature::Tries, on).unwrap_or_default() }
             { actions }
             { stage::requests_card(&cx.for_feature(), on).unwrap_or_default() }
@@ -30,12 +31,13 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     }
 }
 
-/// The four buttons, except those that the host page has locked. *Show me*, the pause at a harm and its replay have their own.
+/// The four action buttons of free play, except any that the host page has locked. They are hidden during *Show me*, which has
+/// its own buttons. Other buttons replace them while the run is paused because something went wrong, and during the replay that follows.
 pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     if cx.player.is_demonstrating() {
         return Html::default();
     }
-    // One button leads through all of it, so that it keeps the focus.
+    // The same button is used for every stage of the replay, so that it keeps the focus.
     if let Some((command, label)) =
         way_through_replay(cx.player).filter(|(command, _)| !cx.is_locked(command.clone()))
     {
@@ -62,7 +64,8 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <div class="actions">{ for all.into_iter().flatten().map(button) }</div> }
 }
 
-/// The main button before and during a replay. A visitor who pauses it gets the usual ones.
+/// The command and label of the main button before and during a replay. Returns `None` if the visitor has paused the replay, which brings
+/// back the usual buttons.
 fn way_through_replay(player: &Player) -> Option<(Command, &'static str)> {
     if player.is_at_harm() {
         Some((evidence_card::Command::WithoutFlaws.into(), translatable("Replay with the rule")))
@@ -94,7 +97,8 @@ fn time_out(player: &Player) -> Action {
     )
 }
 
-/// Crashes the leader, or another server while there is none. *Restart* stands at the crashed server, unless all have crashed.
+/// The action that crashes the leader, or another server if there is no leader. If all servers have crashed, the action restarts the first
+/// one instead. Otherwise, *Restart* appears next to each crashed server.
 fn crash(player: &Player) -> Option<Action> {
     let world = player.world();
     let has_one_leader = world.servers_where(&|host| host.leading().is_some()).len() == 1;

@@ -1,4 +1,5 @@
-//! What features in parts want the frame to draw for them. The frame can't name their state, which is downloaded later.
+//! Asks lazily loaded features what the frame should draw for them. The frame can't access their state directly,
+//! because that code is downloaded later.
 
 use trials::Chance;
 
@@ -10,17 +11,17 @@ pub(super) fn lists_things_to_try(cx: &ViewContext) -> bool {
     matches!(frame_request(LazyFeature::Tries, cx), Some(FrameRequest::Room))
 }
 
-/// Whether *Catch the bug* shows a test on broken and on correct servers.
+/// Whether *Catch the bug* shows a test running on both broken and correct servers.
 pub(super) fn shows_both_runs(cx: &ViewContext) -> bool {
     matches!(frame_request(LazyFeature::Catch, cx), Some(FrameRequest::Room))
 }
 
-/// Whether there are logs of a cluster to go back to.
+/// Whether the visitor has opened logs from a cluster incident, which the bar can link back to.
 pub(super) fn has_incident(cx: &ViewContext) -> bool {
     matches!(frame_request(LazyFeature::Incidents, cx), Some(FrameRequest::LinkBack))
 }
 
-/// The chances at earlier moments of this branch, if the visitor has asked for them.
+/// The probabilities measured for earlier moments of this branch, if the visitor has asked for them.
 pub(super) fn chances<'a>(cx: &ViewContext<'a>) -> &'a [Chance] {
     match frame_request(LazyFeature::Experiments, cx) {
         Some(FrameRequest::Chances(chances)) => chances,
@@ -28,7 +29,7 @@ pub(super) fn chances<'a>(cx: &ViewContext<'a>) -> &'a [Chance] {
     }
 }
 
-/// The time that the space–time diagram shows, while it is open.
+/// The time range that the space–time diagram shows, while the diagram is open.
 pub(super) fn time_window(cx: &ViewContext) -> Option<[Time; 2]> {
     match frame_request(LazyFeature::SpaceTime, cx)? {
         FrameRequest::TimeWindow(window) => Some(window),

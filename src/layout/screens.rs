@@ -1,7 +1,7 @@
 //! The kinds of screens, and what each draws into the frame.
 //!
-//! Each kind of [`Views`] is a part. The frame calls them only through the tables in this file, so the main bundle has none of
-//! their code. Until a table has arrived, its places are empty, and `loading::banner` says why.
+//! Each kind of [`Views`] is a lazy chunk. The frame calls these views only through the function tables in this file, so their code stays
+//! out of the main bundle. Until a table has loaded, its areas are empty, and `loading::banner` explains why.
 
 use std::cell::Cell;
 
@@ -103,7 +103,7 @@ thread_local! {
     static LOADED_DRAWER: Cell<Option<&'static DrawerViews>> = const { unless_split(&DRAWER) };
 }
 
-/// A program in one file has its tables from the start.
+/// The initial value of a table. In a single-file build, every table is available from the start.
 const fn unless_split<T>(table: &T) -> Cell<Option<&T>> {
     Cell::new(if cfg!(feature = "split") { None } else { Some(table) })
 }
@@ -120,22 +120,22 @@ pub(crate) async fn load(views: Views) -> Result<(), DownloadError> {
     Ok(())
 }
 
-/// The views of free play, once they have arrived.
+/// The views of free play, once they have loaded.
 pub(super) fn of_playing() -> Option<&'static PlayingViews> {
     LOADED_PLAYING.get()
 }
 
-/// The views of *Details*, if that is open and they have arrived.
+/// The views of *Details*, if *Details* is open and its views have loaded.
 pub(super) fn of_details(cx: &ViewContext) -> Option<&'static DetailViews> {
     if cx.screen.detail(cx.player) == Detail::Tools { LOADED_DETAILS.get() } else { None }
 }
 
-/// The views of the drawer, if that is open and they have arrived.
+/// The views of the drawer, if the drawer is open and its views have loaded.
 pub(super) fn of_drawer(cx: &ViewContext) -> Option<&'static DrawerViews> {
     if cx.screen.has_drawer(cx.player) { LOADED_DRAWER.get() } else { None }
 }
 
-/// The guide for where the visitor is: the text and the buttons around the cluster.
+/// Renders the text and the buttons around the cluster for this mode. Returns `None` until the views that it needs have loaded.
 pub(super) fn guide(cx: &ViewContext, mode: Mode, on: &On) -> Option<Html> {
     let (lesson, playing) = (LOADED_LESSON.get(), of_playing());
     let cx = &mut { *cx };

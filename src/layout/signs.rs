@@ -1,4 +1,4 @@
-//! The signs that Raft isn't the usual one: the flaws and the options that are on.
+//! Badges that warn that this isn't standard Raft, by showing which flaws and options are enabled.
 
 use raft::Flaw;
 use sim::{SettingKind, SettingUnit};
@@ -7,7 +7,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::switch;
 use crate::features::{evidence, look};
 
-/// For the bar of free play: the switch of a rule that is off, and the options.
+/// The badges in the bar of free play: a switch that restores the rule that a flaw disables, and the enabled options.
 pub(super) fn in_bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let rule = cx.player.world().setup().flaws().iter().next().map(|flaw| {
         let (command, refusal) = cx.checked(evidence::Command::Switch(flaw, false));
@@ -18,7 +18,7 @@ pub(super) fn in_bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <>{ rule }{ options(cx, on) }</> }
 }
 
-/// For *Details*, which names the flaws.
+/// The badges in *Details*, where the enabled flaws are shown by name.
 pub(super) fn with_tools(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let options = cx.player.is_free_play().then(|| options(cx, on)).flatten();
     html! { <div class="signs">{ flaws(cx, on) }{ options }</div> }
@@ -26,7 +26,7 @@ pub(super) fn with_tools(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 pub(super) const PANE: Pane = Pane::new(Follows::Actions, |cx, on| with_tools(cx, on).into());
 
-/// Names the options that are on, because they change what Raft does. It leads to their switches.
+/// A button that names the enabled options, because they change how Raft behaves. It opens the panel with their switches.
 fn options(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let setup = cx.player.world().setup();
     let usual = sim::Setup::default();
@@ -50,7 +50,8 @@ fn options(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     })
 }
 
-/// Names the flaws that are on, because this is not correct Raft. It leads to their switches.
+/// A badge that names the enabled flaws, to warn that this is not correct Raft. It opens the panel with their switches,
+/// if that panel is available.
 fn flaws(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let flaws: Vec<Flaw> = cx.player.world().setup().flaws().iter().collect();
     let first = *flaws.first()?;

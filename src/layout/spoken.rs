@@ -1,4 +1,4 @@
-//! The cluster in words, for screen readers and for readers who have changed it.
+//! Text descriptions of the cluster, for screen readers and for lesson readers who have changed the cluster.
 
 use player::{Commits, Verbosity};
 
@@ -6,33 +6,34 @@ use crate::features::prelude::*;
 use crate::features::shared::context::Narrator;
 use crate::ui::announcement::{Due, announcement};
 
-/// The event that the visitor has stepped to, or the latest important one while the cluster plays.
+/// Announces the event that the visitor has stepped to or, during playback, the latest important event.
 pub(super) fn single_event(player: &Player) -> Html {
     announcement(player, "event", Due::Again(player.caption.announcement_count()), player.caption.spoken())
 }
 
-/// Whether the listener hears single events instead of their outcomes.
+/// Whether screen readers announce individual events instead of only their outcomes.
 pub(super) fn hears_single_events(player: &Player) -> bool {
     player.caption.is_about_step || player.caption.verbosity == Verbosity::Everything
 }
 
-/// The narrator's words about a run that the reader has changed, once it has arrived. A story's clients show its outcomes themselves.
+/// The narrator's headline and detail for a run that the reader has changed. Returns `None` until the narrator has loaded, and in a story,
+/// where the clients show the outcomes themselves.
 pub(super) fn narration(cx: &ViewContext) -> Option<(String, String)> {
     narrator_of_changes(cx).map(|narrator| (narrator.words)(cx))
 }
 
-/// The narrator, if it tells what happens in this run.
+/// The narrator, if it is responsible for describing this run: the reader has changed the run, and the run isn't a story.
 pub(super) fn narrator_of_changes(cx: &ViewContext) -> Option<Narrator> {
     cx.narrator.filter(|_| cx.player.has_changed_run() && !cx.player.names().are_given())
 }
 
-/// The [`narration`] as one text, or else only the roles.
+/// The [`narration`] as one string or, if there is none, a description of the servers' roles.
 pub(super) fn narrated(cx: &ViewContext) -> String {
     narration(cx)
         .map_or_else(|| player::roles(cx.player.world()), |(headline, why)| headline + language::gap() + &why)
 }
 
-/// The cluster in words. It leaves out what would answer a question, or is too technical for the reader.
+/// Describes the cluster, leaving out anything that would give away an answer or is too technical for the reader.
 pub(crate) fn summary(cx: &ViewContext) -> Option<String> {
     let player = cx.player;
     let is_understood = cx.screen.detail(player) == Detail::Tools || player.has_taught_entries();
@@ -41,8 +42,8 @@ pub(crate) fn summary(cx: &ViewContext) -> Option<String> {
     player.deciding_alone().is_none().then(|| if has_details { overview(&player.run) } else { roles() })
 }
 
-/// A summary for visitors who arrive without seeing the stage: *5 servers. S2 is the leader. The latest term is 1. One entry is
-/// committed.*
+/// A summary for visitors who can't see the picture of the cluster: *5 servers. S2 is the leader.
+/// The latest term is 1. One entry is committed.*
 fn overview(run: &Experiment) -> String {
     let world = run.world();
     let servers = match world.hosts().len() {
@@ -56,7 +57,7 @@ fn overview(run: &Experiment) -> String {
 fn committed(run: &Experiment) -> String {
     let has_entries = run.world().hosts().iter().any(|host| 0 < host.log().last_index().0);
     match Commits::of(run).last().0 {
-        // A majority can have stored an entry before any server knows it.
+        // Say "marked", because a majority may have stored an entry before any server knows that it is committed.
         0 if has_entries => tr!("No entry is marked committed."),
         0 => tr!("No entry is committed."),
         1 => tr!("One entry is committed."),

@@ -1,4 +1,4 @@
-//! The way between the tools: four tabs, and a menu of the others. A narrow frame has only the menu, which then lists all of them.
+//! Navigation between the tools: four tabs, and a menu with the other tools. A narrow frame has only the menu, which then lists all tools.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -12,7 +12,7 @@ use crate::ui::{memo, menu};
 /// The id of the element with the open tool.
 pub(super) const PANEL: &str = "panel";
 
-/// *Catch the bug* is a page of the scenario's panel.
+/// The command that opens *Catch the bug*, which is a page inside the scenario panel.
 const CATCH: Command = Command::Scenarios(scenarios::Command::Show(ScenarioTab::Catch));
 
 const fn open(tab: Tab) -> Command {
@@ -35,7 +35,7 @@ const TOOLS: [(Tab, Command, &str); 12] = [
     (Tab::Scenario, CATCH, translatable("Write a test that a broken Raft fails")),
 ];
 
-/// So many of the first tools have a tab.
+/// The number of tools at the start of `TOOLS` that get their own tab.
 const MAIN_TOOLS: usize = 4;
 
 /// A tool that the visitor may open.
@@ -50,18 +50,19 @@ pub(super) struct Tool {
 enum Place {
     /// A tab, in a frame of any width.
     Tab,
-    /// A tab, and in a narrow frame an item of the menu.
+    /// A tab in a wide frame, and a menu item in a narrow frame.
     TabOrMenu,
     Menu,
 }
 
-/// The tools of the drawer. A few tools need no menu, and neither does one that the host page has named.
+/// The tools that the drawer offers. If there are only a few, each gets a tab instead of a menu item. A tool that the host page has listed
+/// by name always gets a tab.
 pub(super) fn tools(cx: &ViewContext) -> Vec<Tool> {
     let visible = cx.screen.visible(cx.player);
     let chosen = chosen(cx);
     let mut tools = Vec::new();
     for (index, (tab, command, purpose)) in TOOLS.into_iter().enumerate() {
-        // The open tool is there even if its tab is locked.
+        // The open tool is listed even if its tab is locked.
         let is_allowed = || command == chosen || cx.availability(&command) != Availability::Hidden;
         if visible.shows(Panel::Tab(tab)) && is_allowed() {
             let place = match index {
@@ -78,7 +79,7 @@ pub(super) fn tools(cx: &ViewContext) -> Vec<Tool> {
     tools
 }
 
-/// The command of the open tool.
+/// The command that opens the currently open tool.
 pub(super) fn chosen(cx: &ViewContext) -> Command {
     match cx.screen.open_panel() {
         Tab::Scenario if cx.screen.scenario_tab == ScenarioTab::Catch => CATCH,
@@ -102,15 +103,15 @@ pub(super) fn tabs(cx: &ViewContext, tools: Vec<Tool>, on: &Callback<Command>) -
 struct Row {
     tools: Vec<Tool>,
     chosen: Command,
-    /// On a phone the logs are a tool, too. This says whether they are the open one.
+    /// On a phone, the logs are one of the tools, and this says whether they are open. `None` if the logs aren't offered as a tool.
     logs: Option<bool>,
-    /// Whether the card of a selection takes room from the tool.
+    /// Whether a card for the selected item is open, which takes space from the tool.
     has_card: bool,
     on: Callback<Command>,
 }
 
 impl Row {
-    /// Opens a tool. The card closes first, unless the tool tells more about what is selected.
+    /// Returns the click handler that opens a tool. It first closes the selected item's card, unless the tool shows more about that item.
     fn choose(&self, command: &Command) -> Callback<MouseEvent> {
         const ABOUT_SELECTION: [Tab; 5] = [Tab::Why, Tab::WhyNot, Tab::SpaceTime, Tab::FigureTwo, Tab::Logs];
         let closes_card = self.has_card && !ABOUT_SELECTION.map(open).contains(command);
@@ -155,7 +156,7 @@ fn draw_row(row: &Row) -> Html {
     }
 }
 
-/// The menu. If it has the open tool, it has that tool's name, and so is the last tab.
+/// Renders the menu of tools. If the open tool is in the menu, the menu shows that tool's name and so acts as the last tab.
 fn draw_menu(row: &Row, has_chosen: bool) -> Html {
     let Row { tools, chosen, logs, .. } = row;
     let count = tools.iter().filter(|tool| tool.place == Place::Menu).count();

@@ -1,4 +1,4 @@
-//! Whatever has happened, no two sentences on the page contradict each other.
+//! Checks that no two sentences on the page contradict each other, whatever the visitor has done.
 
 use lessons::LESSONS;
 use player::{FileChunk, LogCell};
@@ -15,20 +15,20 @@ use crate::features::{Command, branches, compare, evidence, files, lesson, logs,
 
 // ── What the page says ──
 
-/// The texts of the page, also those for screen readers.
+/// All texts on the page, including the ones for screen readers.
 fn texts(page: &Page) -> Vec<String> {
     let on = Callback::noop();
     let texts = tests::texts(layout(page, &Drawings::new(page, Extent::Whole, &on), &on));
-    // The timeline's list has the time of everything in it: *1.204 s: Election Safety broken*.
+    // Skip the timeline's items, which describe other moments and begin with their time: *1.204 s: Election Safety broken*.
     let is_timed =
         |text: &String| text.starts_with(|first: char| first.is_ascii_digit()) && text.contains(" s: ");
-    // A remark about a log names a line, too, but no mistake.
+    // Also skip remarks about ignored lines in an imported log. Like a mistake, such a remark names a line, but nothing is wrong.
     texts.into_iter().filter(|text| !is_timed(text) && !text.contains(" are ignored: ")).collect()
 }
 
 // ── What can't be true at the same time ──
 
-/// Sentences of the first list contradict those of the second. `$` is the end of a text.
+/// In each pair, the phrases in the first list contradict the phrases in the second. `$` matches the end of a text.
 const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (
         &[
@@ -56,7 +56,7 @@ fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
     Some(text.split_once(before)?.1.split_once(after)?.0)
 }
 
-/// Who leads, as a text says, if it does.
+/// The server that a text names as the leader, `none` if the text says there is no leader, or `None` if it makes no such claim.
 fn leader_in(text: &str) -> Option<&str> {
     if text.contains("There is no leader.") || text.ends_with(", no leader") && text.contains(" s, term ") {
         return Some("none");
@@ -70,7 +70,7 @@ fn leader_in(text: &str) -> Option<&str> {
     (name == "none" || name.starts_with('S')).then_some(name)
 }
 
-/// The values of each server, and whether it runs, as beginners see them.
+/// For each server: the values that beginners see on it, and whether it is running.
 fn stored(page: &Page) -> Vec<(String, bool)> {
     let values = |host| {
         stage::plain::values(&page.player.run, host, false)
@@ -81,7 +81,7 @@ fn stored(page: &Page) -> Vec<(String, bool)> {
     page.player.world().hosts().iter().map(|host| (values(host), host.server().is_some())).collect()
 }
 
-/// Whether what beginners read about a value fits the servers that they see.
+/// Whether a sentence for beginners about a value agrees with the values shown on the servers.
 fn fits(sentence: &str, servers: &[(String, bool)]) -> bool {
     let has = |value: &str| servers.iter().filter(|(label, _)| label.contains(value)).count();
     let runs = || servers.iter().filter(|(_, runs)| *runs);
@@ -98,10 +98,10 @@ fn fits(sentence: &str, servers: &[(String, bool)]) -> bool {
     safe.filter(|value| value.parse::<u64>().is_err()).is_none_or(|value| servers.len() < 2 * has(value))
 }
 
-/// What was found in many pictures of the page.
+/// The findings collected from many renderings of the page.
 #[derive(Default)]
 struct Found {
-    /// The contradictions, each with the moment at which it was found first.
+    /// The first contradiction of each kind: the kind's number, and a description that says when it was found.
     wrong: Vec<(usize, String)>,
     /// The words of [`OPPOSITES`] that were on the page.
     seen: Vec<&'static str>,
@@ -112,7 +112,7 @@ impl Found {
         let texts = texts(page);
         let has = |text: &str, words: &str| match words.strip_suffix('$') {
             Some(end) => text.ends_with(end),
-            // A broken link is no broken guarantee, and a paused leader is not running.
+            // Ignore false matches: a broken link isn't a broken guarantee, and a paused leader doesn't count as running.
             None => {
                 text.contains(words) && !text.contains("link between") && !text.contains(", paused, leader,")
             }
@@ -123,7 +123,7 @@ impl Found {
                 self.seen.push(words);
             }
         }
-        // A comparison also shows what has happened on another branch.
+        // Skip the comparison tab, because it also describes another branch.
         let opposites = OPPOSITES.into_iter().enumerate().filter(|_| page.screen.tab != Tab::Compare);
         for (index, (one, other)) in opposites {
             if let (Some(one), Some(other)) = (find(one), find(other)) {
@@ -160,7 +160,7 @@ fn act(page: &mut Page, action: impl Into<TestAction>) {
     while page.player.is_under_way() || page.player.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
-    // They tell what has happened, not what is.
+    // Notices describe past events instead of the current state, so they may contradict the rest of the page.
     page.player.notices.clear();
 }
 
@@ -177,7 +177,7 @@ impl Dice {
     }
 }
 
-/// Something that a visitor may do.
+/// Picks a random action that a visitor could take.
 fn any(dice: &mut Dice, page: &Page) -> TestAction {
     let server = dice.server(page);
     let of_server = |action| TestAction::World(sim::Action::Server(server, action));
@@ -242,7 +242,7 @@ fn play(found: &mut Found) {
     }
 }
 
-/// Crashes all servers, one after the other, and looks at the first entry.
+/// Crashes all servers one after the other, and checks the page after each crash, with and without the tools.
 fn crash_all(found: &mut Found) {
     let mut page = cluster(5);
     page.welcome();
@@ -256,7 +256,7 @@ fn crash_all(found: &mut Found) {
     }
 }
 
-/// Watches a scenario crash a follower. Beside the list of events, the headline says how the cluster stands.
+/// Runs a scenario that crashes a follower. While the event list is open, the headline describes the state of the cluster.
 fn crash_follower(found: &mut Found) {
     let mut page = cluster(5);
     act(&mut page, lesson::Command::OpenText("servers 3\nelect S1\ncrash S2\nwait 100ms\n".to_owned()));
@@ -267,7 +267,7 @@ fn crash_follower(found: &mut Found) {
     found.look(&page, "after a follower has crashed");
 }
 
-/// Looks into a broken guarantee, and goes back.
+/// Opens the evidence for a broken guarantee, and then goes back to the beginning of the run.
 fn look_into(found: &mut Found) {
     let mut page = cluster(5);
     act(&mut page, Command::Lesson(lesson::Command::Open("disk-forgotten-vote")));
@@ -321,7 +321,7 @@ fn open_logs(found: &mut Found) {
     }
 }
 
-/// Goes to the end of lessons, where everything is in a state of its own.
+/// Plays each lesson to its end and checks the page there, because each lesson ends in a different state.
 fn read_lessons(found: &mut Found) {
     let mine = [
         "servers 3\ngoal S2 leads\nelect S1\nexpect S2 leads\n",
@@ -362,7 +362,7 @@ fn no_sentence_on_the_page_contradicts_another() {
 #[test]
 #[ignore = "slow"]
 fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
-    // Explained words are texts of their own.
+    // Glossary words are separate text nodes, so compare the texts without whitespace.
     let joined = |text: &str| text.split_whitespace().collect::<String>();
     for name in ["election-first", "log-next-index", "election-higher-term"] {
         let mut page = cluster(5);
@@ -372,7 +372,7 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
             let read = page.player.sentence().map_or(0, |index| index + 1);
             let later: Vec<String> =
                 page.player.sentences().skip(read).map(|(_, text)| joined(text.as_str())).collect();
-            // The text of the scenario has all steps.
+            // Skip the scenario tab, which shows the source of all steps.
             for tab in Tab::ALL.iter().copied().filter(|tab| *tab != Tab::Scenario) {
                 act(&mut page, Command::Look(look::Command::Open(tab)));
                 let all = joined(&texts(&page).concat());

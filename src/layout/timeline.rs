@@ -1,4 +1,4 @@
-//! The timeline, with what other features mark on it, and the playback.
+//! The playback controls, and the timeline with the marks that other features add to it.
 
 use super::requests;
 use crate::features::prelude::*;
@@ -6,7 +6,7 @@ use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, branches, cursor, here};
 use crate::features::time::transport;
 
-/// The row of playback, which is the same wherever it appears. `branches` stand below it.
+/// Renders the row of playback controls, which is the same on every screen. `branches` is shown below the row.
 pub(super) fn playback(cx: &ViewContext, timeline: Html, branches: Html, on: &Callback<Command>) -> Html {
     let shows = |panel| cx.screen.visible(cx.player).shows(panel);
     html! {
@@ -26,7 +26,7 @@ pub(super) fn playback(cx: &ViewContext, timeline: Html, branches: Html, on: &Ca
     }
 }
 
-/// Whether the timeline would show what a question asks about.
+/// Whether the timeline would give away the answer to the open question.
 fn gives_away(player: &Player) -> bool {
     player.waits_for_answer() && (!player.run.is_at_end() || player.hides_commits())
 }
@@ -37,7 +37,7 @@ pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, _| {
 })
 .unless(gives_away);
 
-/// The branches, for a host page that shows the timeline without the tool *Branches*.
+/// The list of branches, for a host page that shows the timeline but not the *Branches* tool.
 pub(super) const BRANCHES: Pane = Pane::new(Follows::Time, |cx, on| {
     html! { if !gives_away(cx.player) { { branches(cx.player, on) } } }.into()
 });

@@ -1,4 +1,4 @@
-//! The cards of what is selected. They are in the drawer, or else lie on the frame.
+//! The cards for the selected item. They appear in the drawer if it is open, and otherwise on top of the frame.
 
 use super::{inspector, screens};
 use crate::features::look;
@@ -25,7 +25,7 @@ pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| {
     card.map_or_else(Html::default, |card| html! { <div class="tray">{ card }</div> }).into()
 });
 
-/// The card of a cell of the logs.
+/// The card for the selected cell in the logs.
 pub(super) const ENTRY: Pane = Pane::new(Follows::Events, |cx, on| {
     let card = LazyFeature::of_cell(cx.player).map(|card| cx.feature_view(card, on));
     card.map_or_else(Html::default, |card| html! { <div class="entry-tray">{ card }</div> }).into()

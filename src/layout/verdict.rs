@@ -18,7 +18,7 @@ struct Alert {
     control: Command,
 }
 
-/// A guarantee that is broken now: the index of the first violation, and their number.
+/// The alert for a guarantee that is already broken. `index` points to its first violation, and `count` is its number of violations.
 fn now(violations: &[Verdict], (index, count): (usize, usize)) -> Alert {
     let first = &violations[index];
     let Sentence { headline, detail, .. } = narrate_verdict(first);
@@ -40,18 +40,19 @@ fn decided(wrong: &WrongDecision) -> Alert {
     Alert { headline, detail, at: wrong.moment.at, control }
 }
 
-/// What Raft doesn't allow: broken guarantees, now or later on this branch, and the first wrong decision in a log.
+/// Renders the menu that lists what went wrong: guarantees that are broken now or later on this branch, and the first
+/// wrong decision in an imported log.
 pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, run) = (cx.player, &cx.player.run);
     let violations = run.judges().violations();
     let mut broken: Vec<Alert> = broken(violations).into_iter().map(|found| now(violations, found)).collect();
     let mut later: Vec<Alert> = broken_later(run).into_iter().map(later).collect();
-    // What is broken follows from it.
+    // The wrong decision comes first, because the broken guarantees are its consequences.
     if let Some(wrong) = mistakes(run).next() {
         let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
         list.insert(0, decided(&wrong));
     }
-    // The check for linearizability has limits, but the events show a stale read, too.
+    // The linearizability checker has limits and may miss a stale read, so also report one that the run's events reveal.
     if let Some((moment, Harm::StaleRead(_))) = run.chronicle().harm()
         && broken.is_empty()
     {
@@ -62,7 +63,8 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let doubt = if broken.is_empty() { doubt(player) } else { None };
     let gaps = run.judges().gaps();
     let partly_checked = Gap::properties(&gaps);
-    // The rules are checked for each decision in a log, so its verdict is about those.
+    // In an imported log, every decision is checked against Raft's rules. The verdict is about those decisions, so the replay gap alone
+    // doesn't make it "Partly checked".
     let is_about_decisions = gaps == [Gap::Replay];
     let (class, status) = match (broken.first(), later.first()) {
         (Some(_), _) => ("broken", translated("✕ Unsafe")),
@@ -78,7 +80,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if let Some((_, why)) = doubt {
                 <li>{ why }</li>
             } else if broken.is_empty() {
-                // In the bar itself, this number would cause a new layout of the page several times a second.
+                // The event count is inside the menu, because in the bar it would make the browser lay out the page several times a second.
                 <li><b>{ with_spoken_forms(translated("✓ All checked guarantees hold so far")) }</b>{ tr!(", after {events}") }</li>
             }
             for found in broken.iter().chain(&later) {
@@ -97,7 +99,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
     menu(classes!("verdict", class), name, details)
 }
 
-/// Why a log can't be called safe although nothing is proven: in short, and as a sentence.
+/// The reason why a run can't be called safe even though no violation is proven, as a short label and a full sentence.
 fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     let world = player.world();
     if player.run.director().warnings().next().is_some() {
@@ -130,7 +132,7 @@ fn applies(property: Property, run: &Experiment) -> bool {
     property != Property::ExactlyOnce || run.world().setup().config.sessions
 }
 
-/// *✓ Election Safety, §5.2*. A property that isn't fully checked has no tick.
+/// The line for one property, such as *✓ Election Safety, §5.2*. A property that isn't fully checked gets no check mark.
 fn holds(property: Property, partly_checked: &[Property], run: &Experiment) -> String {
     let (name, section) = (translated(property.name()), translated(property.section()));
     match property {

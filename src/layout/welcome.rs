@@ -1,4 +1,4 @@
-//! The guide of the start page: what Raft is for, where to begin, and what goes on in the cluster.
+//! The text and buttons of the start page: what Raft is for, where to begin, and what is happening in the cluster.
 
 use lessons::Path;
 use player::Audience;
@@ -25,7 +25,8 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 <p id="sentence" class="sentence" data-sentence="">{ translated(RAFT) }</p>
             </div>
             <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
-                // It is always there, so that no link of the prerendered picture gets another place in the tree.
+                // This element is rendered even when empty, so that the links keep the DOM positions that they have in
+                // the prerendered picture.
                 <div class="told">{ due(cx.player, on) }</div>
                 { choices(cx, on) }
             </div>
@@ -56,7 +57,7 @@ fn choices(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// What goes on, and then what follows from the visitor's tap.
+/// The caption below the cluster. It describes the cluster at first, and the consequences once the visitor has tapped a server.
 fn caption(cx: &ViewContext) -> String {
     match cx.player.world().leader() {
         Some(leader) if !cx.player.has_changed_run() => {
@@ -66,7 +67,7 @@ fn caption(cx: &ViewContext) -> String {
     }
 }
 
-/// It keeps its place and the focus while there is no leader.
+/// The *Crash the leader* button. While there is no leader, it is only marked as disabled, so it keeps its position and the focus.
 fn crash_the_leader(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let onclick = cx.player.world().leader().map(|leader| click(server::Command::CrashOne(leader), on));
     html! {
@@ -76,7 +77,7 @@ fn crash_the_leader(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The caption below the cluster, with the button that pauses it.
+/// The caption below the cluster, with the *Crash the leader* button and the play/pause button.
 fn narration(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let words = caption(cx);

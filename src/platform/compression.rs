@@ -5,13 +5,13 @@ use js_sys::{Array, Promise, Uint8Array};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
-/// The content of a gzip file, up to this size.
+/// Decompresses a gzip file. Fails if the result is longer than `max_bytes`.
 pub(crate) async fn gunzip(bytes: &[u8], max_bytes: usize) -> Result<Vec<u8>, SessionError> {
     let unpacker = DecompressionStream::new("gzip").map_err(|_| SessionError::Damaged)?;
     pipe(bytes, &unpacker, max_bytes).await
 }
 
-/// The output of a stream, limited to a size, because a few bytes can expand to very many.
+/// Pipes `bytes` through a transform stream. The output is limited to `max_bytes`, because a tiny input can decompress to a huge size.
 pub(crate) async fn pipe(bytes: &[u8], stream: &JsValue, max_bytes: usize) -> Result<Vec<u8>, SessionError> {
     let reader = Bytes::new(&Array::of1(&Uint8Array::from(bytes))).stream().pipe_through(stream).reader();
     let mut out = Vec::new();

@@ -1,7 +1,7 @@
-//! Edited figures in the browser's storage, so that they outlast their run and their tab.
+//! Stores edited figures in the browser's storage, so that they survive after the run ends or the tab is closed.
 //!
-//! Each has a key of its own, or two tabs would overwrite each other's. Its text is the time of the last edit in milliseconds since
-//! 1970, a line with the title, and then the session.
+//! Each figure has its own key, so that two tabs don't overwrite each other's figures. The stored value has three parts: a line with the
+//! time of the last edit in milliseconds since 1970, a line with the title, and the session.
 
 use js_sys::Date;
 use language::translatable;
@@ -11,7 +11,7 @@ use super::preferences;
 use crate::effect::SideEffect;
 
 const KEY: &str = "raft-playground figure ";
-/// Progress and a learner's code need the rest of the storage. A usual figure has 2,000 bytes.
+/// The size limit for all figures together, which leaves storage for progress and a learner's code. A typical figure has 2,000 bytes.
 const MAX_BYTES: usize = 1_000_000;
 const NOT_STORED: &str = translatable("This browser can't store your figure. To keep it, copy its link");
 
@@ -34,7 +34,7 @@ impl StoredFigure {
         })
     }
 
-    /// When it was last edited, in words.
+    /// The time of the last edit, formatted for the current language.
     pub(crate) fn date(&self) -> String {
         Date::new(&(self.edited_ms as f64).into())
             .to_locale_string(language::tag(), &JsValue::UNDEFINED)
@@ -42,7 +42,7 @@ impl StoredFigure {
     }
 }
 
-/// The latest first.
+/// All stored figures, the most recently edited first.
 pub(crate) fn all() -> Vec<StoredFigure> {
     let mut figures: Vec<_> =
         preferences::all().iter().filter_map(|(key, text)| StoredFigure::parse(key, text)).collect();
@@ -50,7 +50,7 @@ pub(crate) fn all() -> Vec<StoredFigure> {
     figures
 }
 
-/// The side effect that stores a figure. When the room is used up, it says so, and deletes no other one.
+/// The side effect that stores a figure. If the storage is full, it notifies the visitor instead of deleting other figures.
 pub(crate) fn store(id: u32, title: &str, session: &str) -> SideEffect {
     let text = format!("{}\n{session}", title.replace('\n', " "));
     SideEffect::of_part(move |_, notify| {

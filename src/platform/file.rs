@@ -27,7 +27,7 @@ pub(crate) fn save_blob(name: &str, blob: &Blob) {
         link.set_href(&address);
         link.set_download(name);
         link.click();
-        // This only fails for invalid addresses.
+        // This only fails for an invalid URL.
         let _ = Url::revoke_object_url(&address);
     }
 }

@@ -1,7 +1,7 @@
 //! The keyboard focus.
 //!
-//! After a click, only what shows the focus keeps it; otherwise it returns to the playground. So shortcuts work wherever the
-//! visitor clicks, and every control works with the keyboard.
+//! After a click, an element keeps the focus only if it shows a focus indicator. Otherwise the focus returns to the playground's root. As a
+//! result, shortcuts work wherever the visitor clicks, and every control still works with the keyboard.
 
 use js_sys::{Function, Object, Reflect};
 use wasm_bindgen::JsCast;
@@ -16,7 +16,7 @@ pub(crate) fn is_within(root: &HtmlElement) -> bool {
     root.matches(":focus-within").unwrap_or(false)
 }
 
-/// Whether the focus is on the main button of a lesson, or beside it.
+/// Whether the focus is on a lesson's main button or on a button next to it.
 pub(crate) fn is_on_main_button(root: &HtmlElement) -> bool {
     find::<Element>(root, ".forward :focus").is_some()
 }
@@ -46,14 +46,14 @@ pub(crate) fn return_to_root(from: &Element) {
     }
 }
 
-/// After a click or a choice with the pointer, the keys belong to the playground again. What shows that it has the
-/// focus keeps it: a text field, or a control that was reached with the keyboard. Returns what has lost the focus.
+/// Returns the focus to the playground's root after a click or a selection with the pointer, so that shortcuts work again. An element with
+/// a visible focus keeps it, such as a text field or a control reached with the keyboard. Returns the element that lost the focus.
 pub(crate) fn release_after(event: &Event, root: &HtmlElement) -> Option<HtmlElement> {
     let menu = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
     match menu {
-        // A click only opens it.
+        // A click on a `<select>` only opens it, so it must keep the focus.
         Some(_) if event.type_() == "click" => None,
-        // It has returned the focus itself.
+        // The `<select>` has already returned the focus to the root.
         Some(menu) if root.matches(":focus").unwrap_or(false) => Some(menu.into()),
         _ => release(root),
     }
@@ -65,12 +65,13 @@ fn release(root: &HtmlElement) -> Option<HtmlElement> {
     Some(held)
 }
 
-/// What has the focus.
+/// The focused element, if it is the root or inside the root.
 fn focused(root: &HtmlElement) -> Option<HtmlElement> {
     if root.matches(":focus").unwrap_or(false) { Some(root.clone()) } else { find(root, ":focus") }
 }
 
-/// A button that was reached with the keyboard, and the elements around it from the inside out. They are noted before it may go away.
+/// The button that has the keyboard focus, followed by its ancestors, innermost first. They are recorded before each
+/// rendering, which may remove the button.
 #[derive(Default)]
 pub(crate) struct Surroundings(Vec<Element>);
 
@@ -80,15 +81,15 @@ impl Surroundings {
         Surroundings(std::iter::successors(button, |inner| inner.parent_element()).collect())
     }
 
-    /// Gives the focus of a button that is gone to what its `data-heir` selects. Without that, the nearest control gets the focus if
-    /// it has fallen to the playground.
+    /// Moves the focus after the button was removed. If the button has a `data-heir` attribute, the element that this selector matches gets
+    /// the focus. Otherwise, if the focus has fallen back to the root, the nearest control gets it.
     pub(crate) fn take_focus(&self, root: &HtmlElement) {
         const CONTROL: &str = ":is(button, a[href], [tabindex='0']):not([inert] *)";
         if let Some(heir) = self.0.first().and_then(|button| button.get_attribute("data-heir")) {
             return put(root, Some(heir));
         }
         for around in self.0.iter().filter(|around| around.is_connected()) {
-            // A hidden control doesn't take it.
+            // A hidden control can't take the focus. In that case the root still has it, and the next ancestor is tried.
             if root.matches(":focus").unwrap_or(false)
                 && let Some(control) = find::<HtmlElement>(around, CONTROL)
             {
@@ -98,21 +99,21 @@ impl Surroundings {
     }
 }
 
-/// The way back for the focus, after a shortcut or a dialog has moved it.
+/// Remembers where to return the focus after a shortcut or a dialog has moved it.
 #[derive(Default)]
 pub(crate) struct FocusHistory {
-    /// What had the focus before.
+    /// The element that had the focus before the playground moved it.
     from: Option<HtmlElement>,
-    /// Where it was moved to.
+    /// The element that the playground moved the focus to.
     to: Option<HtmlElement>,
-    /// What has lost the focus to the playground. Tab continues there.
+    /// The element that lost the focus to the playground's root. The Tab key continues from this element.
     pub(crate) left: Option<HtmlElement>,
 }
 
 impl FocusHistory {
-    /// Moves the focus, and remembers where the visitor had it.
+    /// Calls `go` to move the focus, and remembers which element had the focus before.
     pub(crate) fn track(&mut self, root: &HtmlElement, go: impl FnOnce()) {
-        // The click that asks for this may not be over.
+        // The click that caused this move may still be in progress, so the clicked element may not have released the focus yet.
         self.left = release(root);
         let before = focused(root);
         go();
@@ -125,17 +126,17 @@ impl FocusHistory {
         }
     }
 
-    /// Forgets the way back.
+    /// Forgets where to return the focus.
     pub(crate) fn forget(&mut self) {
         (self.from, self.to) = (None, None);
     }
 
-    /// Whether the element that it was moved to is gone.
+    /// Whether the element that the focus was moved to has been removed from the document.
     pub(crate) fn is_target_gone(&self) -> bool {
         self.to.as_ref().is_some_and(|to| !to.is_connected())
     }
 
-    /// Returns the focus, unless the visitor has moved it since.
+    /// Returns the focus to the previous element, unless the visitor has moved the focus in the meantime.
     pub(crate) fn back(&mut self, root: &HtmlElement) {
         let here = focused(root);
         if here.is_none() || here == self.to {
@@ -143,7 +144,7 @@ impl FocusHistory {
         }
     }
 
-    /// Takes the focus away from where it is: back to where the playground took it from, or else to the playground.
+    /// Moves the focus away from the current element: back to the element that had it before, or else to the playground's root.
     pub(crate) fn leave(&mut self, root: &HtmlElement) {
         let here = focused(root);
         let from = self.from.take().filter(|from| from.is_connected());
@@ -152,7 +153,7 @@ impl FocusHistory {
         {
             focus_without_scroll(&name_of_closed_menu(&from).unwrap_or(from));
         }
-        // What had the focus before may be hidden by now.
+        // If the focus hasn't moved, for example because the previous element is hidden, fall back to the root.
         if focused(root) == here {
             focus_without_scroll(root);
         }
@@ -160,20 +161,20 @@ impl FocusHistory {
     }
 }
 
-/// The name of the closed menu that has this item. It stands for the item.
+/// If `item` is inside a closed menu, returns the menu's `<summary>`, which takes the focus in place of the hidden item.
 fn name_of_closed_menu(item: &HtmlElement) -> Option<HtmlElement> {
     item.closest(".menu:not([open])").ok()??.first_element_child()?.dyn_into().ok()
 }
 
-/// The Tab key goes on from the element that has lost the focus to the playground.
+/// Gives the focus back to `left`, the element that lost it to the root, so that the Tab key continues from there.
 pub(crate) fn resume(root: &HtmlElement, left: &HtmlElement) {
     if root.matches(":focus").unwrap_or(false) {
         focus_without_scroll(left);
     }
 }
 
-/// Moves the focus to where the visitor goes on: the text of a question or a task, which their answers or moves follow, or else the
-/// main button of a lesson, or the heading of a page without a cluster.
+/// Moves the focus to the visitor's next action. The first choice is the text of a question or task, because the answers or moves come
+/// right after it. The second is a lesson's main button, and the third is the heading of a page without a cluster.
 pub(crate) fn put_on_next_action(root: &HtmlElement) {
     const PLACES: [&str; 3] = [
         ":is([data-mode='asked'], [data-mode='task']) .lesson",
@@ -183,7 +184,7 @@ pub(crate) fn put_on_next_action(root: &HtmlElement) {
     put(root, PLACES.into_iter().find(|place| find::<Element>(root, place).is_some()).map(str::to_owned));
 }
 
-/// Moves the focus to the tab of the open tool, or to the menu that stands for it.
+/// Moves the focus to the open tool's tab, or to the menu of tools if that tab isn't visible.
 pub(crate) fn put_on_open_tab(root: &HtmlElement) {
     const TAB: &str = ".tabs [aria-selected='true']";
     let is_shown = find::<HtmlElement>(root, TAB).is_some_and(|tab| 0 < tab.offset_width());
@@ -210,9 +211,9 @@ pub(crate) fn put_caret(root: &HtmlElement, selector: &str, caret: u32) {
 /// Opens the dialog and moves the focus into it.
 pub(crate) fn show_dialog(root: &HtmlElement) {
     if let Some(dialog) = find::<HtmlDialogElement>(root, "dialog") {
-        // This only fails if it is open already.
+        // This only fails if the dialog is already open.
         let _ = dialog.show_modal();
-        // Otherwise the link would get the focus, and a screen reader would spell out hundreds of characters.
+        // Focus the copy button. Otherwise the link would get the focus, and a screen reader would spell out hundreds of characters.
         find::<HtmlElement>(&dialog, "[data-control='copy-link']").inspect(|button| _ = button.focus());
     }
 }
@@ -227,7 +228,7 @@ pub(crate) fn put_into_text(root: &HtmlElement, line: u32, from: u32, until: u32
     }
 }
 
-/// Scrolls to a line of the text, using the copy that is drawn behind it.
+/// Scrolls the editor to a line. The line's position is measured in the rendered copy of the text behind the textarea.
 pub(crate) fn scroll_to_line(text: &HtmlTextAreaElement, line: u32) {
     let line = format!(".drawn > :nth-child({line})");
     let Some(drawn) = text.parent_element().and_then(|editor| find::<HtmlElement>(&editor, &line)) else {

@@ -1,4 +1,4 @@
-//! Animation frames, and timers in their place while nothing needs a frame.
+//! Schedules animation frames, or timers while no frame is needed.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -10,30 +10,30 @@ use wasm_bindgen::closure::Closure;
 use crate::platform::panic::has_panicked;
 use crate::platform::{document, window};
 
-/// What calls the page next.
+/// What triggers the next call to the frame callback.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Wakeup {
     /// The next animation frame.
     Frame,
-    /// The first one after this many microseconds. Until then, the browser moves everything by itself.
+    /// The first animation frame after this many microseconds. Until then, the browser runs the animations without the wasm code.
     Rest(u64),
     /// A timer, for work that must finish while the page is hidden.
     Timer,
 }
 
-/// Calls the page again and again, but only while that is needed.
+/// Calls the frame callback repeatedly, but only while updates are needed.
 pub(crate) struct Frames {
     callback: Rc<Closure<dyn Fn(f64)>>,
-    /// Ends a rest.
+    /// The timer callback that ends a `Wakeup::Rest` by requesting an animation frame.
     wake: Closure<dyn Fn()>,
-    /// What was requested, with its number.
+    /// The pending wakeup, with the browser's handle for canceling it.
     pending: Rc<Cell<Option<(Wakeup, i32)>>>,
-    /// The latest frame, in microseconds of the page's timeline.
+    /// The time of the latest frame, in microseconds on the document timeline.
     last_us: Rc<Cell<Option<u64>>>,
 }
 
 impl Frames {
-    /// `frame` receives the microseconds since the previous frame; 0 from a timer.
+    /// `frame` receives the microseconds since the previous frame, or 0 if a timer triggered the call.
     pub(crate) fn new(frame: impl Fn(u64) + 'static) -> Frames {
         let (pending, last_us) = (Rc::new(Cell::new(None)), Rc::new(Cell::new(None::<u64>)));
         let (fired, last) = (Rc::clone(&pending), Rc::clone(&last_us));
@@ -52,12 +52,12 @@ impl Frames {
         Frames { callback, wake, pending, last_us }
     }
 
-    /// The latest frame, in milliseconds of the page's timeline. None before the first one, and after a pause.
+    /// The time of the latest frame, in milliseconds on the document timeline. `None` before the first frame and after a pause.
     pub(crate) fn last_ms(&self) -> Option<f64> {
         self.last_us.get().map(|us| us as f64 / 1_000.0)
     }
 
-    /// The microseconds since the latest frame, which the next one will not count again.
+    /// Returns the microseconds since the latest frame. The next frame won't count this time again.
     pub(crate) fn take_elapsed(&self) -> u64 {
         let Some((last, now)) = self.last_us.get().zip(now_us()) else {
             return 0;
@@ -66,7 +66,7 @@ impl Frames {
         now.saturating_sub(last)
     }
 
-    /// Requests the next call, or cancels it.
+    /// Schedules the next wakeup, or cancels the pending one if `wanted` is `None`.
     pub(crate) fn run(&self, wanted: Option<Wakeup>) {
         let Some(window) = window() else {
             return;
@@ -84,7 +84,7 @@ impl Frames {
             Wakeup::Frame | Wakeup::Timer => request(wakeup, function(&self.callback)),
         }));
         if !matches!(wanted, Some(Wakeup::Frame | Wakeup::Rest(_))) {
-            // The next frame starts a new series, so the time in between does not count.
+            // Forget the latest frame's time, so that the pause until the next frame doesn't count as elapsed time.
             self.last_us.set(None);
         }
     }
@@ -96,7 +96,7 @@ fn function(callback: &Closure<dyn Fn(f64)>) -> &Function {
 
 fn request(wakeup: Wakeup, call: &Function) -> Option<(Wakeup, i32)> {
     let window = window()?;
-    // The callback expects a number.
+    // The frame callback expects a timestamp, so the timer passes 0.
     let after = |us: u64| {
         let ms = (us / 1_000) as i32;
         window.set_timeout_with_callback_and_timeout_and_arguments_1(call, ms, &0.into())
@@ -109,7 +109,7 @@ fn request(wakeup: Wakeup, call: &Function) -> Option<(Wakeup, i32)> {
     Some((wakeup, number.ok()?))
 }
 
-/// The current moment of the page's timeline, which frames and animations share.
+/// The current time on the document timeline, which is the clock for both animation frames and animations.
 fn now_us() -> Option<u64> {
     Some((document()?.timeline().current_time()? * 1_000.0) as u64)
 }

@@ -1,4 +1,4 @@
-//! The pressed key, unless the browser or the page uses it already.
+//! Turns keyboard events into shortcut names, and filters out keys that the browser or the page already handles.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -17,23 +17,22 @@ pub fn chord(event: &KeyboardEvent) -> String {
     }
 }
 
-/// The letter on a key that writes another script, such as Cyrillic or Greek: the one that the key has on an English
-/// keyboard.
+/// If a key types a non-Latin letter, such as Cyrillic or Greek, returns the letter that the same key has on an English keyboard.
 fn latin(key: &str, code: &str, shift: bool) -> Option<String> {
-    /// After it come the scripts other than Latin.
+    /// The last character of Latin Extended-B. Higher code points are treated as non-Latin.
     const LAST_LATIN: char = '\u{24f}';
     let letter = code.strip_prefix("Key").filter(|_| key.starts_with(|first| LAST_LATIN < first))?;
     Some(if shift { letter.to_owned() } else { letter.to_ascii_lowercase() })
 }
 
-/// The pressed key, if it is meant for the playground. A key that was handled already, or that the focused
-/// input or button uses, is not.
+/// The pressed key, if it is meant for the playground. Returns `None` if the key was already handled, or if the focused
+/// input or button uses it.
 pub(crate) fn pressed(event: &KeyboardEvent) -> Option<String> {
     if is_taken(event) {
         return None;
     }
     let target: Element = event.target()?.dyn_into().ok()?;
-    // An open dialog keeps the keys for itself, except the help, which its own key can close.
+    // Shortcuts are disabled inside a dialog. The help dialog is the exception, so that its shortcut can close it.
     if target.closest("dialog:not(.help)").ok()?.is_some() {
         return None;
     }
@@ -41,14 +40,14 @@ pub(crate) fn pressed(event: &KeyboardEvent) -> Option<String> {
     (!is_used).then(|| chord(event))
 }
 
-/// Whether the browser does something with this key on an element, while that has the focus.
+/// Whether the browser itself handles this key while the element has the focus.
 fn uses(element: &Element, key: &str) -> bool {
     match (&*element.tag_name(), element.get_attribute("type").as_deref()) {
         ("A", _) => key == "Enter",
         ("BUTTON" | "SUMMARY", _) => key == " " || key == "Enter",
         ("INPUT", Some("checkbox")) => key == " ",
         ("INPUT", Some("range")) => moves(key),
-        // A presentation remote also goes on after the lecturer has typed something.
+        // Page Up and Page Down stay shortcuts, so that a presentation remote still works after the lecturer has typed in a field.
         ("INPUT", _) if key.starts_with("Page") => false,
         ("INPUT" | "SELECT" | "TEXTAREA", _) => key != "Escape",
         _ => false,
@@ -60,16 +59,16 @@ pub(crate) fn moves(key: &str) -> bool {
     key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End"
 }
 
-/// Whether the pressed key leaves a text field.
+/// Whether the key is Escape in a text field, which moves the focus out of the field.
 pub(crate) fn leaves_text(event: &KeyboardEvent) -> bool {
     let field = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    // The browser uses the letters only where they can be written. In a menu they select an item.
+    // An element that uses the letter "a" is a text field. The exception is `<select>`, where letters select an item.
     event.key() == "Escape"
         && field.is_some_and(|field| !field.matches("select").unwrap_or(true) && uses(&field, "a"))
 }
 
-/// Whether a key activates the element that it was pressed on. As on a button, Enter and Space do. If the
-/// element is selected already, they keep their usual meaning.
+/// Whether a key activates the element that it was pressed on. Enter and Space do, as on a button. If the element is already selected
+/// (`is_chosen`), these keys keep their usual meaning instead.
 pub(crate) fn activates(event: &KeyboardEvent, is_chosen: bool) -> bool {
     let key = chord(event);
     !is_taken(event) && !is_chosen && (key == "Enter" || key == " ")

@@ -4,16 +4,16 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The learner's servers.
+    /// The JavaScript object that runs the servers that the learner has written.
     pub type LearnersServers;
     #[wasm_bindgen(method)]
     pub(crate) fn begin(this: &LearnersServers);
     #[wasm_bindgen(method, catch)]
     pub(crate) fn start(this: &LearnersServers, server: u8, first: &str) -> Result<(), JsValue>;
-    /// Gives a server the line with a client's request, and returns the lines that it writes.
+    /// Delivers a client's request to a server as one line of text, and returns the server's output lines.
     #[wasm_bindgen(method, catch, js_name = deliverRequest)]
     pub(crate) fn deliver_request(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
-    /// Like `deliver_request`, for the time and the number of a kept message, or 0 for none.
+    /// Like `deliver_request`, but delivers the current time and a stored message. `message` is that message's number, or 0 for none.
     #[wasm_bindgen(method, catch)]
     pub(crate) fn deliver(
         this: &LearnersServers,
@@ -23,10 +23,10 @@ extern "C" {
     ) -> Result<String, JsValue>;
     #[wasm_bindgen(method)]
     pub(crate) fn stop(this: &LearnersServers, server: u8);
-    /// Whether they execute each command only once.
+    /// Whether the servers have client sessions, so that they execute each command only once.
     #[wasm_bindgen(method, getter, js_name = hasSessions)]
     pub(crate) fn has_sessions(this: &LearnersServers) -> bool;
-    /// The next step of a run that JavaScript directs: microseconds, and perhaps an action.
+    /// The next step of a run that JavaScript controls: a time in microseconds, optionally followed by an action.
     #[wasm_bindgen(method, js_name = nextStep)]
     pub(crate) fn next_step(this: &LearnersServers) -> Option<String>;
     /// How often the learner's functions were called, in all runs.

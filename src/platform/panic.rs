@@ -8,7 +8,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{CustomEvent, CustomEventInit};
 
-/// The event on `window`. Its detail has `message` and `instance`.
+/// The type of the event that is dispatched on `window`. Its `detail` has the fields `message` and `instance`.
 const EVENT: &str = "raft-playground-panic";
 
 static PANICKED: AtomicBool = AtomicBool::new(false);
@@ -16,12 +16,12 @@ static INSTANCE: AtomicU32 = AtomicU32::new(0);
 
 /// Writes panics to the console and reports them to the page.
 pub fn report_panics() {
-    // Through Yew, which would otherwise replace our hook.
+    // Set the hook through Yew, which would otherwise replace it with its own.
     yew::set_custom_panic_hook(Box::new(report));
 }
 
-/// Gives this instance of the program a number, which the event includes. After a panic the page loads
-/// another instance, and must know which one an event is about.
+/// Gives this wasm instance a number, which the panic event includes. After a panic, the page loads a new instance, so it needs to know
+/// which instance an event came from.
 #[wasm_bindgen]
 pub fn number_instance(number: u32) {
     INSTANCE.store(number, Ordering::Relaxed);

@@ -1,4 +1,4 @@
-//! Saving a picture as a file. `www/picture` makes the file from what the browser has laid out.
+//! Saves a picture as a file. The scripts in `www/picture` build the file from the elements as the browser has laid them out.
 
 mod pdf;
 
@@ -13,7 +13,7 @@ use super::{create, find};
 use crate::effect::{Picture, PictureFormat, SideEffect};
 use language::translatable;
 
-/// `www/element/playground-run.js` listens for it.
+/// The event that asks JavaScript to save a picture. `www/element/playground-run.js` listens for it.
 const EVENT: &str = "raft-playground-save-picture";
 
 const NOT_THERE: &str = "There is no picture to save. Open it first";
@@ -35,7 +35,7 @@ pub(crate) fn save_picture(Picture { selector, name, form }: Picture) -> SideEff
     })
 }
 
-/// The side effect that saves an *offprint*: a picture that is drawn only for its file, out of sight and on white.
+/// The side effect that saves an *offprint*: a picture that is rendered off-screen on a white background, only to be saved.
 pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) -> SideEffect {
     if form == PictureFormat::Pdf {
         offprint(content, name, form, save_pdf)
@@ -44,12 +44,12 @@ pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) ->
     }
 }
 
-/// Saves an offprint as SVG or PNG. A part that calls only this one doesn't download the code that writes a PDF.
+/// Saves an off-screen picture as SVG or PNG. A lazy chunk that calls this instead of `save_offprint` doesn't include the PDF writer.
 pub(crate) fn save_as_image(content: Html, name: String, form: PictureFormat) -> SideEffect {
     offprint(content, name, form, |_, _| Ok(()))
 }
 
-/// `finish` gets the file's name and the result of the script.
+/// The side effect that renders `content` off-screen and saves it. `finish` receives the file name and the result of `save`.
 fn offprint(
     content: Html,
     name: String,
@@ -57,7 +57,7 @@ fn offprint(
     finish: fn(&str, &JsValue) -> Result<(), JsValue>,
 ) -> SideEffect {
     SideEffect::of_part(move |root, notify| {
-        // Outside the frame, whose styles depend on the screen.
+        // Render outside the playground's frame, because the frame's styles depend on the screen.
         let Some(place) =
             create::<Element>("div").filter(|place| root.get_root_node().append_child(place).is_ok())
         else {
@@ -83,7 +83,8 @@ fn Offprint(props: &yew::html::ChildrenProps) -> Html {
     props.children.clone()
 }
 
-/// Lets the script save an SVG or a PNG. For a PDF, it returns the bitmaps of the pages (`Bitmaps` in `www/picture/bitmaps.js`).
+/// Asks JavaScript to save the picture as SVG or PNG. For a PDF, JavaScript returns the bitmaps of the pages instead (`Bitmaps` in
+/// `www/picture/bitmaps.js`).
 fn save(root: &HtmlElement, picture: &Element, name: &str, form: PictureFormat) -> JsFuture {
     let saved = Promise::new(&mut |resolve: Function, _| {
         let (detail, init) = (Object::new(), CustomEventInit::new());

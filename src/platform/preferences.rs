@@ -11,7 +11,7 @@ fn storage() -> Option<JsValue> {
     storage.is_object().then_some(storage)
 }
 
-/// What is stored under a name; empty on the first visit.
+/// The text stored under a key. Empty if there is none, as on the first visit.
 pub(crate) fn read(name: &str) -> String {
     let text = storage().and_then(|storage| Reflect::get(&storage, &name.into()).ok()?.as_string());
     text.unwrap_or_default()

@@ -1,12 +1,12 @@
-//! Scrolling something into sight.
+//! Scrolls elements into view.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, MouseEvent};
 
 use crate::platform::find;
 
-/// Scrolls to the first match of a selector within its parent. Unlike the browser's own `scrollIntoView`,
-/// it never scrolls the host page.
+/// Scrolls the parent of the selector's first match horizontally, until the match is visible. Unlike the browser's `scrollIntoView`, this
+/// never scrolls the host page.
 pub(crate) fn show(root: &HtmlElement, selector: &str) {
     let Some(found) = find::<HtmlElement>(root, selector) else {
         return;
@@ -36,7 +36,8 @@ pub(crate) fn reveal(panel: &Element, selector: &str) {
     }
 }
 
-/// Opens or closes the section whose summary was clicked. One that opens moves to the top of its panel, so that its content is in sight.
+/// Toggles the `<details>` section whose summary was clicked. On opening, scrolls the section to the top of its panel
+/// so that its content is visible.
 pub(crate) fn raise_unfolded(event: &MouseEvent) {
     let section =
         event.target().and_then(|target| target.dyn_into::<Element>().ok()?.closest("details").ok()?);
@@ -52,7 +53,8 @@ pub(crate) fn raise_unfolded(event: &MouseEvent) {
     }
 }
 
-/// At 400 % zoom the page itself scrolls. This brings back an element whose beginning is above the window.
+/// In a very short window, as at 400% zoom, the whole page scrolls. If the top of the matching element is then above the viewport, this
+/// scrolls the element back into view.
 pub(crate) fn show_in_low_window(area: &Element, selector: &str) {
     let is_low = super::window()
         .and_then(|window| window.match_media("(height <= 18.75em)").ok()?)

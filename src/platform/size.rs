@@ -6,7 +6,7 @@ use web_sys::{Element, ResizeObserver};
 
 use crate::platform::panic::has_panicked;
 
-/// Reports the size of an element, at once and after every change, until it is dropped.
+/// Reports an element's size initially and after every change, until the observer is dropped.
 pub(crate) struct SizeObserver {
     observer: ResizeObserver,
     _closure: Closure<dyn Fn()>,

@@ -7,8 +7,8 @@ use web_sys::Element;
 
 use crate::platform::window;
 
-/// A coordinate of the pointer, in the units of this element's `getBoundingClientRect`. Browsers without `currentCSSZoom`, such as
-/// WebKit, give that box in the element's own, zoomed pixels.
+/// Converts a pointer coordinate to the units of this element's `getBoundingClientRect`. Browsers without `currentCSSZoom`, such as WebKit,
+/// report that rectangle in the element's own zoomed pixels, so the coordinate must be divided by the zoom.
 pub(crate) fn in_units_of(element: &Element, coordinate: i32) -> f64 {
     if Reflect::has(element, &"currentCSSZoom".into()).unwrap_or_default() {
         return coordinate.into();

@@ -1,4 +1,4 @@
-//! A lesson as text. It is written down while the lesson is played, so it says what the playground says.
+//! A lesson as text. The text is recorded by playing the lesson, so it always matches what the playground shows.
 
 use language::{gap, lesson_line, tr, translated};
 use lessons::{LESSONS, Lesson};
@@ -13,7 +13,7 @@ use crate::features::shared::draw::translation;
 use crate::features::shared::route::Route;
 use crate::features::{Page, lesson, stage, time};
 
-/// The text of a lesson. Each part but the last ends with a question or a task, which the next one answers.
+/// The text of a lesson, split into parts. Every part except the last ends with a question or a task, and the next part has the answer.
 pub(super) struct Transcript {
     pub(super) parts: Vec<Vec<Html>>,
     first_step: String,
@@ -22,9 +22,9 @@ pub(super) struct Transcript {
 /// Which moments get a picture.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Pictures {
-    /// The first and the last, and those of each question and answer. That saves paper.
+    /// The first and last moments, and each question and answer. Having few pictures saves paper when printing.
     Few,
-    /// Also each step at which a log or the leader has changed.
+    /// The same moments as `Few`, plus each step at which a log or the leader has changed.
     OfEachChange,
 }
 
@@ -100,7 +100,7 @@ impl Transcript {
             };
             play(&mut page, commands);
         }
-        // A task has answered it.
+        // A question that is still unanswered here was answered by a task, so add its answer.
         if let Some(question) = reader.asked.and_then(|line| page.player.run.director().question_of(line)) {
             reader.add(answer(&page, &Quiz { question, stage: QuizStage::Decided, given: None }));
         }
@@ -131,22 +131,22 @@ pub(super) fn play(page: &mut Page, commands: &[lesson::Command]) {
         page.update(command.clone(), &mut Vec::new());
     }
     while page.player.is_moving() && !page.player.is_hands_on_task() {
-        // A solution would play on by itself.
+        // Turn auto-play off, or a task's solution would keep playing past the next step.
         page.change(|player| player.reading().is_auto_playing().then(|| player.set_auto_play(false)));
         page.update(time::Command::Pass(FRAME_US), &mut Vec::new());
     }
 }
 
-/// Writes down what is new at each step.
+/// Builds the transcript by recording what is new at each step.
 struct Reader<'a> {
     parts: Vec<Vec<Html>>,
     site: &'a Site,
     pictures: Pictures,
-    /// The latest sentence.
+    /// The index of the most recently recorded sentence.
     sentence: Option<usize>,
-    /// The line of a question that has no answer yet.
+    /// The scenario line of the question whose answer hasn't been recorded yet.
     asked: Option<u32>,
-    /// What the latest picture shows.
+    /// The moment and the state of the cluster that the latest picture shows.
     drawn: Option<(Moment, Outline)>,
     ends_with_picture: bool,
 }
@@ -165,7 +165,7 @@ impl Reader<'_> {
         if page.player.sentence() > self.sentence {
             self.sentence = page.player.sentence();
             if asked.is_none() {
-                // A sentence stands before its picture.
+                // If the picture of this moment was just added, insert the sentence before that picture.
                 let is_drawn =
                     self.ends_with_picture && self.drawn.as_ref().is_some_and(|(at, _)| *at == moment(page));
                 let picture = is_drawn.then(|| self.part().pop()).flatten();
@@ -185,7 +185,7 @@ impl Reader<'_> {
                 <div class="question">
                     <p><b>{ lesson_line(question.text.as_str()) }</b></p>
                     { lesson::desk::in_words(&page.player).map(|words| html! { <p>{ words }</p> }) }
-                    // Where the answer is typed or is a set of servers, only "None" has a button.
+                    // If the answer is typed or is a set of servers, "None" is the only option with a button, so don't list the options.
                     if options.len() > 1 {
                         <ul>{ for options.into_iter().map(|option| html! { <li>{ option }</li> }) }</ul>
                     }
@@ -201,7 +201,7 @@ impl Reader<'_> {
         self.drawn.as_ref().is_none_or(|(_, drawn)| *drawn != outline(page))
     }
 
-    /// The hints of a task come before its solution.
+    /// Ends the current part at a task, and begins the next part with the task's hints, ahead of its solution.
     fn set_task(&mut self, page: &mut Page) {
         self.draw(page);
         self.end_part();
@@ -211,7 +211,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Adds a picture, unless nothing has happened since the previous one. Of two in a row, the later one stays.
+    /// Adds a picture, unless nothing has happened since the previous picture. If the transcript already ends with a picture, the new
+    /// picture replaces it.
     fn draw(&mut self, page: &Page) {
         let now = (moment(page), outline(page));
         if self.drawn.as_ref() != Some(&now) {
@@ -239,7 +240,8 @@ impl Reader<'_> {
     }
 }
 
-/// Timers run on between events, and several events can have one time.
+/// The virtual time and the event count. Both are needed, because timers advance between events, and several events can
+/// happen at the same time.
 type Moment = (raft::Time, u64);
 
 fn moment(page: &Page) -> Moment {
@@ -256,7 +258,7 @@ fn outline(page: &Page) -> Outline {
         .collect()
 }
 
-/// The right answer, the rule that has decided, and why the others are wrong.
+/// Renders the right answer, the Raft rule that decided it, and why the other answers are wrong.
 fn answer(page: &Page, quiz: &Quiz) -> Html {
     let question = &quiz.question;
     let wrong = question.replies.iter().filter(|(_, given, _)| Some(*given) != question.answer);

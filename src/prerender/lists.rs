@@ -1,4 +1,4 @@
-//! The map, the chapters, the questions and the glossary as text.
+//! The course map, the chapters, the common questions and the glossary as text.
 
 use language::{gap, lesson_line, tr, translated};
 use lessons::{ASKED, Chapter, Lesson, chapters};
@@ -13,7 +13,7 @@ use crate::features::shared::route::Route;
 use crate::text::capitalize;
 use crate::words::{WORDS, name_of};
 
-/// The description and the text of the map.
+/// The description and the text of the course map, which lists all chapters.
 pub(super) fn map(site: &Site) -> (String, Html) {
     let description = tr!(
         "Learn the Raft consensus algorithm in 10, 30 or 90 minutes: break a ticket shop, predict what a \
@@ -105,8 +105,8 @@ fn lessons(chapter: Chapter, site: &Site) -> Html {
     }
 }
 
-/// The entries of `docs/glossary.md`, in the order of the alphabet. A translated one has its English name, too, and
-/// `xtask/site/manual.mjs` sorts those again.
+/// The entries of `docs/glossary.md`, sorted by English name. A translated entry also shows its English name, and `xtask/site/manual.mjs`
+/// sorts the translated entries again.
 pub fn glossary() -> String {
     let mut words: Vec<_> = WORDS.iter().collect();
     words.sort_by_key(|word| word.name.to_lowercase());

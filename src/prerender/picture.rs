@@ -1,16 +1,16 @@
-//! The prerendered picture, which is part of a page and visible before the program has loaded, and the pictures in a lesson's text.
+//! The prerendered picture, which is embedded in a page and visible before the wasm has loaded, and the pictures in a lesson's text.
 //!
-//! The page also has the styles and the script that shows the prerendered picture, so it needs no other download. A test keeps that
-//! of the start page in `www/site/first-picture.html`, so that `cargo xtask serve` needn't draw it. If the URL has settings or a
-//! link, or the page is reloaded, there is no picture, because it would be the wrong one.
+//! The page also includes the styles and the script that show the prerendered picture, so the picture needs no further download. A test
+//! keeps the start page's picture up to date in `www/site/first-picture.html`, so that `cargo xtask serve` doesn't have to render it. The
+//! picture isn't shown if the URL has settings or a session, or after a reload, because it would show the wrong run.
 //!
-//! The picture is interactive. `www/site/poster.js` records what the visitor clicks and types. When the program has loaded, it
-//! continues from the same moment, and `www/element/held-events.js` replays these events on the program's elements.
+//! The picture is interactive. `www/site/poster.js` records what the visitor clicks and types. Once the wasm has loaded, the app continues
+//! from the same moment, and `www/element/held-events.js` replays the recorded events on the app's elements.
 //!
 //! # Invariants
 //!
-//! - The first rendering doesn't use the browser, and matches the picture (`tests/page/poster.test.mjs`). The page must not
-//!   jump when the program starts, and a recorded event finds its element by position.
+//! - The app's first rendering doesn't use browser APIs, and matches the picture (`tests/page/poster.test.mjs`). This matters because the
+//!   page must not jump when the app starts, and because a recorded event finds its element by position.
 
 use serde::Serialize;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ use crate::layout::{Drawings, PaneSlot, layout, shows_logs, summary};
 /// The seed of the first visit: S1 is elected in the first election, without a rival.
 const SEED: u64 = 198;
 
-/// The width of the stage on a small phone. A shape is only ever enlarged, so that its words stay readable.
+/// The width of the cluster's area on a small phone. A prerendered cluster is only ever scaled up, so that its labels stay readable.
 const PHONE_WIDTH: u32 = 344;
 
 /// The start page, with the settings that `index.html` has.
@@ -42,7 +42,7 @@ pub fn start_page() -> String {
     assert!(problems.is_empty(), "index.html has an invalid setting: {problems:?}");
 
     let mut page = Page::new(&options, SEED, Vec::new());
-    // These links work in every copy of the page, also before the program is there.
+    // Links with `?at=` work wherever the page is hosted, even before the wasm has loaded.
     page.screen.location.site = Some("?at=".to_owned());
     page.welcome();
     let template = |Shape { width, height, html, .. }| {
@@ -55,7 +55,7 @@ pub fn start_page() -> String {
         .fold(picture, |all, next| all + &next)
 }
 
-/// The playground as a first visit to a place finds it.
+/// The playground's state on a first visit to this route.
 pub(super) fn visit(route: Route, root: &str) -> Page {
     let mut page = Page::new(&Options { route: Some(route), ..Options::default() }, 1, Vec::new());
     page.screen.location.site = Some(root.to_owned());
@@ -81,13 +81,13 @@ fn drawings(page: &Page, slots: &[PaneSlot]) -> Drawings {
 pub struct Shape {
     width: u32,
     height: u32,
-    /// Whether each server stands at the head of its log.
+    /// Whether the servers are drawn in rows, each at the start of its log.
     rows: bool,
     html: String,
 }
 
-/// The layout depends on the size of the stage, which only the browser knows. So the page has some shapes to choose from, and
-/// the program keeps the chosen one until the size changes.
+/// Prerenders the cluster in several sizes. Its layout depends on the available space, which only the browser knows. The page picks one of
+/// these shapes, and the app keeps that shape until the size changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
     let Some(plan) = page.screen.plan.clone() else {
         let wide = [(900, 770), (670, 530), (640, 425), (475, 500), (640, 320), (560, 250)];
@@ -98,7 +98,7 @@ pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
         [(1200, 800), (860, 540), (860, 400), (860, 320), (700, 460), (700, 260), (520, 340), (520, 200)];
     let mut shapes = shapes_for(page, &wide);
     if plan.has_logs() {
-        // These are all the distances between two rows that the style sheet can choose.
+        // Cover every row spacing that the style sheet can choose.
         for pitch in (7..=21).rev().map(|step| 4 * step) {
             let height = stage::height_of_rows(plan.stage.servers.len(), pitch) + plan.stage.below_rows_px();
             shapes.push(shape(page, PHONE_WIDTH, height, true));
@@ -123,7 +123,7 @@ fn shape(page: &mut Page, width: u32, height: u32, rows: bool) -> Shape {
     Shape { width, height, rows, html: render(stage) }
 }
 
-/// All that the argument of a step needs: the roles, the links, the logs and the marks.
+/// The alt text of a step's picture. It has everything needed to follow the step: the roles, the links, the logs and the marks.
 fn description(cx: &ViewContext, has_logs: bool) -> String {
     let logs = StillLogs::of(cx.player, false, None);
     let table = StillLogs::draw(&[&logs], false).steps.pop().filter(|_| has_logs).map(|(_, words)| words);
@@ -137,8 +137,9 @@ fn description(cx: &ViewContext, has_logs: bool) -> String {
     })
 }
 
-/// The cluster and the logs at this moment. They have a shadow root, which keeps the playground's style away from the text.
-/// That style is a download, so where scripts run, `www/site/texts.js` unwraps the figure only when the text is in sight.
+/// Renders the cluster and the logs at this moment. They are in a shadow root, so that the playground's styles don't affect the surrounding
+/// text. Those styles are a separate download, so the figure is wrapped in `<noscript>`. If scripts are enabled, `www/site/texts.js`
+/// unwraps it only when the text is visible.
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page, &[PaneSlot::Stage, PaneSlot::Logs]));
     let has_logs = shows_logs(cx);

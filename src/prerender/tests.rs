@@ -6,7 +6,7 @@ use super::*;
 use crate::features::shared::options::Options;
 use crate::features::{self, Page};
 
-/// A text as it stands in HTML.
+/// A text with HTML escaping applied.
 fn escaped(text: &str) -> String {
     render(html! { text })
 }
@@ -58,7 +58,7 @@ fn a_question_about_timers_has_the_picture_of_its_own_moment() {
     assert!(rest.split_once("class=\"question").unwrap().0.contains("class=\"figure"));
 }
 
-/// A scenario in which each text for the reader has been changed by a function.
+/// Applies `change` to every text in a scenario that the reader sees.
 fn reworded(text: &str, change: fn(&str) -> String) -> String {
     let reword = |line: &str| {
         let (head, words) = match line.split(' ').next() {
@@ -71,10 +71,10 @@ fn reworded(text: &str, change: fn(&str) -> String) -> String {
     text.lines().map(|line| reword(line).unwrap_or(line.to_owned()) + "\n").collect()
 }
 
-/// At each step of a scenario: the run, and the classes of all that is drawn, also for beginners. Explained words are left out,
-/// and so is whether two answers are short enough to share a line.
+/// Plays a scenario, and returns for each step the run's digest and the CSS classes of everything drawn, including the view for beginners.
+/// It leaves out glossary words, and whether two answers are short enough to share a line.
 fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
-    // With a comment it is no lesson, and neither is a reworded one.
+    // Append a comment so that the original text isn't recognized as a built-in lesson, since the reworded text isn't either.
     let mut page =
         Page::new(&Options { text: Some(format!("{text}#\n")), ..Options::default() }, 1, Vec::new());
     let mut steps = Vec::new();
@@ -99,7 +99,8 @@ fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
     }
 }
 
-/// The picture shows the exact names in a step's text (`player/src/named.rs`), so only the run is independent of all words.
+/// The picture shows whatever a step's text mentions by its exact name (`player/src/named.rs`). So only the run, and not the picture,
+/// is completely independent of the wording.
 #[test]
 #[ignore = "slow"]
 fn sweep_no_words_change_the_run_of_a_lesson_and_words_that_name_nothing_change_no_picture() {

@@ -1,4 +1,4 @@
-//! What the views give to the announcer, which decides when it is said (`www/element/announcer.js`).
+//! Screen reader announcements. Views render them as `data-` attributes, and `www/element/announcer.js` decides when to speak them.
 
 use player::{Player, Verbosity};
 use yew::prelude::*;
@@ -8,22 +8,22 @@ use super::symbols::spoken;
 /// When an announcement is made.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Due {
-    /// As soon as its words change.
+    /// As soon as the text changes.
     WhenChanged,
-    /// When its words have changed, and the previous announcement is over.
+    /// When the text has changed and the previous announcement has finished.
     AsNews,
-    /// Like news, but only after other words about its subject, because these describe the usual state.
+    /// Like `AsNews`, but only if something else was announced about the same subject before, because this text describes the normal state.
     AsReturnToUsual,
-    /// As soon as its words change, or this number does.
+    /// As soon as the text or this number changes. A new number repeats the same text.
     Again(u64),
 }
 
-/// The value of `data-say` for an element about a subject, unless the visitor has turned announcements off.
+/// The `data-say` value that makes an element an announcement about the subject `name`. `None` if the visitor has turned announcements off.
 pub(crate) fn subject(player: &Player, name: &str) -> Option<String> {
     (player.caption.verbosity != Verbosity::Nothing).then(|| name.to_owned())
 }
 
-/// An announcement that has no place on the screen.
+/// An announcement for screen readers that isn't visible on the screen.
 pub(crate) fn announcement(player: &Player, name: &str, due: Due, words: &str) -> Html {
     let again = if let Due::Again(number) = due { Some(number.to_string()) } else { None };
     let usual = (due == Due::AsReturnToUsual).then_some("");

@@ -1,14 +1,14 @@
-//! Facts with names.
+//! Lists of named values, as shown in cards.
 
 use language::translated;
 use yew::prelude::*;
 
-/// A fact.
+/// A named value in a card.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct CardFact {
     pub(crate) name: &'static str,
     pub(crate) value: String,
-    /// Whether the latest step has changed it.
+    /// Whether the latest step changed the value.
     pub(crate) changed: bool,
 }
 
@@ -18,7 +18,7 @@ impl CardFact {
     }
 }
 
-/// A list of facts.
+/// Renders the facts as a description list.
 pub(crate) fn facts(facts: &[CardFact]) -> Html {
     html! {
         <dl>

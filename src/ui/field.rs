@@ -1,4 +1,4 @@
-//! Inputs.
+//! Helpers for input elements.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

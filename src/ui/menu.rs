@@ -1,4 +1,4 @@
-//! A menu that opens below its name.
+//! A dropdown menu that opens below its label.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
@@ -12,7 +12,7 @@ pub(crate) fn menu(class: Classes, name: Html, content: Html) -> Html {
         let Some((menu, target)) = menu_of(&event) else {
             return;
         };
-        // A key also causes a click, but without a pressed pointer.
+        // Activating a button with the keyboard also fires `click`, but with a `detail` of 0.
         let by_pointer = event.detail() != 0;
         if is_in(&target, "summary") {
             event.prevent_default();
@@ -53,16 +53,16 @@ pub(crate) fn menu(class: Classes, name: Html, content: Html) -> Html {
 
 const BODY: &str = "menu-body";
 
-/// The menu that an event belongs to, and the element it happened on. Yew handles all events at the root of
-/// the page.
+/// The menu that an event belongs to, and the event's target. `current_target` can't be used, because Yew handles all
+/// events at the app's root.
 fn menu_of(event: &Event) -> Option<(Element, Element)> {
     let target: Element = event.target()?.dyn_into().ok()?;
-    // A choice can remove its own button, but the event remembers its path.
+    // Choosing an item can remove its button from the DOM, so find the menu in the event's path instead of the button's ancestors.
     let mut path = event.composed_path().into_iter().filter_map(|node| node.dyn_into::<Element>().ok());
     Some((path.find(|element| element.tag_name() == "DETAILS")?, target))
 }
 
-/// After a click the focus goes to the content, because the space bar would close the menu from its name.
+/// Opens the menu. After a click, the focus moves to the content, because on the `<summary>` the space bar would close the menu.
 fn unfold(menu: &Element, by_pointer: bool) {
     // This only fails for invalid attribute names.
     let _ = menu.set_attribute("open", "");
@@ -71,7 +71,7 @@ fn unfold(menu: &Element, by_pointer: bool) {
     }
 }
 
-/// Returns the focus to the name, or after a click to the playground and its shortcuts.
+/// Closes the menu. The focus returns to the `<summary>` or, after a click, to the playground's root so that shortcuts work.
 fn fold(menu: &Element, by_pointer: bool) {
     if by_pointer {
         focus::return_to_root(menu);

@@ -1,4 +1,4 @@
-//! Elements that the browser moves by itself, so that the program works only when something happens.
+//! Moves elements with the browser's Web Animations API, so that the wasm code has to run only when something happens.
 
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::JsValue;
@@ -6,11 +6,11 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{Animation, Node};
 use yew::prelude::*;
 
-/// A movement from place to place: when it reaches each, in milliseconds of the page's timeline, and the place as a CSS transform.
+/// The keyframes of a movement. Each has a time in milliseconds on the document timeline, and a position as a CSS transform.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Movement(pub(crate) Vec<(f64, AttrValue)>);
 
-/// Moves an element.
+/// Animates the element along `movement`, and cancels the animation when the movement changes.
 #[hook]
 pub(super) fn use_movement(node: &NodeRef, movement: Option<&Movement>) {
     let node = node.clone();
@@ -25,7 +25,7 @@ pub(super) fn use_movement(node: &NodeRef, movement: Option<&Movement>) {
 
 #[wasm_bindgen]
 extern "C" {
-    /// An element, with a method that web-sys still calls unstable.
+    /// An `Element` with its own binding for `animate`, which web-sys still marks as unstable.
     #[wasm_bindgen(extends = Node, js_name = Element)]
     type Animated;
 

@@ -14,7 +14,7 @@ pub(crate) struct Vector {
 
 pub(crate) const ORIGIN: Vector = Vector { x: 0.0, y: 0.0 };
 
-/// Shorter lengths are rounding errors.
+/// Lengths below this are treated as rounding errors.
 const EPSILON: f64 = 0.001;
 
 pub(crate) const fn vector(x: f64, y: f64) -> Vector {
@@ -54,7 +54,7 @@ impl Div<f64> for Vector {
 }
 
 impl Vector {
-    /// The point after this part of the way to another one.
+    /// Interpolates linearly between this point (`part` = 0) and `other` (`part` = 1).
     pub(crate) fn towards(self, other: Vector, part: f64) -> Vector {
         self + (other - self) * part
     }
@@ -81,12 +81,12 @@ impl Vector {
         vector(self.x * cos - self.y * sin, self.x * sin + self.y * cos)
     }
 
-    /// The direction, turned to the right.
+    /// The unit vector at 90° clockwise from this one.
     pub(crate) fn turned(self) -> Vector {
         Vector { x: -self.y, y: self.x }.unit()
     }
 
-    /// The distance to the line between two points.
+    /// The distance to the line segment between two points.
     pub(crate) fn distance_to_line(self, from: Vector, to: Vector) -> f64 {
         let way = to - from;
         let along = (self - from).dot(way) / way.dot(way).max(EPSILON);
@@ -116,12 +116,12 @@ impl Rect {
         self.center + self.size / 2.0
     }
 
-    /// With a margin on each side.
+    /// This rectangle, enlarged by `margin` on each side.
     pub(crate) fn inflated(self, margin: f64) -> Rect {
         Rect::new(self.center, self.size + vector(margin, margin) * 2.0)
     }
 
-    /// The smallest rectangle around both.
+    /// The smallest rectangle that contains both rectangles.
     pub(crate) fn joined(self, other: Rect) -> Rect {
         let min = vector(self.min().x.min(other.min().x), self.min().y.min(other.min().y));
         let max = vector(self.max().x.max(other.max().x), self.max().y.max(other.max().y));
@@ -139,19 +139,19 @@ impl Rect {
         away.x.abs() + EPSILON < reach.x && away.y.abs() + EPSILON < reach.y
     }
 
-    /// Its point that is nearest to another one.
+    /// The point in this rectangle that is nearest to `to`.
     pub(crate) fn nearest(self, to: Vector) -> Vector {
-        // `f64::clamp` would link the printing of floats, for its panic.
+        // Avoid `f64::clamp`, whose panic message would add the float formatting code to the download.
         let (min, max) = (self.min(), self.max());
         vector(to.x.min(max.x).max(min.x), to.y.min(max.y).max(min.y))
     }
 
-    /// The distance to a point, which is zero inside.
+    /// The distance to a point, or zero if the point is inside the rectangle.
     pub(crate) fn distance(self, to: Vector) -> f64 {
         self.nearest(to).distance(to)
     }
 
-    /// Moved by the shortest way into another rectangle.
+    /// This rectangle, moved the shortest distance that puts it inside `outer`.
     pub(crate) fn moved_into(self, outer: Rect) -> Rect {
         Rect::new(Rect::new(outer.center, outer.size - self.size).nearest(self.center), self.size)
     }
@@ -197,16 +197,16 @@ fn write_px(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     let tenths = tenths.unsigned_abs();
-    // Writing to a text always works.
+    // Writing to a `String` cannot fail.
     let _ = match tenths % 10 {
         0 => write!(text, "{sign}{}", tenths / 10),
         rest => write!(text, "{sign}{}.{rest}", tenths / 10),
     };
 }
 
-/// Adds an arrow to a path, with a head of this length and half this width.
+/// Appends an arrow to an SVG path. `head` gives the length of the arrowhead and half its width.
 pub(crate) fn draw_arrow(path: &mut String, [from, to]: [Vector; 2], head: Option<(f64, f64)>) {
-    // There are thousands of them, so nothing is copied.
+    // A picture can have thousands of arrows, so write directly into `path` without temporary strings.
     let mut go = |command, at: Vector| {
         path.push(command);
         write_px(path, at.x);

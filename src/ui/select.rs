@@ -9,7 +9,7 @@ use crate::ui::use_stored;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SelectProps {
-    /// Its id, for scripts and style sheets.
+    /// The value of the `data-menu` attribute, for scripts and style sheets.
     pub(crate) id: &'static str,
     pub(crate) label: AttrValue,
     /// A tooltip, if the label is not enough.
@@ -27,7 +27,7 @@ pub(crate) struct SelectProps {
 pub(crate) fn Select(SelectProps { id, label, help, names, chosen, on }: &SelectProps) -> Html {
     let node = use_node_ref();
     let (menu, chosen) = (node.clone(), *chosen);
-    // After the visitor has used it, a menu no longer follows its attributes.
+    // Once the visitor has used a `<select>`, it ignores its options' `selected` attributes, so set the index directly.
     use_effect(move || {
         if let Some(menu) = menu.cast::<HtmlSelectElement>() {
             menu.set_selected_index(chosen as i32);
@@ -38,7 +38,7 @@ pub(crate) fn Select(SelectProps { id, label, help, names, chosen, on }: &Select
     let [pressed, typed, chosen_by_pointer] = [(); 3].map(|()| by_pointer.clone());
     let onpointerdown = move |_: PointerEvent| pressed.set(true);
     let onkeydown = move |event: KeyboardEvent| {
-        // The visitor may have closed the menu again without a choice.
+        // The visitor may have opened the menu with the pointer and closed it without choosing. If so, return the focus to the playground.
         let is_closed = |menu: &HtmlSelectElement| !menu.matches(":open").unwrap_or(true);
         if typed.replace(false) && !["Tab", "Shift"].contains(&&*event.key()) {
             event.target_dyn_into().filter(is_closed).inspect(|menu| focus::return_to_root(menu));

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::platform::size::SizeObserver;
 
-/// Reports the width and the height of an element, in pixels: at once, and after every change.
+/// Reports an element's width and height in pixels, initially and after every change.
 #[hook]
 pub(crate) fn use_size(node: &NodeRef, handler: impl Fn(u32, u32) + 'static) {
     let node = node.clone();

@@ -10,20 +10,20 @@ use crate::ui::{input_value, use_stored};
 /// What the visitor did.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum SliderInput {
-    /// Released the slider at this stop.
+    /// The visitor released the slider at the position with this index.
     Stop(usize),
-    /// Typed this.
+    /// The visitor typed this text into the input.
     Typed(String),
-    /// Confirmed the typed value.
+    /// The visitor confirmed the typed value.
     Entered,
-    /// Discarded the typed value.
+    /// The visitor discarded the typed value.
     Discarded,
 }
 
-/// A value that can be typed.
+/// The state of the text input for a slider's exact value.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct InputView {
-    /// Its id, for scripts and style sheets.
+    /// The input's id, for scripts and style sheets.
     pub(crate) id: String,
     /// The visible label.
     pub(crate) name: String,
@@ -31,17 +31,17 @@ pub(crate) struct InputView {
     pub(crate) label: String,
     /// The value, or what was typed.
     pub(crate) text: String,
-    /// What is wrong with it, and what to do.
+    /// If the text is invalid, a message that says what is wrong and what to do.
     pub(crate) error: Option<String>,
 }
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SliderProps {
     pub(crate) entry: InputView,
-    /// The closest stop, and the last one.
+    /// `at` is the index of the slider position closest to the value, and `last` is the highest index.
     pub(crate) at: usize,
     pub(crate) last: usize,
-    /// The value at a stop, in words.
+    /// Formats the value at a slider position for display.
     pub(crate) format: Callback<usize, String>,
     pub(crate) on: Callback<SliderInput>,
 }
@@ -56,7 +56,7 @@ pub(crate) fn Slider(SliderProps { entry, at, last, format, on }: &SliderProps) 
     let (drafted, ended, changed) = (draft.setter(), draft.setter(), on.clone());
     let oninput = move |event: InputEvent| drafted.set(stop_of(&event));
     let commit = move |event: &Event| {
-        // Without a draft, the slider returns to its place at once.
+        // Read the position first, because clearing the draft immediately moves the slider back to `at`.
         let stop = stop_of(event);
         ended.set(None);
         if let Some(stop) = stop.filter(|stop| *stop != at) {
@@ -64,7 +64,7 @@ pub(crate) fn Slider(SliderProps { entry, at, last, format, on }: &SliderProps) 
         }
     };
     let (pressed, moved, dropped) = (key_is_down.clone(), key_is_down.clone(), commit.clone());
-    // Other keys may be released here after being pressed elsewhere.
+    // Track only keys that move the slider. Other keys, such as Tab, may be pressed on one element and released on another.
     let onkeydown = move |event: KeyboardEvent| pressed.set(keyboard::moves(&event.key()));
     let onchange = move |event: Event| {
         if !moved.get() {
@@ -97,7 +97,7 @@ fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callba
     let oninput = on.reform(|event: InputEvent| SliderInput::Typed(input_value(event)));
     let onchange = on.reform(|_: Event| SliderInput::Entered);
     let forget = on.clone();
-    // The value takes effect when the focus leaves the input, which it does on Escape, too.
+    // The typed value takes effect when the input loses the focus. Escape also moves the focus away, so discard the value first.
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             forget.emit(SliderInput::Discarded);

@@ -1,4 +1,4 @@
-//! The section that states a rule.
+//! Citations of the section in the Raft paper or the thesis that states a rule.
 
 use language::translated;
 use scenario::Source;
@@ -21,14 +21,14 @@ pub(crate) fn source(source: Option<Source>) -> Html {
     } else {
         (PAPER, translated("Open the Raft paper"))
     };
-    // The item that contains the link reacts to clicks, too.
+    // Stop the click here, because the item that contains the link also handles clicks.
     let onclick = |event: MouseEvent| event.stop_propagation();
     html! {
         <a class="source" {href} {title} target="_blank" rel="noopener" {onclick}>{ with_spoken_forms(&[translated(section), translated(rule)].join(" · ")) }</a>
     }
 }
 
-/// The section and the rule without a link, for long lists: the links would have to be passed with the Tab key.
+/// The section and the rule without a link. Use this in long lists, where keyboard users would have to tab past every link.
 pub(crate) fn source_name(source: Option<Source>) -> Html {
     source.map_or_else(Html::default, |Source { section, rule }| {
         html! { <small class="source">{ with_spoken_forms(&[translated(section), translated(rule)].join(" · ")) }</small> }

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// A value that a component keeps without drawing it. It hands out copies and never lends its content, because the page
-/// draws within a callback: a borrow that is still alive then would panic.
+/// A value that a component keeps without rendering it. Callers get clones instead of borrows, because the page can re-render inside a
+/// callback, and a borrow that was still held at that point would cause a panic.
 pub(crate) struct Stored<T>(Rc<Cell<Option<T>>>);
 
 impl<T: Clone> Stored<T> {
@@ -32,7 +32,7 @@ impl<T> Clone for Stored<T> {
     }
 }
 
-/// Keeps a value. Changing it draws nothing.
+/// Keeps a value between renderings. Changing the value doesn't trigger a rendering.
 #[hook]
 pub(crate) fn use_stored<T: 'static>(first: impl FnOnce() -> T) -> Stored<T> {
     Stored(use_memo((), |()| Cell::new(Some(first()))))

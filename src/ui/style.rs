@@ -2,9 +2,8 @@
 
 use wasm_bindgen::JsValue;
 
-/// The value of `~style={..}`, which sets the property. The attribute, which `style={..}` would set, is
-/// blocked by a strict Content Security Policy. Without a browser, as for the prerendered picture, there
-/// is no property to set.
+/// The value for `~style={..}`, which sets the element's `style` property. Plain `style={..}` would set the attribute, which a strict
+/// Content Security Policy blocks. Without a browser, as during prerendering, there is no property to set, so this returns null.
 pub(crate) fn style(declarations: String) -> JsValue {
     if cfg!(target_arch = "wasm32") { declarations.into() } else { JsValue::NULL }
 }

@@ -20,7 +20,7 @@ pub(crate) fn with_spoken_forms(text: &str) -> Html {
     html! { <>{ before }<span aria-hidden="true">{ shown }</span>{ only_spoken(spoken) }{ with_spoken_forms(after) }</> }
 }
 
-/// Words that only screen readers get. The style sheet adds them, so a visitor who copies the text around them doesn't get them.
+/// Text for screen readers only. The style sheet inserts it, so it isn't included when a visitor copies the surrounding text.
 pub(crate) fn only_spoken(words: String) -> Html {
     html! { <span class="unseen" data-spoken={words} /> }
 }
@@ -63,7 +63,7 @@ fn first_symbol(text: &str) -> Option<Symbol<'_>> {
         '★' if is_server(before.trim_end()) => tr!("(leader)"),
         '✕' if is_server(before.trim_end()) => tr!("(crashed)"),
         '★' => tr!("(marked with a star)"),
-        // Such a mark only stresses the words that follow it.
+        // A mark at the start of a phrase only emphasizes the words after it, so it isn't spoken.
         _ if (before.is_empty() || before.ends_with(", ")) && after.starts_with(' ') => {
             after = after.trim_start();
             String::new()

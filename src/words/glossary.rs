@@ -7,15 +7,15 @@ use lessons::{LESSONS, Lesson};
 #[derive(PartialEq, Debug)]
 pub(crate) struct GlossaryWord {
     pub(crate) name: &'static str,
-    /// How it appears in sentences besides its name. A translation of either counts, too.
+    /// Other forms in which the word appears in sentences, such as its plural. Translations of the name and of these forms also match.
     forms: &'static [&'static str],
     pub(crate) meaning: &'static str,
-    /// The lesson that explains it: readers of a path meet it there first, or in a recap's list of names.
+    /// The lesson that explains the word. Readers who follow a learning path first meet the word there, or in a recap's list of terms.
     pub(crate) lesson: Option<&'static str>,
 }
 
 impl GlossaryWord {
-    /// Whether no lesson before this one has explained it.
+    /// Whether the word is still new in `lesson`, because no earlier lesson explains it.
     pub(super) fn is_new_in(&self, lesson: &Lesson) -> bool {
         LESSONS
             .iter()
@@ -33,7 +33,7 @@ const fn word(
     GlossaryWord { name, forms, meaning, lesson }
 }
 
-/// All technical words. Each explanation uses only ordinary words and those before it.
+/// All glossary words. Each explanation uses only ordinary words and glossary words that come earlier in this list.
 pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "consensus",
@@ -321,7 +321,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     ),
 ];
 
-/// A part of a sentence, with its technical word if it is one.
+/// A substring of a sentence, with its glossary entry if the substring is a glossary word.
 pub(crate) type Piece<'a> = (&'a str, Option<&'static GlossaryWord>);
 
 /// Splits a sentence at the technical words. Each word is found only where it first occurs.
@@ -371,7 +371,7 @@ fn word_at(text: &str, forms: &[Form]) -> Option<(&'static GlossaryWord, usize)>
     found.map(|(word, form)| (*word, form.len()))
 }
 
-/// Whether a word continues with this character. Chinese shows no boundaries, so any character may begin a word.
+/// Whether this character continues a word. Chinese has no spaces between words, so any Chinese character may begin a new word.
 fn is_within_word(character: char) -> bool {
     character.is_alphanumeric() && !is_wide(character) || character == '-'
 }
@@ -380,7 +380,7 @@ fn is_within_word(character: char) -> bool {
 mod tests {
     use super::*;
 
-    /// The words of a text, in small letters.
+    /// The words of a text, in lowercase.
     fn words(text: &str) -> impl Iterator<Item = String> {
         let words = text.split(|character: char| !is_within_word(character));
         words.filter(|word| !word.is_empty()).map(str::to_lowercase)
@@ -392,7 +392,7 @@ mod tests {
 
     #[test]
     fn explanations_are_short_and_use_only_ordinary_words_and_earlier_ones() {
-        /// Besides the words of the lessons for beginners.
+        /// The words that count as ordinary, in addition to all words in the lessons for beginners.
         const ORDINARY: &str = "added adds agree also an any at began behaves between by carry change \
             clocks confirmed effect getting per right safe \
             changes command committing confirm copy created current decision differs earlier example final \
@@ -473,12 +473,12 @@ mod tests {
         }
     }
 
-    /// What a reader reads in a lesson, each with whether the page links its words to their explanations.
+    /// The texts that a lesson shows, each with a flag that says whether its glossary words link to their explanations.
     fn texts(lesson: &Lesson) -> impl Iterator<Item = (&'static str, bool)> {
         lesson.text().lines().filter_map(|line| match line.split_once(' ')? {
             ("say", text) => Some((text, !lesson.is_basic())),
             ("choice" | "reply", text) => Some((text.split_once(": ")?.1, false)),
-            // Only the label of a focus is shown.
+            // Of a `# focus` line, the reader sees only the label.
             ("#", text) if text.starts_with("focus ") => Some((text.split_once(": ")?.1, false)),
             ("#" | "title" | "ask" | "hint", text) => Some((text, false)),
             _ => None,
@@ -491,7 +491,7 @@ mod tests {
         let mut wrong = Vec::new();
         for word in WORDS {
             let uses = |text: &str| pieces(text).iter().any(|(_, found)| *found == Some(word));
-            // The optional lessons for beginners come before the elections, and explain terms themselves.
+            // The optional lessons for beginners come before the chapter on elections, and have their own explanation of "term".
             let first = if word.name == "term" { Some("basics-3-leader") } else { word.lesson };
             for lesson in LESSONS.iter().take_while(|lesson| Some(lesson.name) != first) {
                 let early = texts(lesson).filter(|(text, is_linked)| !is_linked && uses(text));
@@ -500,7 +500,7 @@ mod tests {
                         format!("{}: “{}” is too early in: {text}", lesson.name, word.name)
                     }));
             }
-            // The lessons for beginners explain it in ordinary words.
+            // A lesson for beginners needn't contain the word, because it explains the concept in ordinary words.
             let has_it = |lesson: &Lesson| lesson.is_basic() || texts(lesson).any(|(text, _)| uses(text));
             let explains = |name| LESSONS.iter().any(|lesson| lesson.name == name && has_it(lesson));
             wrong.extend(

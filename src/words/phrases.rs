@@ -1,14 +1,14 @@
-//! Phrases that a line must not break in, such as *term 1*, *x = 3* and *150 ms*.
+//! Finds phrases that must not be split across lines, such as *term 1*, *x = 3* and *150 ms*.
 
 use language::is_wide;
 
 /// The units that follow a number.
 const UNITS: [&str; 4] = ["ms", "s", "毫秒", "秒"];
 
-/// Splits a text into parts, each with whether it is such a phrase.
+/// Splits a text into parts, each with a flag that says whether the part must stay on one line.
 pub(super) fn split(text: &str) -> Vec<(&str, bool)> {
     let mut parts = Vec::new();
-    // The latest phrase. The next one may continue it, as in *after 150 ms*.
+    // The byte range of the latest phrase. The next phrase may overlap and extend it, as in *after 150 ms*.
     let (mut start, mut end) = (0, 0);
     for (space, _) in text.match_indices(' ') {
         let before = &text[space - word_length(text[..space].chars().rev())..space];
@@ -31,7 +31,8 @@ pub(super) fn split(text: &str) -> Vec<(&str, bool)> {
     parts
 }
 
-/// The bytes of the word that these characters begin with. Chinese shows no boundaries, and most of its words have two characters.
+/// The length in bytes of the first word in `characters`. Chinese has no spaces between words, so this assumes the most
+/// common word length, two characters.
 fn word_length(characters: impl Iterator<Item = char> + Clone) -> usize {
     let is_latin = |next: &char| next.is_ascii_alphanumeric() || matches!(next, '-' | '=');
     let latin = characters.clone().take_while(is_latin).count();

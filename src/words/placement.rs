@@ -1,4 +1,4 @@
-//! Where an explanation opens.
+//! Positions the popup that explains a glossary word.
 
 use web_sys::{DomRect, Element, HtmlElement};
 
@@ -66,7 +66,8 @@ fn window() -> Option<Area> {
     Some(Area { left: 0.0, top: 0.0, width, height })
 }
 
-/// The corner of a card: below the word, or else above it or below the stage, so that it covers no server.
+/// The top left corner for an explanation's card. To avoid covering a server, it tries three positions in order: below the word, above the
+/// word, and below the picture of the cluster (`stage`).
 fn corner(word: Area, card: Area, window: Area, stage: Option<Area>) -> (f64, f64) {
     let left = word.left.min(window.right() - card.width).max(0.0);
     let above = word.top - card.height;
@@ -87,7 +88,7 @@ mod tests {
     const STAGE: Area = Area { left: 0.0, top: 150.0, width: 400.0, height: 300.0 };
     const CARD: Area = Area { left: 0.0, top: 0.0, width: 300.0, height: 80.0 };
 
-    /// The corner of the card for a word with this corner.
+    /// The card's top left corner for a word whose top left corner is at this position.
     fn at(left: f64, top: f64) -> (f64, f64) {
         corner(Area { left, top, width: 50.0, height: 20.0 }, CARD, WINDOW, Some(STAGE))
     }

@@ -1,4 +1,4 @@
-//! The names of servers in a sentence look like those servers, so that the eye finds them in the picture.
+//! Styles server names in a sentence like the servers in the picture, so that readers can find them there easily.
 
 use raft::{ServerId, Term};
 use sim::{Status, World};
@@ -6,13 +6,13 @@ use yew::prelude::*;
 
 use crate::ui::with_spoken_forms;
 
-/// The class for the colors of a term. The number is always shown, too.
+/// The CSS class for a term's color. Colors repeat, but the term's number is always shown too.
 pub(crate) fn term_class(term: Term) -> &'static str {
     const CLASSES: [&str; 9] = ["t8", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t0"];
     if term == Term::ZERO { CLASSES[8] } else { CLASSES[(term.0 % 8) as usize] }
 }
 
-/// How each server looks at the moment.
+/// The current term and status of each server, which determine how the server is drawn.
 #[derive(Clone, PartialEq, Default)]
 pub(crate) struct Looks(Vec<(ServerId, Term, Status)>);
 
@@ -21,7 +21,7 @@ impl Looks {
         Looks(world.hosts().iter().map(|host| (host.id(), host.term(), host.status())).collect())
     }
 
-    /// A text in which these servers look like themselves.
+    /// Renders a text with each server name styled like that server.
     pub(crate) fn text(&self, text: &str) -> Html {
         let (mut pieces, mut done, mut start) = (Vec::new(), 0, 0);
         let ends =

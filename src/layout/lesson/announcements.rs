@@ -8,7 +8,7 @@ use crate::features::stage;
 use crate::layout::spoken;
 use crate::ui::announcement::{Due, announcement};
 
-/// What the reader does to the cluster and what follows from it, or else the single events that they step through.
+/// Announces the reader's actions on the cluster and their consequences. Otherwise, announces each event that the reader steps to.
 pub(super) fn own_moves(cx: &ViewContext, may_tell_events: bool) -> Html {
     let player = cx.player;
     match cx.narrator {
@@ -18,14 +18,15 @@ pub(super) fn own_moves(cx: &ViewContext, may_tell_events: bool) -> Html {
     }
 }
 
-/// Each change in the picture, unless the narrator tells it. A cluster that takes long to reach the next step says so.
+/// Announces changes in the picture of the cluster, unless the narrator already describes them. If the cluster takes a long time to reach
+/// the next step, that is announced too.
 pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
     let player = cx.player;
     if spoken::narrator_of_changes(cx).is_some() || player.deciding_alone().is_some() {
         return Html::default();
     }
     let world = player.world();
-    // Each run has subjects of its own, so that a new lesson doesn't seem to restart the servers of the previous one.
+    // Add the run's number to each subject, so that opening a new lesson isn't announced as a restart of the previous lesson's servers.
     let say = |subject: &str, due, words: &str| {
         announcement(player, &format!("{subject} {}", player.runs()), due, words)
     };
@@ -48,7 +49,7 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
     html! {
         <>
             { say("playing", Due::AsNews, waiting) }
-            // A reader who has crashed a server or cut a link has just heard so from the narrator, if that is loaded.
+            // If the narrator is loaded, it has already announced the reader's own crashes and cut links, so don't repeat them.
             if !player.has_changed_run() || cx.narrator.is_none() {
                 { for world.hosts().iter().map(server) }
                 { links }
@@ -62,8 +63,8 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
     }
 }
 
-/// The term of each entry in each log, for a question about them. Servers with equal logs share a sentence. If all logs are equal, no
-/// answer depends on them, and the result is empty.
+/// Describes the term of each entry in each log, for a question about the logs. Servers with equal logs share a sentence. If all logs are
+/// equal, the answer can't depend on them, so the result is empty.
 pub(super) fn differing_logs(world: &World) -> String {
     let mut sentences = String::new();
     let mut described = ServerSet::default();

@@ -1,4 +1,4 @@
-//! What a lesson says: a sentence, a question, or the verdict on its answer.
+//! The caption of a lesson: a sentence, a question, or the verdict on the reader's answer.
 
 use player::{Prompt, Quiz, QuizStage};
 
@@ -15,12 +15,13 @@ use crate::ui::announcement::{Due, announcement, subject};
 use crate::ui::{memo, only_spoken};
 use crate::words::unmarked;
 
-/// What the caption has.
+/// The content of the caption.
 #[derive(PartialEq, Debug)]
 enum Words {
     /// A sentence of the lesson.
     Sentence(String),
-    /// What happens, after the reader has changed the cluster. That changes faster than a screen reader can read.
+    /// A description of what is happening, for example after the reader has changed the cluster. This text changes faster than a screen
+    /// reader can read it.
     Event(String),
     Question(Quiz),
     Verdict(Quiz),
@@ -31,7 +32,7 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
     match phase {
         Phase::Task | Phase::Failed => Words::Sentence(said(player)),
         Phase::Solved => Words::Sentence(player.replay_offer().unwrap_or_default()),
-        // A task ends on its result, and not on whatever has happened last.
+        // A finished task shows its result instead of the most recent event.
         Phase::Finished if player.is_hands_on_task() => Words::Sentence(if player.shows_solution() {
             said(player)
         } else {
@@ -47,7 +48,8 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
     }
 }
 
-/// The moves so far, or what the rule has just changed.
+/// The caption while the reader's moves are replayed with the Raft rule restored: the moves so far, or the difference
+/// that the rule has just made.
 fn replay(player: &Player) -> Option<Words> {
     if let Some(point) = player.turning_point() {
         return Some(Words::Sentence(tr!("Here the rule makes a difference. {}.", point.sentence.headline)));
@@ -55,17 +57,18 @@ fn replay(player: &Player) -> Option<Words> {
     Some(Words::Event(tr!("Replaying your moves with the rule: {}", player.latest_moves()?)))
 }
 
-/// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.
+/// The caption for an ordinary step. A lesson's sentence stays visible while the cluster plays to the next step. Events are described only
+/// if the reader has changed the cluster.
 fn narration(cx: &ViewContext) -> Words {
     let player = cx.player;
     let plays_as_written = player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
     if plays_as_written && is_between_steps(player) && player.is_figure() {
-        // Its captions say how things stand, which the next action can make false.
+        // A figure's caption describes a state that the next action may change, so show the servers' roles between steps.
         Words::Event(player::roles(player.world()))
     } else if plays_as_written && !player.is_past_last_step() || !is_between_steps(player) {
         Words::Sentence(said(player))
     } else if player.lesson().is_some() && player.is_past_last_step() && !player.has_changed_run() {
-        // Whatever has happened last is no part of the lesson.
+        // Events after the last step aren't part of the lesson, so show only the servers' roles.
         Words::Event(player::roles(player.world()))
     } else {
         Words::Event(event(cx))
@@ -76,12 +79,12 @@ fn is_between_steps(player: &Player) -> bool {
     player.prompt() == Prompt::Event && (player.sentence().is_some() || player.is_over())
 }
 
-/// Whether the reader has no use for the technical words of the events.
+/// Whether this reader should get plain words instead of technical descriptions of events.
 fn is_plain(cx: &ViewContext) -> bool {
     cx.screen.detail(cx.player) == Detail::Values || cx.player.names().are_given()
 }
 
-/// What happens, in words that this reader knows.
+/// Describes what is happening, in words that suit the reader's level.
 pub(super) fn event(cx: &ViewContext) -> String {
     let player = cx.player;
     if let Some((headline, _)) = spoken::narration(cx) {
@@ -93,10 +96,10 @@ pub(super) fn event(cx: &ViewContext) -> String {
     }
 }
 
-/// The caption in one phase.
+/// Renders the caption for the given phase.
 pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     let player = cx.player;
-    // At the end, the last sentence returns, which was read before.
+    // Whether the text is new to the reader. The end of a lesson shows the last sentence again, which doesn't count as new.
     let is_unread = player.is_at_step()
         || player.sentence().is_none()
         || phase == Phase::Solved
@@ -119,7 +122,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
             ("", question::verdict(player, &quiz), true, Some(lesson_line(quiz.question.text.as_str())))
         }
     };
-    // A screen reader has read both before.
+    // The earlier steps and the answered question are hidden from screen readers, which have already read them.
     let context = html! {
         <>
             <Earlier texts={earlier} />
@@ -129,7 +132,8 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         </>
     };
     let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
-    // The text of a question or a task gets the focus. Orca loses its place if the children of that element change, so it is a new one.
+    // The text of a question or task gets the focus. The Orca screen reader loses its position if the focused element's children change, so
+    // a new key creates a new element for each question or task.
     let takes_focus = matches!(phase, Phase::Asked | Phase::Task);
     let key = format!(
         "{} {}",
@@ -141,7 +145,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
             <div id="sentence">{ only_spoken(crate::ui::spoken(&opening)) }{ text }</div>
         </div>
     };
-    // The step is said again when the reader goes back to it, and so undoes their moves.
+    // Clear the step's announcement, so that the step is announced again if the reader goes back to it (which undoes their moves).
     let left_step =
         (!is_new && player.has_changed_run()).then(|| announcement(player, "step", Due::WhenChanged, ""));
     let may_tell_events = phase == Phase::Reading && is_between_steps(player) && !is_plain(cx);
@@ -158,7 +162,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     }
 }
 
-/// The caption while a beginner tries a question.
+/// Renders the caption while a beginner tries out a question on the cluster.
 pub(super) fn of_trial(cx: &ViewContext) -> Html {
     html! {
         <div class="caption changing">
@@ -174,7 +178,7 @@ fn sentence(cx: &ViewContext, text: String) -> Html {
     memo(step::sentence, Prose::of(cx, text))
 }
 
-/// What a screen reader says before the words: the step's number, and what a question is about.
+/// What a screen reader says before the caption: the step's number and, for a question, the state of the cluster that it refers to.
 fn opening(cx: &ViewContext, phase: Phase, words: &Words) -> String {
     let player = cx.player;
     match words {
@@ -208,7 +212,7 @@ mod tests {
         words(&page.view_context(), phase)
     }
 
-    /// What the caption shows, and what a screen reader hears besides, while a lesson plays from step to step.
+    /// Plays a lesson from step to step. Returns the captions that were shown, and the additional texts for screen readers.
     fn read(name: &str) -> (Vec<Words>, Vec<String>) {
         let mut page = page(&format!("scenario={name}"));
         let (mut all, mut heard) = (vec![shown(&page)], Vec::new());

@@ -1,4 +1,4 @@
-//! The steps before the current one. They stay above it in gray, as many whole ones as fit.
+//! The steps before the current one. They stay above it in gray, and only steps that fit completely are shown.
 
 use scenario::{Line, QuizLine, Statement};
 use web_sys::Element;
@@ -8,10 +8,10 @@ use crate::features::prelude::*;
 use crate::ui::use_size;
 use crate::words::unmarked;
 
-/// More than fit any screen.
+/// The maximum number of earlier steps to render. No screen has room for this many.
 const MAX_EARLIER: usize = 8;
 
-/// What the caption has below the earlier steps.
+/// What the caption shows below the earlier steps.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Current {
     Step,
@@ -22,7 +22,8 @@ pub(super) enum Current {
 
 /// The texts of the earlier steps, the latest first. A question is followed by its answer.
 pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
-    // Each caption of a figure stands alone, and a class gets only what its question needs.
+    // Figures and presentations show no earlier steps, except for the premise of a question. Each caption of a figure stands alone, and a
+    // class needs only the context of the question.
     if player.is_figure() || player.is_presenting {
         return Vec::from_iter(
             step::premise(player).filter(|_| current == Current::Question).map(lesson_line),
@@ -31,7 +32,7 @@ pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
     let Some((here, _)) = player.sentence().and_then(|index| player.sentences().nth(index)) else {
         return Vec::new();
     };
-    // Beginners read some verdicts below the sentence that follows them.
+    // For beginners, some verdicts are still shown below the next sentence. Leave such a verdict out of the earlier steps.
     let shown_verdict = player.quiz().map(|quiz| quiz.question.decision.0);
     let text = |line: &Line| match &line.statement {
         Statement::Say(text) => Some(lesson_line(text.as_str())),
@@ -51,8 +52,8 @@ pub(super) struct EarlierProps {
     pub(super) texts: Vec<String>,
 }
 
-/// It is a reversed column, so it is scrolled to its latest step. A screen reader has read all of it before, and with the keyboard,
-/// *Back* leads to each step.
+/// The list of earlier steps. It is laid out in reverse, so it starts scrolled to the latest step. It is hidden from screen readers,
+/// which have already read it, and left out of the tab order, because keyboard users reach each step with *Back*.
 #[component]
 pub(super) fn Earlier(EarlierProps { texts }: &EarlierProps) -> Html {
     let node = use_node_ref();
@@ -73,9 +74,9 @@ pub(super) fn Earlier(EarlierProps { texts }: &EarlierProps) -> Html {
     }
 }
 
-/// Marks the steps whose beginning is out of sight, so that the style sheet hides the rest of them.
+/// Marks the steps whose first line is scrolled out of view, so that the style sheet can hide those steps completely.
 fn mark_cut_steps(list: &Element) {
-    /// Less than this many pixels cut no letter.
+    /// A step can overflow by this many pixels before any letter is clipped.
     const SLACK: f64 = 3.0;
     let top = list.get_bounding_client_rect().top() - SLACK;
     for step in std::iter::successors(list.first_element_child(), Element::next_element_sibling) {

@@ -12,7 +12,7 @@ use crate::words::Explained;
 const SOLVED: &str = translatable("✓ You did it. ");
 const SHOWN: &str = translatable("That's one solution. The task stays open until you solve it yourself. ");
 
-/// Who has solved the task.
+/// The sentence that says how the task ended: the reader solved it, gave up, or was shown the solution.
 pub(super) fn credit(player: &Player) -> &'static str {
     if player.has_given_up_task() {
         translated(task::GIVEN_UP)
@@ -23,12 +23,12 @@ pub(super) fn credit(player: &Player) -> &'static str {
     }
 }
 
-/// What to remember, and where to go on with it.
+/// Renders the lesson's summary ("You now know"), the related links, and the title of what comes next.
 pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let known = player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
     let heading = player.own_word(scenario::focus::Word::Summary).unwrap_or(translated("You now know"));
-    // The caption has the reader's own success.
+    // If the reader solved the task, the caption already says so. Only a shown solution is mentioned here.
     let has_credit = player.is_hands_on_task() && player.shows_solution();
     let related = task::related(cx).map(|related| related.draw(cx, on));
     let up_next = up_next(cx).map(|title| html! { <span class="hint">{ title }</span> });
@@ -41,7 +41,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { memo(moral, (heading.to_owned(), step::Prose::of(cx, known))) }
             }
             <p class="related">{ related }{ up_next }</p>
-            // The site says it on its start page, on the map, and below each lesson.
+            // Only embeds need the translation note here. The site shows it on the start page, on the course map and below each lesson.
             if cx.screen.location.site.is_none() {
                 { cx.translation() }
             }
@@ -63,8 +63,8 @@ fn up_next(cx: &ViewContext) -> Option<String> {
     Some(translated("Next: ").to_owned() + &Route::from(next).name())
 }
 
-/// What follows a lesson, with the words on its button. Only a reader on the site follows a path. Elsewhere it is the next
-/// lesson, and after the last one for beginners, the next one that isn't finished.
+/// The label of the button that continues after a lesson, and the button's destination. Only readers on the site follow a learning path.
+/// Elsewhere, the destination is the next lesson or, after the last lesson for beginners, the next unfinished lesson.
 fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Stop)> {
     let (player, progress) = (cx.player, &cx.player.progress);
     let is_on_path = cx.screen.location.site.is_some() && !player.is_presenting && player.student().is_none();
@@ -88,7 +88,7 @@ fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Sto
     (cx.availability(Route::from(stop).command()) != Availability::Hidden).then_some((words, stop))
 }
 
-/// The way to the next lesson or question, if there is one.
+/// The button or link that leads to the next lesson or question, if there is one.
 pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     if cx.screen.hands_over(cx.player) {
         return Some(labeled_button(lesson::Command::Next, translatable("Continue"), on));
@@ -114,7 +114,7 @@ pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     }
 }
 
-/// The ways on from a history or a future of the visitor's own logs.
+/// The buttons at the end of a run that shows a possible history or future of logs that the visitor drew.
 pub(super) fn after_drawn_logs(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
     let play_on = (!cx.is_locked(exam::Command::PlayOn))
         .then(|| labeled_button(exam::Command::PlayOn, translatable("Play on from here"), on));

@@ -6,7 +6,7 @@ use web_sys::Element;
 use crate::features::prelude::*;
 use crate::layout::bar;
 
-/// The area with its caption and the reader's turn.
+/// Renders the text area, which contains the caption and the reader's answers or task (`turn`).
 pub(super) fn area(cx: &ViewContext, caption: Html, turn: Html, on: &Callback<Command>) -> Html {
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
     let hint = player.hint().filter(|_| mode == Mode::Lesson(Phase::Task)).cloned();
@@ -24,7 +24,7 @@ struct TextAreaProps {
     children: Html,
 }
 
-/// Each step is read from its beginning. A hint stands at the end, and comes into sight when the reader asks for it.
+/// Scrolls to the top for each new step. When the reader asks for a hint, scrolls to the bottom instead, where the hint appears.
 #[component]
 fn TextArea(TextAreaProps { step, has_verdict, hint, children }: &TextAreaProps) -> Html {
     let node = use_node_ref();

@@ -1,4 +1,4 @@
-//! The reader's turn: the answers to choose from, what has become of one, a task, or what to remember.
+//! The reader's turn: the area below the caption, with the possible answers, the feedback on an answer, a task, or the lesson's summary.
 
 use player::{Quiz, QuizStage};
 use scenario::{Instruction, Statement};
@@ -16,7 +16,7 @@ use crate::words::unmarked;
 const CLICK: &str = translatable("Click or tap a server to see its actions.");
 const CUT: &str = translatable("Click or tap a server to see its actions, or to cut its links.");
 
-/// The turn in one phase.
+/// Renders the area for the reader's answers or task in the given phase.
 pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     let (player, nothing) = (cx.player, Html::default);
     let setback =
@@ -30,7 +30,7 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
         Phase::Refuted => (refutation(player), nothing()),
         Phase::OffCourse => (setback(translated(OFF_COURSE).to_owned()), nothing()),
         Phase::Task => {
-            // An author learns here that a line of their own has failed.
+            // In a scenario that isn't a built-in lesson, show the results, so that its author sees when one of its lines has failed.
             let results = player.current_lesson().is_none().then(|| step::results(cx, on));
             (
                 html! { <>{ task::hint(player) }{ results }</> },
@@ -47,8 +47,8 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
     group(player, has_turn, told, rest)
 }
 
-/// The announcer says what is `told`. The group has a name only if it is the reader's turn, because a screen reader also reads the
-/// name of an empty group.
+/// Wraps the contents of the reader's turn. Screen readers announce `told`, but not `rest`. The group gets an accessible name only if
+/// `has_turn` is set, because a screen reader reads the name even if the group is empty.
 pub(super) fn group(player: &Player, has_turn: bool, told: Html, rest: Html) -> Html {
     let on_turn = |value: &'static str| has_turn.then_some(value);
     html! {
@@ -59,20 +59,20 @@ pub(super) fn group(player: &Player, has_turn: bool, told: Html, rest: Html) -> 
     }
 }
 
-/// What the caption doesn't say about the reader's answer and the right one.
+/// The feedback on the reader's answer and on the right answer, beyond what the caption already says.
 fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let Some(quiz) = cx.player.quiz() else { return Html::default() };
     let explanation = match quiz.stage {
         QuizStage::Open | QuizStage::Answered => question::pending(cx.player, &quiz),
         QuizStage::Decided if cx.player.is_at_question() => reason(cx, &quiz, on),
-        // Beginners read some verdicts with the next sentence.
+        // For beginners, some verdicts appear together with the next sentence. The caption shows that sentence, so the verdict goes here.
         QuizStage::Decided => html! { <>{ question::verdict(cx.player, &quiz) }{ reason(cx, &quiz, on) }</> },
     };
     html! { <>{ class::votes(&cx.for_feature()) }{ explanation }</> }
 }
 
-/// Why the right answer is right, unless the verdict says so: in the lesson's words, or else by the rule that has decided. The
-/// reply to a wrong answer says much the same, so after one it is folded.
+/// Explains why the right answer is right, unless the verdict already does. Uses the lesson's own explanation, or else the Raft rule that
+/// decided the outcome. After a wrong answer the explanation is collapsed, because the feedback on that answer says much the same.
 fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
     let has_reply = cx.player.reply().is_some();
     let reason = if let Some(words) = cx.player.reason_of_lesson() {
@@ -101,7 +101,7 @@ fn refutation(player: &Player) -> Html {
     html! { <p class="known verdict-of-detour"><b>{ translated("Not quite. ") }</b>{ reply }</p> }
 }
 
-/// What the reader solves a task with, its goals, and how it stands.
+/// Renders an unsolved task: the buttons for solving it, its goals, and a status line.
 fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let class = classes!("moves", is_guided(cx.player).then_some("guided"));
     html! {
@@ -116,18 +116,18 @@ fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Whether the buttons lead a beginner through the solution, in its order.
+/// Whether the task's buttons guide a beginner through the steps of the solution, in order.
 pub(super) fn is_guided(player: &Player) -> bool {
     let has_labels = player.whole_scenario().is_some_and(|whole| whole.buttons().next().is_some());
     has_labels && player.is_for_beginners() && !player.has_own_buttons()
 }
 
-/// Whether a task gets the tools for the network that its solution uses.
+/// Whether a task shows the toolbar with the network tools that its solution uses.
 fn has_toolbar(cx: &ViewContext) -> bool {
     cx.screen.detail(cx.player) == Detail::Logs && !cx.player.has_own_buttons()
 }
 
-/// How to begin, and then what goes on. A hint takes its place.
+/// A task's status line. It first says how to begin, and later describes what is happening. It is empty while a hint is shown.
 fn state(cx: &ViewContext) -> String {
     let (player, world) = (cx.player, cx.player.world());
     let timers_wait = world.hosts().iter().any(|host| timers::is_long(world, host));
@@ -145,7 +145,7 @@ fn state(cx: &ViewContext) -> String {
     }
 }
 
-/// Why no election begins by itself, in a task with `button` lines.
+/// Explains why no election starts automatically, in a task whose scenario has `button` lines.
 fn about_timers(player: &Player) -> String {
     let times_out =
         |action: &Statement| matches!(action, Statement::Do(Instruction::Servers(ServerAction::TimeOut, _)));
@@ -160,7 +160,7 @@ fn about_timers(player: &Player) -> String {
     }
 }
 
-/// How to begin a task in which a timer doesn't expire by itself.
+/// Appends a note about very long election timers to the `advice` on how to begin a task.
 fn with_timers(advice: &'static str) -> String {
     [translated(advice), language::gap(), translated("Some election timers are very long here.")].concat()
 }

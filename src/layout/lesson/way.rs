@@ -1,4 +1,4 @@
-//! The last row of a lesson: *Back*, the steps, and the main button, which has the same place in every step.
+//! The navigation row at the bottom of a lesson: *Back*, the step indicator, and the main button, which never moves between steps.
 
 use super::{end, turn};
 use crate::features::lesson::Command::{Back, Hint, Next, ShowMe, StartOver, UndoMove};
@@ -7,9 +7,9 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 use crate::features::time;
 
-/// The row in one phase.
+/// Renders the navigation row for the given phase.
 pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
-    // In front of a class, Next does what the remote does.
+    // While presenting, the main button is always *Next*, so that it does the same as the presentation remote.
     let buttons = if cx.player.is_presenting {
         [cx.button(Next, on)].into_iter().chain(class::hands(&cx.for_feature(), on)).collect()
     } else {
@@ -19,7 +19,8 @@ pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Htm
     row(cx, cx.button(Back, on), middle, buttons)
 }
 
-/// The button that costs a student a point. It stands in the middle of the row, where a second click on the main button can't hit it.
+/// The button that reveals the answer or solution in homework, which costs the student a point. It is in the middle of the row, so that a
+/// double click on the main button can't hit it.
 fn give_up(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Option<Html> {
     let button = match phase {
         _ if !cx.player.has_open_homework() || cx.player.is_presenting => None,
@@ -51,10 +52,11 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
     }
 }
 
-/// The buttons that help with an open task. Each appears when it is of use, beside those that are there already.
+/// The buttons that help with an unsolved task. Each button appears once it is useful, next to the buttons already shown.
 fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
     let (player, has_moved) = (cx.player, cx.player.has_changed_run());
-    // Such a task waits for its first move, which starts time. A shared run has moves that are yet to be played.
+    // A task with its own or guided buttons needs no *Play* button before the first move, because that move starts playback. A shared run
+    // does need the button, because it has moves that haven't been played yet.
     let awaits_move = player.current_lesson().is_some()
         && (player.has_own_buttons() || turn::is_guided(player))
         && player.run.is_at_end()
@@ -68,7 +70,7 @@ fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
         .collect()
 }
 
-/// *Undo* and *Start over*. After a single move, both would do the same.
+/// The *Undo* and *Start over* buttons. After exactly one move both would do the same, so *Start over* is left out.
 fn ways_back(cx: &ViewContext, undo: Html, on: &Callback<Command>) -> [Option<Html>; 2] {
     let moves = cx.player.undoable_moves();
     [(0 < moves).then_some(undo), (moves != 1).then(|| cx.button(StartOver, on))]
@@ -78,7 +80,7 @@ fn solve(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     cx.player.has_solution().then(|| labeled_button(ShowMe, translatable("Show me how"), on))
 }
 
-/// *Show me how*, unless it costs a point.
+/// The *Show me how* button, except in homework, where using it costs a point.
 fn solve_for_free(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     solve(cx, on).filter(|_| !cx.player.has_open_homework())
 }
@@ -91,7 +93,7 @@ pub(super) fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The first of the `buttons` takes the place of *Next*, and so gets its focus.
+/// Renders the navigation row. The first of the `buttons` takes the position of *Next*, so it inherits the focus from that button.
 pub(super) fn row(cx: &ViewContext, back: Html, position: Html, buttons: Vec<Html>) -> Html {
     let class =
         classes!("way", (1 < buttons.len()).then_some("several"), (2 < buttons.len()).then_some("full"));

@@ -1,4 +1,5 @@
-//! Whenever a visitor taps the servers of the start page, it shows no error, no false caption and no value that falls.
+//! Checks that however a visitor taps the servers on the start page, no error appears, no caption is false, and no
+//! server's value decreases.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +58,7 @@ fn values_in(host: &Host) -> Vec<i64> {
     host.log().iter().filter_map(|entry| value(operation_in(&entry.command)?)).collect()
 }
 
-/// A sentence with `S` for its servers and `N` for its numbers, and these servers and numbers.
+/// Replaces the server names in a sentence with `S` and the numbers with `N`. Returns that pattern, the servers and the numbers.
 fn pattern_of(sentence: &str) -> (String, Vec<ServerId>, Vec<usize>) {
     let (mut pattern, mut servers, mut numbers) = (Vec::new(), Vec::new(), Vec::new());
     for word in sentence.split(' ') {
@@ -101,7 +102,7 @@ fn is_true(sentence: &str, subject: Option<ServerId>, run: &Experiment) -> bool 
             let leader = world.leader().map(host);
             leader.is_some_and(|leader| host(servers[0]).log().end() != leader.log().end())
         }
-        // The leader may have a newer write on its way.
+        // Allow a lag of one entry, because a newer write may still be in flight.
         "S has caught up" => are(Status::Follower) && host(servers[0]).log().last_index().0 + 1 >= last.0,
         "S asks for votes, but can't win" | "S ask for votes, but can't win" => {
             let could_win = |id: &ServerId| scenario::could_win(world, *id) == Some(true);
@@ -126,7 +127,7 @@ fn sentences_in(caption: &str) -> impl Iterator<Item = &str> {
     caption.split(['.', '?']).map(str::trim).filter(|sentence| !sentence.is_empty())
 }
 
-/// A caption without its servers and numbers.
+/// A caption with its server names and numbers replaced by placeholders.
 fn shape_of(caption: &str) -> String {
     sentences_in(caption).map(|sentence| pattern_of(sentence).0 + ". ").collect()
 }
@@ -136,7 +137,8 @@ fn is_true_caption(caption: &str, run: &Experiment) -> bool {
     sentences_in(caption).all(|sentence| is_true(sentence, subject, run))
 }
 
-/// The texts that would tell a newcomer that something has gone wrong. A bare cross marks a message to a crashed server.
+/// The texts that would tell a newcomer that something has gone wrong. A ✕ without text doesn't count, because it only
+/// marks a message to a crashed server.
 fn errors_on(page: &Page) -> Vec<String> {
     let is_error = |text: &String| {
         text.contains("✕ ")
@@ -145,7 +147,7 @@ fn errors_on(page: &Page) -> Vec<String> {
     all_texts(page).into_iter().filter(is_error).collect()
 }
 
-/// What a visitor has seen on the servers so far.
+/// For each server: the value that the visitor last saw on it, and whether it was down at that time.
 #[derive(Default)]
 struct Values([(Option<i64>, bool); 5]);
 
@@ -201,7 +203,7 @@ fn check_random_taps(seeds: std::ops::Range<u64>) {
                 captions.insert(caption);
                 pass(&mut page);
             }
-            // The captions of other moments are the planted mistakes.
+            // Test the oracle itself: captions from other moments serve as deliberate mistakes that it must reject.
             rejected
                 .extend(captions.iter().filter(|other| !is_true_caption(other, &page.player.run)).cloned());
             if dice.below(5) == 0 {

@@ -1,4 +1,4 @@
-//! A PDF with a lossless bitmap on each page. Real text would need the files of its fonts, which a web page can't read.
+//! Writes a PDF with a lossless bitmap on each page. Real text would require embedding font files, which a web page can't read.
 
 use pdf_writer::types::StructRole;
 use pdf_writer::writers::StructTreeRoot;
@@ -7,7 +7,7 @@ use pdf_writer::{Content, Filter, Finish, Name, Pdf, Rect, Ref, TextStr};
 /// A CSS pixel is 1/96 inch, and a point 1/72.
 const POINTS_PER_PIXEL: f32 = 0.75;
 
-/// A page, which its bitmap fills.
+/// A PDF page that is filled by one bitmap.
 pub(super) struct Page {
     /// The width and the height in CSS pixels.
     pub(super) size: [f32; 2],
@@ -15,11 +15,11 @@ pub(super) struct Page {
     pub(super) resolution: [i32; 2],
     /// Three bytes for each pixel, in zlib format.
     pub(super) pixels: Vec<u8>,
-    /// Its text alternative.
+    /// The alt text of the bitmap.
     pub(super) description: String,
 }
 
-/// The file. Each page is tagged as a figure with a text alternative (W3C technique PDF1).
+/// Returns the bytes of the PDF file. Each page is tagged as a figure with alt text (W3C technique PDF1).
 pub(super) fn write(title: &str, pages: &[Page]) -> Vec<u8> {
     const BITMAP: Name = Name(b"Picture");
     let mut pdf = Pdf::new();
