@@ -1,10 +1,12 @@
-//! *Make a figure*: a run as steps with captions and questions, for a link, a page or a picture.
+//! *Make a figure*: turns a run into a series of steps with captions and questions, to share as a link, embed in a page or save as a
+//! picture.
 //!
 //! # Invariants
 //!
-//! - The editor works on a `recording`, so the visitor's run stays as it is.
-//! - A figure leaves as an ordinary scenario (`script`), so its readers need nothing of this part.
-//! - Each edit goes into the `draft` at once, and on the site also into the browser's storage. The editor itself lasts only while it is shown.
+//! - The editor works on a copy of the run (`recording`), so the visitor's run never changes.
+//! - A figure is exported as an ordinary scenario (`script`), so its readers don't need the code in this lazy chunk.
+//! - Each edit is written to the `draft` immediately. On the playground's own site, it is also saved in the browser's storage. The editor
+//!   itself exists only while it is shown.
 
 mod captions;
 mod command;
@@ -33,18 +35,18 @@ use command::Paper;
 /// The editor and its settings.
 #[derive(Default)]
 pub struct State {
-    /// While it is shown: the editor, or why there is none.
+    /// The editor, or the reason why it can't be opened. `None` while *Make a figure* isn't shown.
     editor: Option<Result<Editor, &'static str>>,
     outputs: outputs::Outputs,
-    /// The diagram of messages, while that kind of picture is chosen. It takes a replay, so it is kept.
+    /// The message diagram, while the author has chosen that kind of picture. It is cached because building it replays the run.
     messages: Option<Rc<messages::Diagram>>,
-    /// The room for the steps, while the browser prints.
+    /// How much space the printed steps can use. `Some` only while the browser is printing.
     paper: Option<Paper>,
-    /// All steps of the figure or the lesson that the visitor reads, while the browser prints.
+    /// All steps of the open figure or lesson, rendered for printing. `Some` only while the browser is printing.
     printed: Option<Html>,
-    /// Whether the run plays on afterwards.
+    /// Whether playback resumes when the editor closes.
     was_playing: bool,
-    /// Whether the author has paused free play, and so wants that moment as a step.
+    /// Whether free play was paused when the author opened the editor. If so, the paused moment is proposed as a step.
     has_frozen: bool,
 }
 
@@ -79,14 +81,16 @@ impl Feature for State {
     }
 }
 
-/// All steps of the open figure or lesson. The site's own pages print the text of a lesson instead.
+/// Renders all steps of the open figure or lesson for printing. Returns `None` for a lesson on the playground's own site, which prints the
+/// lesson's text instead.
 fn for_print(player: &Player, screen: &Screen, paper: Paper) -> Option<Html> {
     let is_embedded = paper == Paper::Frame || screen.location.site.is_none();
     let has_steps = player.shows.steps && player.sentences().nth(1).is_some() && player.practice().is_none();
     if !screen.can_be_figure(player) || !(player.is_figure() || is_embedded && has_steps) {
         return None;
     }
-    // What the reader has done is not printed. The recording of one of our lessons leaves that out by itself.
+    // The reader's own actions must not be printed, so start a fresh run of the scenario. A built-in lesson doesn't need the fresh run,
+    // because `Recording::of` already ignores the reader's actions in a lesson.
     let mut unchanged = Player::new(sim::Setup::default());
     unchanged.begin(Experiment::new(player.run.scenario().clone()).ok()?);
     let reader = if player.current_lesson().is_some() { player } else { &unchanged };

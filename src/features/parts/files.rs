@@ -19,14 +19,14 @@ pub(crate) use progress::transfer;
 
 const DIALOG: &str = "fields";
 
-/// What the visitor opens, before the player gets it.
+/// The state of files that the visitor is opening and that haven't been passed to the player yet.
 #[derive(Default)]
 pub struct State {
     /// A log whose fields the visitor has yet to map to known names.
     unmapped: Option<UnmappedLog>,
-    /// A large file that may be the log of a real cluster.
+    /// A large, partly read file that may be the log of a real cluster.
     cluster: Option<PartlyRead>,
-    /// What the fields are called in the visitor's logs.
+    /// The field names that the visitor's logs use in place of the known names.
     names: Names,
 }
 

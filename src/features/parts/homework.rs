@@ -1,11 +1,11 @@
-//! What `homework.js`, `check.js` and *Write Raft* ask about lessons and completion codes.
+//! The functions that `homework.js`, `check.js` and *Write Raft* call to look up lessons and to create and check completion codes.
 
 use homework::{Assignment, Class, Code, Number, Past, Review, RunVerdict, SavedAnswers};
 use lessons::{LESSONS, Lesson, Path, Stop};
 
 use crate::features::shared::part::entry;
 
-/// The functions behind the exports of the same names in `element`, which describes them.
+/// The implementations of the exports with the same names in `element`, where they are documented.
 pub(crate) struct HomeworkCode {
     pub(crate) check_codes: CheckCodes,
     pub(crate) course: fn() -> String,
@@ -37,7 +37,7 @@ fn check_codes(
         class.set_assignment(assignment);
     }
     class.show_titles(Past::new(&texts));
-    // As in `www/write/sandbox/grading.js`.
+    // These numbers must match those in `www/write/sandbox/grading.js`.
     class.take_verdicts(passes.iter().map(|verdict| match verdict {
         0 => RunVerdict::Fails,
         2 => RunVerdict::PassedEarlier,

@@ -1,4 +1,4 @@
-//! What the ordinary logs of a real cluster show.
+//! The incident page, which analyzes the ordinary logs of a real cluster.
 
 mod command;
 mod picture;
@@ -34,26 +34,26 @@ impl State {
     }
 }
 
-/// A Raft group of the logs, and the visitor's selection in it.
+/// One Raft group from the logs, and what the visitor has selected in it.
 struct OpenIncident {
     logs: ClusterLogs,
     groups: Vec<RaftGroup>,
     group: RaftGroup,
     incident: Rc<Incident>,
-    /// The index of the insight in the headline.
+    /// The index of the insight (a finding about the logs) that the headline shows.
     insight: usize,
-    /// The index of the episode whose lines are shown, instead of those of the insight.
+    /// The index of the selected episode (an event in the picture). If set, its log lines are shown instead of the insight's lines.
     episode: Option<usize>,
     /// Whether the picture spans the whole time range of the logs.
     is_whole: bool,
     /// The time at which the cluster is drawn.
     moment: Millis,
-    /// Empty until the visitor asks for them.
+    /// The simulated results of settings that might have prevented the incident. Empty until the visitor asks for them.
     remedies: Vec<RemedyResult>,
 }
 
 impl OpenIncident {
-    /// A group with its most serious insight; by default, the first group.
+    /// Opens `group`, or the first group if that is `None`, and selects the group's most serious insight.
     fn new(logs: ClusterLogs, group: Option<RaftGroup>, naming: Naming) -> Option<OpenIncident> {
         let groups = logs.groups();
         let group = group.or_else(|| logs.group())?;
@@ -94,7 +94,7 @@ impl OpenIncident {
         self.incident.window((!self.is_whole).then_some(self.insight))
     }
 
-    /// The episode in the picture that follows the chosen one, or comes before it.
+    /// The index of the visible episode after the selected episode, or before it if `is_next` is false.
     fn neighbor(&self, is_next: bool) -> Option<usize> {
         let (window, episodes) = (self.window(), &self.incident.episodes);
         let mut visible = (0..episodes.len()).filter(|index| window.shows(&episodes[*index]));

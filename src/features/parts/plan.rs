@@ -1,4 +1,4 @@
-//! Plan a cluster: how long it is without a leader, and how slow a write is.
+//! *Plan a cluster*: estimates how long a cluster is without a leader after a crash, and how long a write takes.
 
 mod command;
 mod form;
@@ -10,30 +10,30 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// The events that are simulated in a frame: about 10 ms on a laptop.
+/// The number of events to simulate per frame. This takes about 10 ms on a laptop.
 const EVENTS_PER_FRAME: u64 = 8_000;
-/// The line of the preferences that keeps the plan.
+/// The prefix of the line in the preferences that stores the plan.
 const PREFERENCE_PREFIX: &str = "plan ";
 
 /// The visitor's plan.
 #[derive(Default)]
 pub struct State {
     form: PlanForm,
-    /// Whether the visitor or a link has set the form. Then the plan of an earlier visit is not restored.
+    /// Whether the visitor or a link has filled in the form. If so, the plan from an earlier visit isn't restored.
     is_set: bool,
-    /// The forecast of the latest valid form. It stays while a field is invalid.
+    /// The forecast for the most recent valid form. It is kept while a field is invalid.
     forecast: Option<Forecast>,
     error: Option<(FormField, String)>,
-    /// The index of the chosen what-if, its name, and its forecast.
+    /// The alternative plan that is being compared: its index in `what_ifs`, its name and its forecast.
     other: Option<(usize, String, Forecast)>,
-    /// The latest report. It stays until a changed plan has one, so that the page doesn't jump.
+    /// The latest report. After the plan changes, the old report is kept until the new one is ready, so that the layout doesn't jump.
     report: Option<Rc<planner::PlanReport>>,
-    /// The scenario of the crash with the median outage in that report.
+    /// A scenario that replays the simulated crash with the median outage in `report`.
     typical_crash: Option<String>,
-    /// The alternatives to the form, with their names.
+    /// The alternative plans that the visitor can compare with, each with its name.
     what_ifs: Vec<(String, PlanForm)>,
     is_shown: bool,
-    /// Whether the round trips are unknown, so that the report only says what may fail.
+    /// Whether the round-trip times are unknown. If so, the report only says which failures the cluster can survive.
     is_without_times: bool,
 }
 
@@ -42,7 +42,7 @@ impl State {
         (self.error, self.is_without_times) = (None, false);
         match form.read() {
             Ok(blueprint) if self.forecast.as_ref().is_some_and(|old| *old.blueprint() == blueprint) => {
-                // Another text may mean the same plan.
+                // The form's text may have changed without changing the plan. Keep the forecast, and only update the report.
                 let report = self.forecast.as_ref().and_then(|forecast| forecast.report_of(&form));
                 self.report = report.map(Rc::new).or(self.report.take());
             }

@@ -1,4 +1,4 @@
-//! Questions about new clusters, and questions that come back.
+//! Practice questions about newly generated clusters, and review questions that repeat earlier material.
 
 use lessons::Practice;
 

@@ -1,5 +1,5 @@
-//! What runs in the sandbox of *Write Raft*: it puts servers that are functions in JavaScript in the simulated world, and
-//! judges them. `www/write/judge` has those servers, and decides what to run.
+//! The code that runs in the sandbox of *Write Raft*. It runs servers written in JavaScript in the simulated world and checks their
+//! behavior. `www/write/judge` provides those servers and decides what to run.
 
 use check::{Property, Verdict};
 use guests::{Attempt, Programs, Wrong};
@@ -17,7 +17,7 @@ use crate::platform::learner::LearnersServers;
 
 const SERVERS: u8 = 5;
 
-/// The functions behind the exports in `sandbox`, which describes them.
+/// The implementations of the exports in `sandbox`, where they are documented.
 pub(crate) struct SimulationCode {
     pub(crate) attempt: fn(&LearnersServers, u32, &str, u32) -> Box<dyn Judged>,
     pub(crate) direct: Direct,
@@ -25,7 +25,7 @@ pub(crate) struct SimulationCode {
 
 type Direct = fn(&LearnersServers, u32) -> Result<Box<dyn Judged>, String>;
 
-/// A run that is over.
+/// A finished run of the learner's servers.
 pub(crate) trait Judged {
     fn verdict(&self) -> String;
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged>;
@@ -42,19 +42,20 @@ entry! {
 pub(crate) type ShowGuests = fn(&mut Player, &str, Option<Time>, bool) -> Result<(), String>;
 
 entry! {
-    /// Shows a run of those servers. It is in this part, which the page downloads for the sandbox anyway.
+    /// Returns the function that shows a run of the learner's servers. It is in this lazy chunk, which the sandbox needs anyway.
     pub(crate) fn show_guests() -> ShowGuests, in sandbox { Player::show_guests }
 }
 
 struct JsServers<'a>(&'a LearnersServers);
 
-/// The message for an exception in the learner's code. JavaScript keeps the exception itself.
+/// The error message for an exception in the learner's code. The exception itself is ignored here, because the JavaScript side stores it.
 fn failed(_: JsValue) -> String {
     "the code has failed".to_owned()
 }
 
-/// The time in a line, and the number of its message from a server, or 0. Nearly all lines have no more, and JavaScript gets
-/// numbers much faster than a text. `None` for a client's request.
+/// Extracts the time and the message number from an input line for a server. The number is 0 if the line has no message from another
+/// server. Nearly all lines contain nothing else, and passing numbers to JavaScript is much faster than passing a string. Returns `None`
+/// for a client's request.
 fn numbers_in(line: &str) -> Option<(u64, u32)> {
     let rest = line.strip_prefix("{\"now\":")?.trim_end_matches('}');
     let Some((now, message)) = rest.split_once(',') else { return Some((rest.parse().ok()?, 0)) };
@@ -169,7 +170,7 @@ impl Judged for Attempt {
     }
 }
 
-/// `Finding` in `www/write/judge/types.ts`.
+/// Converts a finding to JSON that matches the `Finding` type in `www/write/judge/types.ts`.
 fn finding(wrong: &Wrong, log: &str) -> Value {
     let Wrong { at, line, headline, detail, rule, section, decision, guarantee } = wrong;
     let code = decision.map_or(*rule, |(_, mistake)| mistake.code());
@@ -178,7 +179,7 @@ fn finding(wrong: &Wrong, log: &str) -> Value {
         (Some((server, mistake)), _) => {
             (other_servers(*mistake).iter().chain([*server]).collect(), entries(*mistake))
         }
-        // These indexes are the old and the new value of a variable.
+        // For this property, the verdict's `indexes` are the old and the new value of a variable, so they don't refer to log entries.
         (_, Some(Verdict { property: Property::Monotonicity, servers, .. })) => (servers.clone(), Vec::new()),
         (_, Some(Verdict { servers, indexes, .. })) => (servers.clone(), indexes.clone()),
         (None, None) => (Vec::new(), Vec::new()),
@@ -198,7 +199,7 @@ fn finding(wrong: &Wrong, log: &str) -> Value {
     })
 }
 
-/// The servers whose logs a mistake is about, besides the one that has made it.
+/// The servers whose logs are involved in a mistake, apart from the server that made the mistake.
 fn other_servers(mistake: Mistake) -> ServerSet {
     match mistake {
         Mistake::GrantedVote { candidate: other, .. }
@@ -212,7 +213,7 @@ fn other_servers(mistake: Mistake) -> ServerSet {
     }
 }
 
-/// The entries that a mistake is about. Of a range, these are its ends.
+/// The indexes of the log entries that a mistake involves. For a range, returns only the first and the last index.
 fn entries(mistake: Mistake) -> Vec<LogIndex> {
     match mistake {
         Mistake::GrantedVote { because: Refusal::LogBehind { own_index, their_index, .. }, .. }

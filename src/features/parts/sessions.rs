@@ -5,7 +5,7 @@ use player::SessionSource;
 use crate::features::prelude::*;
 use crate::features::shared::session::{is_trusted, open_text};
 
-/// Opening a session. It has no state: the player replays the session.
+/// The feature that opens sessions. It has no state, because the player replays the session.
 #[derive(Default)]
 pub struct State;
 
@@ -28,7 +28,7 @@ impl CommandHandler<State> for Command {
         if let Some(lesson) = Player::lesson_in_session(text) {
             needs.extend([Need::Lesson(lesson), Need::Views(Views::Lesson)]);
         }
-        // Only the part that has written a practice question can translate it.
+        // Practice questions are generated, so only the lazy chunk that generates them can translate them.
         if language::tag() != "en" && text.lines().any(|line| line.starts_with("practice ")) {
             needs.push(Need::Part(Part::Practice));
         }

@@ -1,10 +1,10 @@
-//! What the log of another implementation shows.
+//! Shows the result of checking a log from another Raft implementation.
 
 mod verdict;
 
 use crate::features::prelude::*;
 
-/// The verdict on a log. It has no state: the player has the log.
+/// The feature that shows the verdict on a log. It has no state, because the player holds the log.
 #[derive(Default)]
 pub struct State;
 

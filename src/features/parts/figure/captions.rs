@@ -1,4 +1,4 @@
-//! The proposed caption of a step: what was done since the step before, and then what the account says about its picture.
+//! Proposes a caption for a step: first the actions since the previous step, then a description of what the step's picture shows.
 
 use experiment::Feat;
 use player::account::words::joined;
@@ -7,7 +7,7 @@ use sim::{Action, ClusterAction, EventKind, Interception, LinkAction, Operation,
 
 use crate::features::prelude::*;
 
-/// Something that has happened between two steps. Neighbors of one kind share a sentence.
+/// Something that happened between two steps. Consecutive items of the same kind are merged into one sentence.
 #[derive(Clone, Debug)]
 pub(super) enum Told {
     Crash(ServerSet),
@@ -26,8 +26,8 @@ pub(super) enum Told {
 }
 
 impl Told {
-    /// The action that has just been done in a run. `None` for what the picture or the decision says better, and for what a
-    /// button or a statement does besides its job.
+    /// Describes the action that was just performed in `run`. Returns `None` if the picture or the server's decision already explains the
+    /// action better, or if the action is only a side effect of a button or a scenario statement.
     pub(super) fn of(timed: &TimedAction, run: &Experiment) -> Option<Told> {
         let only = |server| ServerSet::from_iter([server]);
         let sides = sides(run.world());
@@ -129,7 +129,7 @@ impl Told {
     }
 }
 
-/// The sentences for what has happened, in order.
+/// Turns the items into sentences, in order. Consecutive items of the same kind are merged.
 pub(super) fn sentences(happened: impl IntoIterator<Item = Told>) -> Vec<String> {
     let mut joined: Vec<Told> = Vec::new();
     for told in happened {
@@ -156,11 +156,11 @@ pub(super) fn sentences(happened: impl IntoIterator<Item = Told>) -> Vec<String>
     sentences
 }
 
-/// The most sentences in a proposed caption.
+/// The maximum number of sentences in a proposed caption.
 pub(super) const MAX_SENTENCES: usize = 3;
 
-/// A caption with what has happened since the step before, and with the most important texts about its picture. It leaves out what the
-/// `previous` caption has said.
+/// Builds a caption from the sentences about what `happened` since the previous step, followed by the most important sentences about the
+/// `picture`. A sentence about the picture is skipped if the `previous` caption already contains it.
 pub(super) fn caption(happened: &[String], picture: &[String], previous: &str) -> String {
     let is_new = |sentence: &&str| !sentences_in(previous).contains(sentence);
     let mut own: Vec<String> =
@@ -179,7 +179,7 @@ pub(super) fn caption(happened: &[String], picture: &[String], previous: &str) -
     joined(context.into_iter().chain(own))
 }
 
-/// The sentences of a text in any of our languages.
+/// Splits a text into sentences. Works for all supported languages.
 pub(super) fn sentences_in(text: &str) -> Vec<&str> {
     let mut sentences = Vec::new();
     let mut start = 0;
@@ -197,7 +197,7 @@ pub(super) fn sentences_in(text: &str) -> Vec<&str> {
     sentences
 }
 
-/// Several short sentences as one, with semicolons. Of many, only the latest are kept.
+/// Joins short sentences into one sentence with semicolons. If there are more than `MAX_CLAUSES`, only the last ones are kept.
 fn in_one_sentence(sentences: &[String]) -> String {
     const MAX_CLAUSES: usize = 4;
     let latest = &sentences[sentences.len().saturating_sub(MAX_CLAUSES)..];
@@ -215,7 +215,7 @@ fn in_one_sentence(sentences: &[String]) -> String {
     tr!("{}.", latest.iter().enumerate().map(clause).collect::<Vec<_>>().join(translated("; ")))
 }
 
-/// A title for a run that has come this far, with these actions. It stands above each question, so it must not give an answer away.
+/// Proposes a title for the run so far, given its `actions`. The title is shown above every question, so it must not reveal an answer.
 pub(super) fn title(run: &Experiment, actions: &[Action]) -> String {
     let has_crash = actions.iter().any(|action| matches!(action, Action::Server(_, ServerAction::Crash)));
     let has_cut = actions.iter().any(|action| {

@@ -1,4 +1,4 @@
-//! Editing a figure, and taking it elsewhere.
+//! The commands that edit and export a figure.
 
 use player::SessionSource;
 use player::account::words::Voice;
@@ -15,34 +15,34 @@ use crate::features::prelude::*;
 use crate::features::{embed, sessions, share};
 use crate::platform::figures;
 
-/// The most characters in a caption or a title.
+/// The maximum number of characters in a caption or a title.
 pub(super) const MAX_CAPTION: usize = 2_000;
 
 /// A change to one step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Edit {
-    /// Change its caption.
+    /// Change the step's caption.
     Caption(String),
-    /// Show only what the deciding server knows, or all again.
+    /// Switch between showing the whole cluster and showing only what is known to the server that just made a decision.
     ToggleKnown,
-    /// Ask the question with this key, or no longer.
+    /// Ask the question with this key. If the step already asks that question, stop asking it.
     Ask(String),
     /// Ask no question.
     AskNothing,
-    /// Change the words of its question.
+    /// Change the wording of the step's question.
     Question(String),
     /// Change an answer of the author's own question.
     Answer(usize, String),
-    /// Make this answer the right one.
+    /// Mark the answer with this index as correct.
     MarkRight(usize),
-    /// Say why it is right.
+    /// Change the explanation of the correct answer.
     Reason(String),
 }
 
-/// The room that a printed playground has for its steps.
+/// How much space a playground has for its steps when it is printed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Paper {
-    /// The element grows downward on its host page.
+    /// The playground's element can grow downward on its host page, so the steps keep their size.
     Page,
     /// An iframe can't grow, so the steps shrink.
     Frame,
@@ -50,13 +50,13 @@ pub enum Paper {
 
 commands! {
     "share", "Sharing" {
-        /// Show the run as steps.
+        /// Open the editor, which shows the run as a series of steps.
         Open = button("make-figure", "Make a figure", "Turn this run into steps, pictures and questions");
         /// Go back to the run.
         Close;
         /// Change the title.
         Title(String);
-        /// Go on with the stored figure that has this session.
+        /// Continue editing a stored figure. The string is the figure's session.
         Reopen(String);
         /// Change a step.
         Edit(usize, Edit);
@@ -64,11 +64,11 @@ commands! {
         Remove(usize);
         /// Bring back the step that was removed last.
         Undo;
-        /// Move the timeline to this change.
+        /// Move the timeline's cursor to this index in `Recording::changes`.
         Point(usize);
-        /// Make the moment on the timeline a step.
+        /// Add a step at the timeline's cursor.
         Add;
-        /// Make this change a step.
+        /// Add a step at this index in `Recording::changes`.
         AddAt(usize);
         /// Choose what the pictures show.
         Show(Show);
@@ -76,9 +76,9 @@ commands! {
         Fit(Fit);
         /// Choose the steps to save.
         Choose(Chosen);
-        /// Leave the questions out of the pictures, or put them in.
+        /// Hide or show the questions in the pictures.
         ToggleQuestions;
-        /// Show the link to the figure, and perhaps copy it.
+        /// Show the link to the figure. If the flag is true, also copy the link.
         Link(bool) = one_of(&["copy-link"]);
         /// Show the code that embeds the figure.
         Embed = one_of(&["embed"]);
@@ -86,11 +86,11 @@ commands! {
         SaveFile = one_of(&["save-session"]);
         /// Save a picture of the figure.
         Save(PictureFormat);
-        /// Save an SVG that shows the steps in turn.
+        /// Save an animated SVG that shows one step after another.
         SaveAnimation;
         /// Save a picture of the current moment, without the editor.
         SaveMoment(PictureFormat);
-        /// The browser begins to print on this paper, or has ended.
+        /// The browser has started printing (`Some`) or has finished (`None`).
         Print(Option<Paper>) = IDLE;
     }
 }
@@ -139,7 +139,7 @@ impl CommandHandler<State> for Command {
                 screen.focus(Focus::Root);
             }
             Command::Reopen(session) => {
-                // The session brings its own draft. That of the current figure is stored, too.
+                // The reopened session contains its own draft. Clearing the current draft loses nothing, because it is already stored.
                 player.figure_draft.clear();
                 screen.then(sessions::Command::OpenText(SessionSource::Reload, Ok(session)));
             }
@@ -274,7 +274,8 @@ impl Edit {
     }
 }
 
-/// Puts the edits into the session. The site also stores the figure with its run, which the next run would take away.
+/// Writes the edits to the draft in the session. On the playground's own site, also saves the figure and its run in the browser's storage,
+/// because starting another run would replace the figure's run.
 fn keep(editor: &mut Editor, player: &mut Player, screen: &mut Screen) {
     player.figure_draft = editor.draft.write(&editor.figure, &mut editor.recording);
     if screen.location.site.is_some()
@@ -285,7 +286,7 @@ fn keep(editor: &mut Editor, player: &mut Player, screen: &mut Screen) {
     player.figure_draft.extend_from_slice(&editor.draft.others);
 }
 
-/// A text without control characters other than line breaks.
+/// Cleans up typed text: shortens it to `MAX_CAPTION` characters and replaces control characters, except line breaks, with spaces.
 fn typed(text: &str, player: &mut Player) -> String {
     if MAX_CAPTION < text.chars().count() {
         player.notify(tr!("This text was shortened to {MAX_CAPTION} characters"));
@@ -296,7 +297,7 @@ fn typed(text: &str, player: &mut Player) -> String {
         .collect()
 }
 
-/// What the visitor sees, with the answers of an open question.
+/// Builds a one-step sheet of the current moment. If a question is open, the sheet includes the question and its choices.
 fn sheet_of_moment(player: &Player) -> Sheet {
     let mut caption = match player.current_line().and_then(|line| line.statement.prose()) {
         Some(text) if player.is_at_step() => lesson_line(text.as_str()),

@@ -1,8 +1,8 @@
-//! The author's edits as lines of their own session, so that they outlast the editor and a reload.
+//! Stores the author's edits as lines in the author's session, so that the edits survive closing the editor and reloading the page.
 //!
-//! A line is `figure SOURCE EVENTS MICROSECONDS DIGEST KIND STOP QUESTION TEXT`. It applies to every run of that scenario that has this
-//! digest at this moment. So it survives playing on, and waits while another branch or run is shown.
-//! `docs/sessions.md` lists the kinds.
+//! A line has the format `figure SOURCE EVENTS MICROSECONDS DIGEST KIND STOP QUESTION TEXT`. It applies to every run of the scenario
+//! `SOURCE` whose world has the digest `DIGEST` at the given moment. So a line stays valid when the run continues, and is kept for later
+//! while another branch or run is shown. `docs/sessions.md` lists the values of `KIND`.
 
 use super::model::{Figure, Step};
 use super::own_question::OWN;
@@ -10,25 +10,25 @@ use super::recording::Recording;
 use crate::features::prelude::*;
 use crate::features::shared::screen::FIGURE_LINE;
 
-/// Stands for a line break. Captions have no other control characters.
+/// Replaces a line break in stored text. This is unambiguous, because captions contain no other control characters.
 const BREAK: &str = "\u{1f}";
-/// The room for the lines of other runs, well below that of a session. The oldest give way.
+/// The size limit for lines that belong to other runs, well below the size limit of a session. The oldest lines are dropped first.
 const MAX_OTHER_BYTES: usize = 50_000;
 
-/// What a draft has besides the figure.
+/// The data in a draft that isn't part of the `Figure`.
 pub(super) struct Draft {
-    /// The `SOURCE` of this scenario: its hash, and if it is a lesson, its name.
+    /// The hash of the scenario. It is the `SOURCE` field of a line, unless the scenario is a lesson, which uses its name (`lesson`).
     hash: String,
     lesson: Option<&'static str>,
-    /// The lines of other runs.
+    /// The lines that belong to other runs.
     pub(super) others: Vec<String>,
-    /// Steps have been proposed up to here, and aren't proposed again.
+    /// The editor has already proposed steps up to this moment, and won't propose them again.
     pub(super) proposed: Option<Moment>,
-    /// The figure's name in the browser's storage, from its first edit on.
+    /// The figure's key in the browser's storage. It is assigned at the first edit.
     pub(super) id: Option<u32>,
 }
 
-/// A line that applies to the run.
+/// A parsed line that applies to the current run.
 struct Line<'a> {
     moment: Moment,
     kind: &'a str,
@@ -37,11 +37,11 @@ struct Line<'a> {
     text: String,
 }
 
-/// Stands for no stop or no question.
+/// The placeholder for an empty `STOP` or `QUESTION` field.
 const NONE: &str = "-";
 
 impl Draft {
-    /// Reads the lines. The figure has those that apply to this run.
+    /// Builds the figure from the lines that apply to this run. The remaining lines go into `others`.
     pub(super) fn read(lines: &[String], recording: &mut Recording) -> (Draft, Figure) {
         let mut draft = Draft {
             hash: hash(&recording.source.to_string()).to_string(),
@@ -88,7 +88,7 @@ impl Draft {
         })
     }
 
-    /// The lines after that of a step add to that step.
+    /// Applies a line to the figure. A `step` or `reworded` line starts a step, and the lines after it add details to that step.
     fn apply(&mut self, Line { moment, kind, stop, key, text }: Line, figure: &mut Figure) -> Option<()> {
         let latest = figure.steps.last_mut().filter(|step| step.moment == moment);
         match kind {
@@ -114,9 +114,10 @@ impl Draft {
         Some(())
     }
 
-    /// The lines for a figure, which has at least one step.
+    /// Serializes a figure as lines. The figure must have at least one step.
     pub(super) fn write(&mut self, figure: &Figure, recording: &mut Recording) -> Vec<String> {
-        // A lesson can be reworded, so it goes by its name, with the number of its stops, because `STOP` counts them.
+        // A lesson is identified by its name, because rewording the lesson would change its hash. The number of stops is included because
+        // the `STOP` field is an index into the stops.
         let source =
             self.lesson.map_or_else(|| self.hash.clone(), |name| format!("{name}/{}", recording.stops.len()));
         let mut print = |Line { moment, kind, stop, key, text }: Line| {
@@ -150,14 +151,15 @@ impl Draft {
                 add("removed", &index.to_string(), "");
             }
         }
-        // It hangs on the last step, so that the figure of another branch gets its own.
+        // The `id` line uses the moment of the last step, so it doesn't apply to another branch. A figure made from another branch
+        // therefore gets its own ID.
         let id = self.id.get_or_insert_with(|| hash(&lines.concat())).to_string();
         lines.extend(figure.steps.last().map(|last| print(Line { key: &id, ..bare(last.moment, "id") })));
         lines
     }
 }
 
-/// Calls `add` with the kind, the key and the text of each line.
+/// Serializes a step by calling `add` with the kind, the key and the text of each line.
 fn write_step(step: &Step, add: &mut dyn FnMut(&str, &str, &str)) {
     let question = step.question.as_deref().unwrap_or(NONE);
     match &step.caption {
@@ -184,7 +186,8 @@ fn hash(text: &str) -> u32 {
     text.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }
 
-/// The index that a stop has now. If the lesson has gained or lost stops, it is the one at the same moment that has moved least.
+/// Maps a stored stop index to an index in the current scenario. If the lesson has gained or lost stops since the draft was written, picks
+/// the stop at the same `moment` whose index is closest to the stored index.
 fn todays_stop(stop: usize, stops_then: usize, moment: Moment, recording: &Recording) -> Option<usize> {
     let stops = &recording.stops;
     if stops.len() == stops_then {

@@ -1,4 +1,4 @@
-//! A figure while it is edited.
+//! The state of the figure editor.
 
 use super::draft::Draft;
 use super::model::{Facts, Figure, Step};
@@ -8,29 +8,30 @@ use super::script;
 use super::step_names::StepNames;
 use crate::features::prelude::*;
 
-/// One for each letter.
+/// One step for each letter of the alphabet.
 const MAX_STEPS: usize = 26;
-/// Two pages of four.
+/// The maximum number of steps that the editor proposes. Eight steps fill two pages with four steps each.
 pub(super) const MAX_PROPOSED: usize = 8;
 
-/// The figure, which has at least one step, with its run.
+/// The figure being edited, and the run that it shows. The figure always has at least one step.
 pub(super) struct Editor {
     pub(super) recording: Recording,
     pub(super) figure: Figure,
-    /// The facts of each step.
+    /// The data derived from the run for each step, in the same order as `figure.steps`.
     pub(super) facts: Vec<Facts>,
-    /// The change that the timeline points at.
+    /// The position of the timeline's cursor, as an index into `recording.changes`.
     pub(super) cursor: usize,
-    /// What a step there would show.
+    /// What a step at the cursor would show.
     pub(super) preview: Option<Facts>,
-    /// The step whose question the author has chosen last.
+    /// The index of the step for which the author most recently chose a question.
     pub(super) asking: Option<usize>,
     pub(super) draft: Draft,
     pub(super) names: StepNames,
 }
 
 impl Editor {
-    /// Continues the draft, with steps for what has happened since. If the author `has_frozen` the run, its moment is one of them.
+    /// Restores the figure from the draft and proposes steps for what has happened since the draft was written. If the author has paused
+    /// the run (`has_frozen`), the paused moment is proposed too.
     pub(super) fn open(player: &Player, draft: &[String], has_frozen: bool) -> Result<Editor, &'static str> {
         let mut recording = Recording::of(player)?;
         let (mut draft, mut figure) = Draft::read(draft, &mut recording);
@@ -50,7 +51,7 @@ impl Editor {
                 .max()
                 .unwrap_or(recording.opening);
             let room = (MAX_PROPOSED - 1).min(MAX_STEPS.saturating_sub(figure.steps.len()));
-            // An author who pauses in the calm after the story doesn't mean its last reply.
+            // If the author paused after all activity had ended, the pause doesn't single out the last reply, so don't force a step there.
             let change = recording.changes[cursor].moment;
             let is_after_story = cursor + 1 == recording.changes.len() && change < player.run.moment();
             let frozen = (has_frozen && !is_after_story).then_some(change);
@@ -75,7 +76,8 @@ impl Editor {
         Ok(editor)
     }
 
-    /// The outcomes that have no step, unless the author has removed it, or has written the steps.
+    /// The outcomes that have no step, except those whose step the author removed. Empty if the scenario defines its own steps and the
+    /// author hasn't changed the run.
     pub(super) fn left_out(&self) -> Vec<&Outcome> {
         if self.recording.is_written() {
             return Vec::new();
@@ -88,7 +90,7 @@ impl Editor {
             .collect()
     }
 
-    /// What keeps the figure from leaving: the first question that lacks something, with the index of its step.
+    /// Finds the first incomplete question, which blocks exporting the figure. Returns the index of its step and a message for the author.
     pub(super) fn unfinished(&self) -> Option<(usize, String)> {
         self.figure.steps.iter().enumerate().find_map(|(index, step)| {
             let lack = step.own_question()?.complete().err()?;
@@ -130,7 +132,7 @@ impl Editor {
         self.preview = Some(Facts::of(previous, &Step::at(moment), None, &mut self.recording));
     }
 
-    /// Why the moment at the cursor can't become a step, if so.
+    /// The reason why the moment at the cursor can't become a step, or `None` if it can.
     pub(super) fn obstacle(&self) -> Option<&'static str> {
         if self.figure.steps.iter().any(|step| step.moment == self.recording.changes[self.cursor].moment) {
             Some(translatable("This moment is already a step. Drag the timeline to another moment"))
@@ -140,7 +142,7 @@ impl Editor {
         }
     }
 
-    /// Makes the moment at the cursor a step. One that was removed there returns with its caption.
+    /// Adds a step at the cursor. If the author removed a step there earlier, that step is restored with its caption.
     pub(super) fn add(&mut self) {
         let removed = self
             .figure
@@ -165,7 +167,7 @@ impl Editor {
         }
     }
 
-    /// The `index` only decides among the steps of one moment, of which a lesson can have several.
+    /// Inserts a step in chronological order. `index` only matters if other steps have the same moment, which can happen in a lesson.
     fn insert(&mut self, index: usize, step: Step) {
         let steps = &mut self.figure.steps;
         let first = steps.partition_point(|other| other.moment < step.moment);

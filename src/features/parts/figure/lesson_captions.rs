@@ -1,7 +1,8 @@
-//! The sentences of a lesson as captions. A lesson speaks to a learner who can act, and about the picture on its own page.
+//! Turns the text of a lesson into captions. Some sentences don't work in a figure, because they tell the learner to do something or refer
+//! to something that only the lesson's page shows.
 //!
-//! A comment such as `# focus sentence 2 needs logs` says which sentences a figure may have to leave out. A translation has its
-//! sentences in the same order, which a test checks for all lessons.
+//! A comment such as `# focus sentence 2 needs logs` marks the sentences that a figure may have to leave out. The sentence numbers also
+//! apply to a translation, which keeps the sentences in the same order. A test checks this for all lessons.
 
 use scenario::focus::{Comments, Focus, Need};
 use scenario::{Scenario, Statement, Text};
@@ -9,14 +10,15 @@ use scenario::{Scenario, Statement, Text};
 use super::captions::sentences_in;
 use crate::features::prelude::*;
 
-/// What the pictures of a figure have.
+/// Which parts the pictures of a figure include.
 #[derive(Clone, Copy)]
 pub(super) struct Drawn {
     pub(super) cluster: bool,
     pub(super) logs: bool,
 }
 
-/// The caption for the step in a line of a lesson: without orders, and with the goals if the step sets a task.
+/// The caption for the lesson step at `line`. Instructions to the learner are removed. If the step starts a task, the task's goals are
+/// added in their place.
 pub(super) fn caption(text: &Text, line: u32, lesson: &Scenario, comments: &Comments) -> String {
     let all = sentences_of(text, line, comments);
     let has_order = all.iter().any(|(need, _)| *need == Some(Need::Page));
@@ -30,7 +32,7 @@ pub(super) fn caption(text: &Text, line: u32, lesson: &Scenario, comments: &Comm
     sentences.join(language::gap())
 }
 
-/// The title of a lesson. That of a task addresses the reader before its colon, so that part becomes *Task*.
+/// The figure title for a lesson. In the title of a task, the part before the colon addresses the reader, so it is replaced with *Task*.
 pub(super) fn title(title: &Text, lesson: &Scenario) -> String {
     let words = lesson_line(title.as_str());
     let has = |is_such: fn(&Statement) -> bool| lesson.statements().any(is_such);
@@ -42,7 +44,7 @@ pub(super) fn title(title: &Text, lesson: &Scenario) -> String {
     }
 }
 
-/// The sentences of a step that point at something which these pictures lack, translated.
+/// The translated sentences of a step that refer to something the pictures don't show.
 pub(super) fn not_drawn(text: &Text, line: u32, comments: &Comments, drawn: Drawn) -> Vec<String> {
     let is_missing = |need: Option<Need>| match need {
         Some(Need::Cluster) => !drawn.cluster,
@@ -56,7 +58,7 @@ pub(super) fn not_drawn(text: &Text, line: u32, comments: &Comments, drawn: Draw
         .collect()
 }
 
-/// The labels of the task between a line and the next step: what to reach, and then what must never happen.
+/// The labels of the task between `line` and the next step: first those of the `goal` statements, then those of the `never` statements.
 fn goals_after(line: u32, lesson: &Scenario) -> Vec<&Text> {
     let later = lesson.lines.iter().skip_while(|other| other.number <= line).map(|line| &line.statement);
     let task: Vec<&Statement> = later.take_while(|statement| !statement.is_step()).collect();
@@ -72,7 +74,8 @@ fn goals_after(line: u32, lesson: &Scenario) -> Vec<&Text> {
     goals
 }
 
-/// Each sentence of a step, translated, with what it needs. A translation that has more or fewer sentences stays whole.
+/// Splits the translated text of a step into sentences, each with what must be visible for the sentence to make sense. If the translation
+/// has a different number of sentences than the original, it is returned unsplit.
 fn sentences_of(text: &Text, line: u32, comments: &Comments) -> Vec<(Option<Need>, String)> {
     let translation = lesson_line(text.as_str());
     let sentences = sentences_in(&translation);

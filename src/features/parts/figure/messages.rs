@@ -1,7 +1,7 @@
-//! The diagram of messages in a figure: a sequence diagram with a line for each server, in which time runs downward.
+//! The message diagram of a figure: a sequence diagram with a lifeline for each server. Time runs downward.
 //!
-//! `record` replays the run, `rows` chooses what belongs to its story, and `drawing` draws that. Each message has a row of its own, with
-//! its label above the arrow, so no arrow can run behind a label.
+//! `record` replays the run, `rows` chooses the relevant messages and events, and `drawing` draws them. Each message has its own row, with
+//! the label above the arrow, so arrows never overlap labels.
 
 mod drawing;
 mod record;
@@ -14,9 +14,9 @@ use sim::{Endpoint, Status};
 use crate::features::prelude::*;
 use record::Record;
 
-/// What happens from the first chosen step to the last one.
+/// A sequence diagram of what happens from the first chosen step to the last.
 pub(super) struct Diagram {
-    /// One for each step. That of the first step has no rows.
+    /// One stretch for each step. The first step's stretch has no rows.
     stretches: Vec<Stretch>,
     /// How many servers there are at the end.
     servers: usize,
@@ -24,14 +24,14 @@ pub(super) struct Diagram {
     omits_heartbeats: bool,
 }
 
-/// A step of the figure, as far as the diagram depends on it.
+/// The properties of a figure's step that the diagram needs.
 pub(super) struct DiagramStep {
     pub(super) moment: Moment,
-    /// Whether its caption is about heartbeats, so that they are drawn even if they change nothing.
+    /// Whether the step's caption is about heartbeats. If so, heartbeats are drawn even if they change nothing.
     pub(super) needs_heartbeats: bool,
 }
 
-/// The rows that lead to a step.
+/// The rows between a step and the step before it.
 struct Stretch {
     /// The roles before the first row.
     roles: Roles,
@@ -44,7 +44,7 @@ type Roles = Rc<[(Status, Term)]>;
 struct Row {
     content: Content,
     words: String,
-    /// The roles from this row on.
+    /// The servers' roles in this row and after it.
     roles: Roles,
 }
 
@@ -52,9 +52,9 @@ struct Row {
 enum Content {
     /// The same message to one receiver or several.
     Message { from: Endpoint, to: Vec<Endpoint>, ending: Ending },
-    /// What a server does by itself, or what happens to it.
+    /// A note on a server's lifeline about something that the server does or that happens to it.
     Note(ServerId),
-    /// Words across all lines, such as a change of the network.
+    /// Text that spans all lifelines, for example to report a network change.
     Banner,
 }
 
@@ -62,12 +62,12 @@ enum Content {
 enum Ending {
     Arrives,
     Lost,
-    /// A later row has its end, unless the figure ends first.
+    /// The message is still in flight. A later row shows its arrival or loss, unless the figure ends first.
     OnItsWay,
 }
 
 impl Diagram {
-    /// The player is at the first of the steps.
+    /// Builds the diagram for `steps`. `player` must be at the moment of the first step.
     pub(super) fn new(player: &Player, steps: &[DiagramStep]) -> Diagram {
         let record = Record::of(player, steps);
         let stretches = rows::choose(&record);

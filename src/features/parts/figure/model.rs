@@ -1,4 +1,4 @@
-//! A figure: what its author has chosen, and what follows from that in the run.
+//! The data model of a figure: the author's choices (`Figure`, `Step`) and the data derived from the run (`Facts`).
 
 use player::account::words::caption::about_cursor;
 use player::decision::Decision;
@@ -12,14 +12,14 @@ use super::recording::Recording;
 use crate::features::prelude::*;
 use crate::features::stage::still::StillStep;
 
-/// What the author has chosen.
+/// The author's choices for a figure: its title and its steps.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(super) struct Figure {
-    /// `None` leaves it to the run.
+    /// The author's title. `None` uses the title that is proposed for the run.
     pub(super) title: Option<String>,
-    /// In the order of time.
+    /// The steps in chronological order.
     pub(super) steps: Vec<Step>,
-    /// The steps that were removed, each with the index that it had, the latest last.
+    /// The removed steps, each with its former index. The most recently removed step is last.
     pub(super) removed: Vec<(usize, Step)>,
 }
 
@@ -27,28 +27,28 @@ pub(super) struct Figure {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Step {
     pub(super) moment: Moment,
-    /// `None` leaves it to the run.
+    /// The author's caption. `None` uses the proposed caption.
     pub(super) caption: Option<String>,
-    /// The index of the recording's stop that it comes from.
+    /// If the step comes from a step of the scenario, the index of that step in `Recording::stops`.
     pub(super) stop: Option<usize>,
-    /// The key of its question. What was typed for the others stays, in case the author returns to one.
+    /// The key of the chosen question. Text that the author typed for other questions is kept, in case the author switches back.
     pub(super) question: Option<String>,
-    /// The author's words for ready questions, each with its key.
+    /// The author's rewordings of ready-made questions, as pairs of question key and text.
     pub(super) wordings: Vec<(String, String)>,
     pub(super) own: OwnQuestion,
-    /// Whether the picture shows only what the deciding server knows.
+    /// Whether the picture shows only what is known to the server that just made a decision.
     pub(super) is_as_known: bool,
 }
 
-/// What the run says about a step.
+/// The data that is derived from the run for one step.
 pub(super) struct Facts {
     pub(super) still: Still,
     pub(super) caption: String,
-    /// The server that has just decided.
+    /// The server that makes a decision at this moment, if any.
     pub(super) decider: Option<ServerId>,
-    /// The title of a figure that ends here.
+    /// The proposed title for a figure that ends with this step.
     pub(super) title: String,
-    /// What is done before the next step. The reader needs that to answer.
+    /// A description of the actions between this step and the next. The reader needs to know them to answer a question.
     pub(super) premise: String,
     pub(super) questions: Vec<Question>,
 }
@@ -70,22 +70,22 @@ impl Step {
         self.caption.as_ref().unwrap_or(&facts.caption)
     }
 
-    /// The author's own question, if that is the chosen one.
+    /// The author's own question, if that is the question chosen for this step.
     pub(super) fn own_question(&self) -> Option<&OwnQuestion> {
         (self.question.as_deref() == Some(OWN)).then_some(&self.own)
     }
 
-    /// The chosen ready question, if the next step answers it.
+    /// The chosen ready-made question. `None` if it is no longer on offer because the next step doesn't answer it.
     pub(super) fn ready_question<'a>(&self, facts: &'a Facts) -> Option<&'a Question> {
         facts.questions.iter().find(|question| Some(&question.key) == self.question.as_ref())
     }
 
-    /// The author's words for the chosen ready question.
+    /// The author's rewording of the chosen ready-made question.
     pub(super) fn wording(&self) -> Option<&String> {
         self.wordings.iter().find(|(key, _)| Some(key) == self.question.as_ref()).map(|(_, words)| words)
     }
 
-    /// Changes the words of the question with a key.
+    /// Changes the wording of the question with this key.
     pub(super) fn reword_question(&mut self, key: &str, words: String) {
         if key == OWN {
             self.own.text = words;
@@ -95,7 +95,7 @@ impl Step {
         }
     }
 
-    /// The question as the reader gets it.
+    /// The step's question as the reader will see it.
     pub(super) fn question(&self, facts: &Facts) -> Option<Question> {
         if let Some(own) = self.own_question() {
             return own.complete().ok();
@@ -112,7 +112,7 @@ impl Figure {
         own.or(facts.last().map(|last| &*last.title)).unwrap_or_default()
     }
 
-    /// The facts of each step.
+    /// Derives the `Facts` of each step from the recording.
     pub(super) fn facts(&self, recording: &mut Recording) -> Vec<Facts> {
         let mut all: Vec<Facts> = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
@@ -125,14 +125,15 @@ impl Figure {
 }
 
 impl Facts {
-    /// `before` is the moment of the previous step, with its proposed caption.
+    /// Derives the facts for `step`. `before` is the moment and the proposed caption of the previous step.
     pub(super) fn of(
         before: Option<(Moment, &str)>,
         step: &Step,
         next: Option<Moment>,
         recording: &mut Recording,
     ) -> Facts {
-        /// With more sentences before the next step, a question would be a guess.
+        /// If describing the actions before the next step takes more sentences than this, no ready-made questions are offered, because the
+        /// reader could only guess.
         const MAX_PREMISES: usize = 6;
         let moment = step.moment;
         let previous = before.map(|(moment, _)| moment);
@@ -179,7 +180,7 @@ impl Facts {
         }
     }
 
-    /// The usual words of a ready question.
+    /// The default wording of a ready-made question: the premise, followed by the question.
     pub(super) fn with_premise(&self, question: &Question) -> String {
         [&self.premise, language::gap(), &question.text].concat()
     }
@@ -199,7 +200,7 @@ fn proposed_caption(
     captions::caption(&happened, &picture, before.map_or("", |(_, caption)| caption))
 }
 
-/// The actions between two steps, and among them the lasting outcomes that have no step of their own.
+/// The actions between two steps, merged chronologically with the lasting outcomes that have no step of their own.
 fn between(previous: Moment, moment: Moment, recording: &Recording) -> impl Iterator<Item = Told> {
     let skipped = recording
         .outcomes

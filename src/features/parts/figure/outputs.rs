@@ -1,4 +1,4 @@
-//! What the author has chosen for the pictures, and the sheet that follows from it.
+//! The author's settings for exporting pictures, and the code that builds a `Sheet` from them.
 
 use std::ops::Range;
 
@@ -22,10 +22,10 @@ pub enum Chosen {
     },
 }
 
-/// The settings of the pictures.
+/// The settings for exporting pictures.
 #[derive(Clone, Copy, PartialEq, Default)]
 pub(super) struct Outputs {
-    /// `None` leaves it to the run.
+    /// What the pictures show. `None` chooses automatically, based on the run.
     pub(super) show: Option<Show>,
     pub(super) fit: Fit,
     pub(super) chosen: Chosen,
@@ -33,7 +33,8 @@ pub(super) struct Outputs {
 }
 
 impl Outputs {
-    /// Logs that are the same everywhere and always would only take room. Written sentences may speak of them all the same.
+    /// What the pictures show. By default, the logs are hidden if they are identical on all servers in all steps, because they would only
+    /// waste space. They stay visible if the scenario has its own steps, whose text may refer to them.
     pub(super) fn show(self, editor: &Editor) -> Show {
         let are_logs_idle = editor.recording.stops.is_empty() && pictures::are_logs_idle(&editor.stills());
         self.show.unwrap_or(if are_logs_idle { Show::Cluster } else { Show::ClusterAndLogs })
@@ -43,7 +44,7 @@ impl Outputs {
     pub(super) fn shown(self, editor: &Editor) -> Range<usize> {
         let count = editor.facts.len();
         match self.chosen {
-            // The messages of one step are those that have led to it.
+            // The message diagram for a single step shows the messages that led to it, so it starts at the previous step.
             Chosen::One(index) if index < count && self.show == Some(Show::Messages) => {
                 index.saturating_sub(1)..index + 1
             }
@@ -66,7 +67,7 @@ impl Outputs {
         Some(Rc::new(Diagram::new(editor.recording.at(steps[0].moment), &steps)))
     }
 
-    /// The sentences of a caption that point at something which the chosen pictures lack.
+    /// The sentences of a step's caption that refer to something the chosen kind of picture doesn't show.
     pub(super) fn not_drawn(self, step: &Step, facts: &Facts, editor: &Editor) -> Vec<String> {
         let Some(stop) = editor.stop(step) else { return Vec::new() };
         let Some(text) = stop.line.statement.prose() else { return Vec::new() };
@@ -79,7 +80,7 @@ impl Outputs {
         sentences
     }
 
-    /// The caption without those sentences. If none is left, the run says what happens.
+    /// The step's caption without the sentences from `not_drawn`. If no sentence remains, returns the proposed caption.
     fn caption(self, step: &Step, facts: &Facts, editor: &Editor) -> String {
         let mut caption = step.caption(facts).to_owned();
         for sentence in self.not_drawn(step, facts, editor) {

@@ -1,39 +1,40 @@
-//! A question with the author's own answers.
+//! A multiple-choice question whose text and answers the author writes.
 //!
-//! The language has no line for an answer, and released kits must read a figure. So the right choice gets a condition that always
-//! holds, and each other one a condition that never does.
+//! The scenario language has no statement that marks an answer as correct, and versions of the playground that are already released must be
+//! able to read a figure. So the correct choice gets a condition that is always true, and every other choice gets a condition that is
+//! always false.
 
 use scenario::{Condition, Decision, QuizAnswer, QuizQuestion};
 
 use super::questions::Question;
 use crate::features::prelude::*;
 
-/// Its key among the questions of a step.
+/// The key that identifies the author's own question among the questions of a step.
 pub(super) const OWN: &str = "own";
 pub(super) const ALWAYS: &str = "cuts >= 0";
 const NEVER: &str = "not cuts >= 0";
 const MIN_ANSWERS: usize = 2;
 const USUAL_ANSWERS: usize = 4;
-/// The language has the choices A to H.
+/// The scenario language supports the choices A to H.
 const MAX_ANSWERS: usize = 8;
 
 /// What the author has typed so far.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(super) struct OwnQuestion {
     pub(super) text: String,
-    /// Empty ones don't count.
+    /// The answers to choose from. Empty answers are ignored.
     pub(super) answers: Vec<String>,
     pub(super) right: Option<usize>,
     pub(super) reason: String,
 }
 
-/// The name of an answer, as readers see it.
+/// The letter that labels an answer for readers.
 pub(super) fn answer_letter(index: usize) -> char {
     char::from(b'A' + index as u8)
 }
 
 impl OwnQuestion {
-    /// A decided question of a scenario, if it has answers to choose from.
+    /// Converts a question from a scenario. Returns `None` unless it is a multiple-choice or yes/no question whose answer is known.
     pub(super) fn of(asked: &QuizQuestion) -> Option<OwnQuestion> {
         let (answers, right) = match asked.answer? {
             QuizAnswer::Choice(right) => (
@@ -50,7 +51,7 @@ impl OwnQuestion {
         Some(OwnQuestion { text: asked.text.as_str().to_owned(), answers, right: Some(right), reason })
     }
 
-    /// How many fields the form has: always one for a further answer.
+    /// The number of answer fields in the form. The last field is empty so that another answer can be added, up to `MAX_ANSWERS`.
     pub(super) fn fields(&self) -> usize {
         let used = self.answers.iter().rposition(|answer| !answer.is_empty()).map_or(0, |last| last + 1);
         (used + 1).clamp(USUAL_ANSWERS, MAX_ANSWERS)
@@ -63,7 +64,7 @@ impl OwnQuestion {
         }
     }
 
-    /// The question, or what it still lacks.
+    /// Returns the finished question, or a message that tells the author what is still missing.
     pub(super) fn complete(&self) -> Result<Question, &'static str> {
         let answers: Vec<(usize, &str)> = self
             .answers
@@ -101,7 +102,8 @@ impl OwnQuestion {
     }
 }
 
-/// Without any reason, the reader's page would explain the conditions.
+/// The explanation to use if the author gives none. Without an explanation, the reader's page would describe the dummy conditions `ALWAYS`
+/// and `NEVER`.
 fn bare_reason(answer: &str) -> String {
     tr!("The answer is “{answer}”.")
 }

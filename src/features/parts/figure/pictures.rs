@@ -1,5 +1,5 @@
-//! The pictures of a figure: on its cards, and on sheets. The stage and the logs draw them, and `www/styles/tools/figure-pictures.css` lays
-//! them out.
+//! The pictures of a figure, both on the editor's cards and on exported sheets. The `stage` and `logs` features draw them, and
+//! `www/styles/tools/figure-pictures.css` lays them out.
 
 use std::ops::Range;
 
@@ -16,11 +16,12 @@ pub(super) struct Still(Rc<Captured>);
 struct Captured {
     cluster: Html,
     size: (u32, u32),
-    /// The cluster in words.
+    /// A text description of the servers' roles.
     roles: String,
     roles_and_links: String,
     logs: StillLogs,
-    /// Whether the logs add anything to the cluster. Beginners see the values at the servers.
+    /// Whether the logs show anything that the cluster picture doesn't. In the view for beginners, the values are already shown at the
+    /// servers.
     needs_logs: bool,
 }
 
@@ -38,19 +39,19 @@ pub enum Show {
 }
 
 impl Still {
-    /// The cluster in words.
+    /// A text description of the servers' roles.
     pub(super) fn roles(&self) -> &str {
         &self.0.roles
     }
 
-    /// The player's moment, as the only picture of its figure.
+    /// Captures the player's current moment for a figure that has only this one picture.
     pub(super) fn alone(player: &Player) -> Still {
         let mut places = StillPlaces::default();
         places.include(player);
         Still::of(player, None, &places)
     }
 
-    /// Without a `step`, it has the marks that the player shows.
+    /// Captures the player's current moment. If `step` is `None`, the picture has the highlights that the player currently shows.
     pub(super) fn of(player: &Player, step: Option<StillStep>, places: &StillPlaces) -> Still {
         let (cluster, size, is_torn) = still_cluster(player, step.as_ref(), places);
         Still(Rc::new(Captured {
@@ -64,7 +65,7 @@ impl Still {
     }
 }
 
-/// A picture of each moment. All have the same size and the same columns.
+/// Draws a picture for each still. All pictures have the same size, and their logs have the same columns.
 pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
     let (is_alone, has_logs) = (show == Show::Logs, has_logs(stills, show));
     let tables = StillLogs::draw(&logs(stills), is_alone);
@@ -92,7 +93,7 @@ pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
     stills.iter().zip(tables.steps).map(picture).collect()
 }
 
-/// The symbols that occur in the `shown` pictures.
+/// Draws the legend, which lists only the symbols that appear in the `shown` pictures.
 pub(super) fn key(stills: &[Still], shown: Range<usize>, show: Show) -> Html {
     StillLogs::key(&logs(stills), shown, show == Show::Logs, has_logs(stills, show))
 }

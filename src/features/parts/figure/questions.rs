@@ -1,4 +1,5 @@
-//! The questions that a step can ask. They come from what differs in the next one, and a scenario's `decide` line answers them.
+//! The ready-made questions that a step can ask. They are generated from the differences between the step and the next step. In the
+//! exported scenario, a `decide` line determines the answer.
 
 use experiment::{Fate, Receipt};
 use scenario::{Condition, Decision, Measure, Quantity, QuizQuestion, ServerFact, Traits, Who};
@@ -9,14 +10,14 @@ use crate::features::prelude::*;
 /// A question about the next step.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Question {
-    /// One word that names it in a draft, in all languages.
+    /// A single word that identifies the question in a draft. It is the same in all languages.
     pub(super) key: String,
     pub(super) text: String,
     pub(super) choices: Vec<(Condition, String)>,
     pub(super) decision: Decision,
-    /// What the run will answer, for the author.
+    /// The answer that the run will produce. It is shown to the author.
     pub(super) answer: String,
-    /// Why, for the reader. It holds only while all rules of Raft do.
+    /// The explanation of the answer, for the reader. A generated explanation is only true while no Raft rule is switched off.
     pub(super) reason: String,
 }
 
@@ -25,17 +26,18 @@ impl Question {
         Question { key, text, choices: Vec::new(), decision, answer, reason }
     }
 
-    /// Whether a scenario asks the same, in whatever words.
+    /// Whether `asked` is the same question as this one, ignoring the wording.
     pub(super) fn is(&self, asked: &QuizQuestion) -> bool {
         self.decision == asked.decision.1
             && self.choices.iter().map(|choice| &choice.0).eq(asked.choices.iter().map(|choice| &choice.0))
     }
 }
 
-/// The questions about what happens from one world to the cursor of a run, the most telling first.
+/// Generates questions about what happens between the world `before` and the current moment of `run`. The most instructive question comes
+/// first.
 pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
     const MAX_WRITES: usize = 2;
-    // At the very commit, the client has no answer yet.
+    // Committed entries count too, because at the moment of the commit the client hasn't received its answer yet.
     let is_news = |receipt: &&Receipt| {
         receipt.changed > Moment::of(before) || receipt.entries.iter().any(|entry| entry.is_committed)
     };
@@ -47,7 +49,7 @@ pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
         .chain(others)
         .filter_map(|receipt| fate(receipt, before, run))
         .take(MAX_WRITES);
-    // The server that believes in the oldest leadership has the most to learn.
+    // Prefer the leader with the lowest term, because it is the most out of date.
     let oldest =
         before.hosts().iter().filter(|host| host.status() == Status::Leader).min_by_key(|host| host.term());
     let hosts =
@@ -60,7 +62,8 @@ pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
         .collect()
 }
 
-/// The conditions look at the server that took the write, so there is no question unless that server shows its true fate.
+/// Asks what becomes of a write. The conditions of the choices only inspect the server that accepted the write, so this returns `None`
+/// unless that server's state reflects the write's real outcome.
 fn fate(receipt: &Receipt, before: &World, run: &Experiment) -> Option<Question> {
     let (&[entry], server) = (&receipt.entries[..], receipt.server) else { return None };
     let (host, index, term) = (run.world().host(server)?, entry.index, entry.term);
@@ -112,7 +115,7 @@ fn leaders(before: &World, after: &World) -> Option<Question> {
     } else {
         tr!("A server needs the votes of a majority to lead, and steps down when it hears of a newer term.")
     };
-    // A reader can't choose a server that isn't there yet.
+    // Skip the question if a new leader hasn't joined the cluster yet at this step, because the reader couldn't choose that server.
     (old != new && new.iter().all(|server| before.host(server).is_some()))
         .then(|| Question::new("leader".to_owned(), text, decision, answer, reason))
 }

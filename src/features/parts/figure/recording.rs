@@ -1,4 +1,5 @@
-//! The run that a figure is made of: a copy in which every action is the author's.
+//! The run from which a figure is made. It is a copy of the visitor's run in which all actions, including the scenario's, are replayed as
+//! if the author had performed them.
 
 use experiment::{Destination, News};
 use player::account::words::Voice;
@@ -16,64 +17,67 @@ use super::pictures::Still;
 use crate::features::prelude::*;
 use crate::features::stage::still::StillPlaces;
 
-/// A figure replays its run from the start, so its readers would wait for seconds.
+/// A figure replays its run from the start. With more events than this, readers would have to wait for seconds.
 const MAX_EVENTS: u64 = 300_000;
-/// Each takes two lines of a scenario.
+/// The number of actions is limited because each action takes two lines in the exported scenario.
 const MAX_ACTIONS: usize = 2_000;
-/// A `repeat` block can have thousands.
+/// The number of stops is limited because a `repeat` block can produce thousands of them.
 const MAX_STOPS: usize = 200;
-/// A page may have been left playing. By then, the last action has had its outcome.
+/// The maximum virtual time that is recorded after the last action, in case the visitor left the page playing. The last action has taken
+/// full effect by then.
 const MAX_AFTERMATH: Duration = Duration::from_millis(20_000);
 const TOO_LONG: &str =
     translatable("This run is too long for a figure. Start again, and play only what you want to show.");
 
-/// A run, and what there is to see in it.
+/// A replayable copy of a run, with the moments in it that are worth showing.
 pub(super) struct Recording {
     player: Player,
-    /// The scenario that was played. That of free play has no lines.
+    /// The scenario that was played. In free play, the scenario has no lines.
     pub(super) source: Scenario,
-    /// The name of that scenario, if it is a lesson.
+    /// The name of the `source` scenario, if it is a lesson.
     pub(super) lesson: Option<&'static str>,
-    /// Its text, and the `# focus` comments in that.
+    /// The text of the `source` scenario. `comments` holds the `# focus` comments in this text.
     pub(super) text: Rc<str>,
     pub(super) comments: Comments,
     pub(super) source_end: Moment,
     pub(super) stops: Vec<Stop>,
     pub(super) deeds: Vec<Deed>,
-    /// The questions of that scenario, with the answers that the run has given.
+    /// The questions of the `source` scenario, with the answers that the run produced.
     pub(super) questions: Vec<QuizQuestion>,
-    /// The start, each action and decision, and the moment at which the author has paused among messages.
+    /// The moments on the editor's timeline: the start, each action, each decision, and the moment at which the author paused if messages
+    /// were in flight then.
     pub(super) changes: Vec<Change>,
     /// The moment at which the run ends.
     end: Moment,
-    /// The role and the end of the log of each server, and the last moment with an action or a change of those.
+    /// The role and the last log position of each server. `last_visible_change` is the last moment at which these changed or an action was
+    /// performed.
     look: Vec<(Status, (Term, LogIndex))>,
     pub(super) last_visible_change: Moment,
-    /// The moments after the opening that deserve a step, in the order of time.
+    /// The moments after `opening` that are important enough for a step, in chronological order.
     pub(super) outcomes: Vec<Outcome>,
-    /// The calm before the author's first action.
+    /// The moment just before the author's first action. Actions that only set up the run don't count.
     pub(super) opening: Moment,
-    /// A sentence for each rule that is off at some time.
+    /// A sentence for each Raft rule that is switched off at any point in the run.
     pub(super) rules_off: Vec<String>,
-    /// When the first of them was switched off.
+    /// The first moment at which a Raft rule is switched off.
     pub(super) flawed_since: Option<Moment>,
-    /// The places of the servers in all pictures.
+    /// The positions of the servers, which are the same in all pictures.
     pub(super) places: StillPlaces,
-    /// The digest at each moment that was asked for.
+    /// The cache for `digest_at`.
     digests: Vec<(Moment, u64)>,
 }
 
-/// A line of the scenario at which a reader stops.
+/// A step of the source scenario: a line at which playback stops for the reader.
 pub(super) struct Stop {
     pub(super) moment: Moment,
     pub(super) line: Line,
-    /// The number of its line in the scenario's text.
+    /// The line number in the scenario's text.
     pub(super) line_in_text: u32,
-    /// A written step has its own picture, with the marks of its focus.
+    /// The picture with the highlights from the step's `# focus` comments. `None` if the picture is taken from the recorded run instead.
     pub(super) still: Option<Still>,
-    /// Whether its focus is on the heartbeats.
+    /// Whether the step's `# focus` comments highlight the heartbeats.
     pub(super) has_heartbeats: bool,
-    /// Whether it is a step of a figure that shows what one server knows.
+    /// Whether this step comes from a figure and shows only what one server knows.
     pub(super) is_as_known: bool,
 }
 
@@ -83,25 +87,26 @@ pub(super) struct Deed {
     pub(super) told: Option<Told>,
 }
 
-/// A key moment that deserves a step.
+/// A moment of the run that is important enough for a step.
 #[derive(Clone)]
 pub(super) struct Outcome {
     pub(super) moment: Moment,
     pub(super) sentence: String,
-    /// Whether a later picture would be a riddle without it, because it has changed who leads, or what is committed.
+    /// Whether the outcome changes the leader or what is committed. Later pictures would be confusing if such an outcome weren't mentioned.
     pub(super) is_lasting: bool,
 }
 
-/// A moment that looks different from the one before.
+/// A moment on the editor's timeline. Its picture differs from the picture of the previous change.
 pub(super) struct Change {
     pub(super) moment: Moment,
     pub(super) leader: Option<(ServerId, Term)>,
-    /// Whether a step of the run ends at this very moment, unlike at the start or in a pause.
+    /// Whether a simulation step ends exactly at this moment. False for the start of the run and for a pause between events.
     is_step: bool,
 }
 
 impl Recording {
-    /// The visitor's branch, to its end. A lesson is taken as it is written, with its solution.
+    /// Records the visitor's current branch up to its end. A lesson is recorded as written, with its solution and without the visitor's
+    /// actions.
     pub(super) fn of(player: &Player) -> Result<Recording, &'static str> {
         let mut reader = Player::new(sim::Setup::default());
         if let Some((lesson, whole)) = player.current_lesson().zip(player.whole_scenario()) {
@@ -116,7 +121,8 @@ impl Recording {
         let mut places = StillPlaces::default();
         let comments = reader.reading().comments().cloned().unwrap_or_default();
         let text = reader.reading().text().cloned().unwrap_or_default();
-        // The steps of a figure that is opened again get the pictures of a recorded run, as they had before.
+        // When an exported figure is edited again, its pictures are taken from the recorded run, so that they look the same as the first
+        // time.
         let has_own_pictures =
             reader.stops().next().is_some() && (!reader.is_figure() || !comments.of_steps.is_empty());
         if has_own_pictures {
@@ -183,14 +189,15 @@ impl Recording {
         Ok(recording)
     }
 
-    /// The player, at this moment.
+    /// Seeks to `moment` and returns the player.
     pub(super) fn at(&mut self, moment: Moment) -> &Player {
         let is_step = self.is_step(moment);
         let run = &mut self.player.run;
         if run.moment() != moment {
             run.seek(moment);
         }
-        // A keyframe lacks the events of its step, which have the message of a decision.
+        // Seeking to a keyframe doesn't restore the events of the last simulation step, which include the message that caused a decision.
+        // Go back and replay the step to get those events.
         if run.happened().is_empty() && is_step && run.go(Destination::Back).is_ok() {
             while run.moment().events < moment.events && run.step() {}
         }
@@ -203,18 +210,19 @@ impl Recording {
             .is_some_and(|change| change.moment == moment && change.is_step)
     }
 
-    /// The run at its end, with the account of all of it.
+    /// Seeks to the end of the run. Returns the `Account` that describes the entire run, and the run itself.
     pub(super) fn whole(&mut self) -> (&Account, &Experiment) {
         let run = &self.at(self.end).run;
         (Account::of(run).expect("the copy has got one"), run)
     }
 
-    /// The decision that is made at this very moment.
+    /// The decision that a server makes exactly at this moment, if any.
     pub(super) fn decision_at(&mut self, moment: Moment) -> Option<Decision> {
         if self.is_step(moment) { Decision::latest(&self.at(moment).run) } else { None }
     }
 
-    /// The digest of the world, if the run has this moment. Each key that the author presses asks for it.
+    /// The digest of the world at `moment`, or `None` if the run has no such moment. Results are cached, because every keystroke of the
+    /// author needs them.
     pub(super) fn digest_at(&mut self, moment: Moment) -> Option<u64> {
         if let Some((_, digest)) = self.digests.iter().find(|(known, _)| *known == moment) {
             return Some(*digest);
@@ -225,31 +233,31 @@ impl Recording {
         Some(digest)
     }
 
-    /// Whether it is a scenario with steps of its own, to which the author has done nothing.
+    /// Whether the scenario defines its own steps and the author has added no actions to the run.
     pub(super) fn is_written(&self) -> bool {
         !self.stops.is_empty() && self.deeds.iter().all(|deed| deed.timed.was_wanted)
     }
 
-    /// Whether a client takes part after the opening.
+    /// Whether a client sends a request at or after `opening`.
     pub(super) fn has_clients(&self) -> bool {
         self.deeds
             .iter()
             .any(|deed| deed.timed.moment >= self.opening && matches!(deed.told, Some(Told::Requests { .. })))
     }
 
-    /// The index of the latest change up to a moment. Moments with the same one look alike.
+    /// The index in `changes` of the last change at or before `moment`. Moments with the same index look the same.
     pub(super) fn change_at(&self, moment: Moment) -> usize {
         self.changes.partition_point(|change| change.moment <= moment).saturating_sub(1)
     }
 
-    /// What was done between two moments.
+    /// The actions that were performed between two moments.
     pub(super) fn deeds_between(&self, from: Moment, until: Moment) -> &[Deed] {
         let index =
             |moment: Moment| self.deeds.partition_point(|deed| deed.timed.moment.events < moment.events);
         &self.deeds[index(from)..index(until)]
     }
 
-    /// No server or client ever leaves the picture, so the last one needs the most room.
+    /// Lays out the pictures for the end of the run. Servers and clients are never removed, so the last picture needs the most space.
     fn find_places(&mut self) {
         self.at(self.end);
         self.places.include(&self.player);
@@ -272,9 +280,9 @@ impl Recording {
         let is_state =
             |deed: &&Deed| matches!(deed.timed.action, Action::Server(_, ServerAction::SetState(_)));
         let sets_scene = |deed: &&Deed| match deed.timed.action {
-            // The first caption names it.
+            // The first caption mentions the flaw, so switching it on counts as setup.
             Action::Set(Flaw(..)) | Action::Server(_, ServerAction::Set(Flaw(..))) => true,
-            // Free play begins with writes of the page's own.
+            // Free play starts with writes that the page sends automatically.
             Action::Cluster(
                 Request { client: World::VISITOR | World::START_PAGE, .. } | GiveUp(World::START_PAGE),
             ) => self.source.lines.is_empty(),
@@ -290,7 +298,7 @@ impl Recording {
     fn repeat(&mut self, timed: TimedAction) {
         self.play_to(timed.moment);
         let run = &mut self.player.run;
-        // It was possible in the same run.
+        // This can't fail, because the action succeeded at the same point of the original run.
         let _ = run.act(timed.action.clone());
         self.deeds.push(Deed { told: Told::of(&timed, run), timed });
         if self.stops.iter().all(|stop| stop.still.is_none()) {
@@ -346,7 +354,7 @@ impl Recording {
     }
 }
 
-/// Whether the latest step is one at which *Step* stops, or a key moment.
+/// Whether the latest simulation step is one at which the *Step* button stops, or is a key moment of an episode.
 fn has_something_to_see(run: &Experiment) -> bool {
     let now = run.moment();
     let is_key_moment = |account: &Account| {
@@ -359,7 +367,7 @@ fn has_something_to_see(run: &Experiment) -> bool {
         || Account::of(run).is_some_and(is_key_moment)
 }
 
-/// The `name` lines of a scenario, which its sentences rely on.
+/// The scenario's `name` statements. The text of its steps relies on these names.
 pub(super) fn names(scenario: &Scenario) -> Vec<Statement> {
     scenario.names().map(|(subject, name)| Statement::Name(subject, name.clone())).collect()
 }

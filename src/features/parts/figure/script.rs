@@ -1,4 +1,4 @@
-//! A figure as an ordinary scenario, and the figure of any scenario.
+//! Converts a figure to an ordinary scenario, and any scenario to a figure.
 
 use experiment::{Landmark, Session, SessionError};
 use scenario::focus::{Placed, placed_in};
@@ -12,7 +12,8 @@ use super::step_names::letter;
 use crate::features::prelude::*;
 use crate::features::shared::screen::WITHOUT_TOOLS;
 
-/// The text of the scenario that repeats the run up to the last step, with the focus of each step and the closing summary. A line break in a caption becomes a space.
+/// Writes a figure as a scenario that replays the run up to the last step. The text includes each step's `# focus` comments and the closing
+/// summary. A line break in a caption becomes a space.
 pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording) -> String {
     let placed = placed_in(&recording.text);
     let mut comments: Vec<Placed> = placed.iter().filter(|comment| comment.step == 0).cloned().collect();
@@ -50,7 +51,7 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
         }
     }
     lines.extend(decision.map(QuizLine::Decide).map(Statement::Quiz));
-    // Otherwise a figure about a missing rule would end as a scenario that has failed.
+    // Declare the safety violations as expected. Otherwise, the scenario of a figure about a switched-off rule would be reported as failed.
     let violations = recording.at(now).run.judges().violations();
     for (index, _) in player::broken(violations) {
         lines.push(Statement::Expect(Condition(vec![Claim {
@@ -62,7 +63,8 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
     player::printed_with(&scenario, &comments, &lessons::translated_known(&recording.text))
 }
 
-/// The comments of the step that a figure's step comes from. Those that count its sentences don't fit its caption.
+/// The `# focus` comments of the scenario step that `step` comes from. Comments that refer to sentences by number are left out, because the
+/// numbers don't match the caption.
 fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> impl Iterator<Item = &'a str> {
     let line = step.stop.and_then(|stop| recording.stops.get(stop)).map(|stop| stop.line.number);
     let source = recording.source.lines.iter();
@@ -72,10 +74,11 @@ fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> imp
     own.map(|comment| &*comment.words).filter(|words| !words.starts_with("sentence "))
 }
 
-/// The steps of the scenario that was played. A lesson keeps only its ready questions, because the run decides all its answers.
+/// Builds a figure from the steps of the scenario that was played. From a lesson, only questions that match a ready-made question are kept,
+/// because all answers in a lesson are determined by the run.
 pub(super) fn read(recording: &mut Recording) -> Figure {
     let Recording { source, stops, questions, comments, .. } = &*recording;
-    // An author's steps may be in any language, so they get no proposed caption.
+    // An author's scenario may be in any language, so steps without text get an empty caption instead of a proposed one.
     let no_caption = || (recording.lesson.is_none() && !stops.is_empty()).then(String::new);
     let title = |title: &Text| match recording.lesson {
         Some(_) => lesson_captions::title(title, source),
@@ -95,7 +98,7 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
         let text = match &line.statement {
             Statement::Say(text) => Some(text.clone()),
             Statement::Quiz(QuizLine::Ask(_)) => {
-                // A step has one question, about its own picture.
+                // A step can have only one question, and the question must be about that step's picture.
                 let has_step = figure.steps.last().is_some_and(|step| step.moment == *moment)
                     && asked.last().is_none_or(|(step, _)| step + 1 < figure.steps.len());
                 if !has_step && recording.lesson.is_none() {
@@ -126,11 +129,11 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
             ..Step::at(*moment)
         });
     }
-    // A lesson's page names the flaw beside the text.
+    // A lesson's page names the flaw next to the text, but a figure doesn't. So add the flaw to the first caption.
     if let (Some(_), Some(Step { caption: Some(first), .. })) = (recording.lesson, figure.steps.first_mut()) {
         *first = [recording.rules_off.as_slice(), std::slice::from_ref(first)].concat().join(language::gap());
     }
-    // The solution of a task may have no sentence.
+    // The solution of a task may have no text and therefore no step. Add a final step that shows the result.
     let end = recording.source_end;
     if figure
         .steps
@@ -159,7 +162,8 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
     figure
 }
 
-/// The question of a lesson that the text of a stop answers with a word or two, such as “None.” Alone, that would be a riddle.
+/// If a lesson step starts with a one- or two-word answer such as “None.”, returns the question before it. The caption would make no sense
+/// without the question.
 fn question_before(stop: usize, text: &Text, recording: &Recording) -> Option<String> {
     let Stop { line, still: Some(_), .. } = &recording.stops[stop.checked_sub(1)?] else { return None };
     let question = recording
@@ -170,7 +174,7 @@ fn question_before(stop: usize, text: &Text, recording: &Recording) -> Option<St
     is_curt.then(|| lesson_line(question.text.as_str()) + language::gap())
 }
 
-/// The session for a link: at the first step, and without the tools.
+/// Builds the session for a link to the figure. The session opens at the first step, with the tools hidden.
 pub(super) fn session(text: &str) -> Result<String, SessionError> {
     let scenario = Scenario::parse(text).map_err(|_| SessionError::TooLong)?;
     let mut view = player::comments_for_view(text, &scenario);
@@ -180,7 +184,7 @@ pub(super) fn session(text: &str) -> Result<String, SessionError> {
     Ok(Session::of(&run, view)?.to_string())
 }
 
-/// What a step without a caption says, because `say` needs a text.
+/// The placeholder text for a step without a caption. It is needed because a `say` statement can't be empty.
 fn blank(index: usize) -> String {
     format!("({})", letter(index))
 }

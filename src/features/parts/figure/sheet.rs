@@ -12,21 +12,21 @@ use crate::features::prelude::*;
 use crate::platform::picture::save_offprint;
 use crate::ui::style;
 
-/// How long the animation shows a step: for its picture, and for each word.
+/// The animation shows a step for `PICTURE_MS`, plus `WORD_MS` for each word of its text.
 const PICTURE_MS: usize = 2_000;
 const WORD_MS: usize = 250;
 
-/// What a sheet must fit.
+/// The page format that a sheet is laid out for.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Fit {
     /// Pages that print on A4 and on Letter.
     #[default]
     Pages,
-    /// Slides of 16:9.
+    /// Slides in 16:9 format.
     Slides,
-    /// One picture that is as high as its steps need.
+    /// A single picture that is as tall as its steps require.
     Cropped,
-    /// A printed iframe, which is wider than high.
+    /// A printed iframe, which is wider than it is tall.
     Frame,
 }
 
@@ -34,26 +34,26 @@ pub enum Fit {
 pub(super) struct Step {
     pub(super) still: Still,
     pub(super) caption: String,
-    /// A question and its answers, without the right one.
+    /// The question, followed by its choices. The correct choice isn't marked.
     pub(super) question: Vec<String>,
 }
 
-/// All that a sheet is drawn from.
+/// Everything that is needed to draw a sheet.
 pub(super) struct Sheet {
     pub(super) title: String,
-    /// All steps of the figure, so that the logs have the same columns on each of its sheets.
+    /// All steps of the figure, including those that aren't `shown`, so that the logs have the same columns on every sheet of the figure.
     pub(super) steps: Vec<Step>,
     pub(super) shown: Range<usize>,
     pub(super) show: Show,
     pub(super) fit: Fit,
     pub(super) names: StepNames,
-    /// The diagram that takes the place of the pictures.
+    /// The message diagram. If present, it is drawn instead of the pictures.
     pub(super) messages: Option<Rc<Diagram>>,
-    /// Whether it shows the steps in turn.
+    /// Whether the sheet is an animation that shows one step after another.
     pub(super) is_animated: bool,
 }
 
-/// The lines of a question on paper.
+/// The lines that are printed for a question: its text, then its lettered choices.
 pub(super) fn question_lines(question: &Question) -> Vec<String> {
     let answers = question.choices.iter().map(|(_, words)| words.clone());
     [question.text.clone()].into_iter().chain(lettered(answers)).collect()
@@ -64,7 +64,7 @@ pub(super) fn lettered(answers: impl Iterator<Item = String>) -> impl Iterator<I
 }
 
 impl Sheet {
-    /// All steps, with the cluster and the logs, in one picture.
+    /// Creates a sheet that shows all steps in a single picture, with both the cluster and the logs.
     pub(super) fn new(title: String, steps: Vec<Step>) -> Sheet {
         Sheet {
             title,
@@ -78,12 +78,12 @@ impl Sheet {
         }
     }
 
-    /// The side effect that saves it as a file.
+    /// Returns the side effect that saves the sheet as a file.
     pub(super) fn save(&self, format: PictureFormat) -> SideEffect {
         save_offprint(self.draw(), self.file_name(), format)
     }
 
-    /// Without a title, the last caption names it.
+    /// The name of the sheet: its title or, if that is empty, the caption or description of the last shown step.
     fn name(&self) -> &str {
         let of_last = self.steps[self.shown.clone()]
             .last()
@@ -127,7 +127,7 @@ impl Sheet {
         html! { <>{ diagram.draw(&caption) }{ diagram.key() }</> }
     }
 
-    /// The classes that say how the steps are arranged, and the steps with their key.
+    /// Returns the CSS classes for the layout, and the HTML of the steps and their legend.
     fn with_pictures(&self) -> (Classes, Html) {
         let stills: Vec<Still> = self.steps.iter().map(|step| step.still.clone()).collect();
         let pictures = pictures::draw(&stills, self.show);
@@ -187,7 +187,7 @@ impl Sheet {
     }
 }
 
-/// How many steps in a row are the largest in a frame of 16:9.
+/// The number of steps per row that makes `count` steps as large as possible in a 16:9 frame.
 fn across_a_frame(count: usize) -> usize {
     const STEP_WIDTH: usize = 380;
     const STEP_HEIGHT: usize = 500;

@@ -1,8 +1,8 @@
-//! What the steps of a figure are called.
+//! The labels of a figure's steps: letters or numbers.
 
 use scenario::Scenario;
 
-/// Letters, as in a paper, unless the captions use those for something else.
+/// Steps are labeled with letters, as in a paper. Numbers are used if the captions already use letters for something else.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum StepNames {
     #[default]
@@ -11,7 +11,7 @@ pub(super) enum StepNames {
 }
 
 impl StepNames {
-    /// Numbers if a sentence of the scenario cites a letter, as in *This is Figure 8 (b)*.
+    /// Chooses numbers if the scenario's text cites a letter, as in *This is Figure 8 (b)*, and letters otherwise.
     pub(super) fn for_scenario(scenario: &Scenario) -> StepNames {
         let cites_letter = |text: &str| ('a'..='f').any(|letter| text.contains(&format!(" ({letter})")));
         let mut sentences = scenario.statements().filter_map(|statement| statement.prose());
@@ -31,7 +31,7 @@ impl StepNames {
     }
 }
 
-/// *a* to *z*, then *aa*.
+/// The letter label for an index: *a* to *z*, then *aa*, *ab* and so on.
 pub(super) fn letter(index: usize) -> String {
     let mut name = (index / 26).checked_sub(1).map(letter).unwrap_or_default();
     name.push(char::from(b'a' + (index % 26) as u8));

@@ -1,4 +1,4 @@
-//! A figure shows its author's run, and nothing that they have written is lost.
+//! Tests that a figure reproduces its author's run, and that nothing the author writes is lost.
 
 mod asking;
 mod of_authors;
@@ -30,7 +30,7 @@ fn split(page: &mut Page) {
     update(page, stage::Command::Split(side));
 }
 
-/// A cut-off leader loses a write, after a calm of this length.
+/// Opens the editor on a run in which the cluster idles for `calm_ms`, and then a partitioned leader loses a write.
 fn lost_write(calm_ms: u64) -> Page {
     let mut page = free_play(7);
     wait(&mut page, calm_ms);
@@ -59,7 +59,7 @@ fn ask(step: usize, key: &str) -> Do {
     Do::Edit(step, Edit::Ask(key.to_owned()))
 }
 
-/// The editor of a scenario.
+/// Returns a page with the figure editor open on this scenario.
 pub(super) fn figure_of(text: &str) -> Page {
     let mut page = visit("");
     update(&mut page, lesson::Command::OpenText(text.to_owned()));
@@ -214,7 +214,8 @@ fn homework_and_locked_pages_have_no_figure() {
     }
 }
 
-/// The scenario reaches the author's own world at each step, has the answers that they saw, and opens as the same figure.
+/// Checks that the exported scenario reaches the same world as the `original` run at each step, produces the answers that the author saw,
+/// and reopens as the same figure. Returns the number of questions.
 fn check_figure(page: &mut Page, mut original: Experiment) -> usize {
     let text = editor(page).text();
     let mut run = Experiment::new(Scenario::parse(&text).expect(&text)).unwrap();

@@ -1,4 +1,4 @@
-//! The editor: a card for each step, the timeline, and the ways to take the figure elsewhere.
+//! The editor's view: a card for each step, the timeline and the export options.
 
 mod controls;
 mod outputs;
@@ -21,7 +21,7 @@ use crate::words::term_class;
 use controls::{Cx, action, checkbox, typed};
 use outputs::outputs;
 
-/// About six lines on a phone.
+/// The editor warns about a caption that is longer than this, which is about six lines on a phone.
 const LONG_CAPTION: usize = 240;
 
 pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
@@ -52,7 +52,7 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
     }
 }
 
-/// What the run has and the figure lacks: outcomes, each of which a click adds, and the questions of a scenario.
+/// Shows what the figure leaves out: a menu of outcomes that the author can add with a click, and the number of omitted scenario questions.
 fn left_out(editor: &Editor, on: &Callback<Command>) -> Html {
     const MAX_LISTED: usize = 100;
     let outcomes = editor.left_out();
@@ -94,7 +94,7 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
         let current = (editor.recording.change_at(step.moment) == editor.cursor).then_some("figure-current");
         let oninput = on.reform(move |event| Do::Edit(index, Edit::Caption(typed(event))).into());
         let (questions, fields) = question::question(index, step, facts, editor.asking == Some(index), on);
-        // Typing replaces the narrator's words, but never the author's.
+        // Select a proposed caption on focus, so that typing replaces it. A caption that the author wrote is never selected.
         let onfocus = step.caption.is_none().then(|| {
             Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select())
         });
@@ -128,7 +128,7 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The diagram of messages, if it is chosen. The captions are on the cards, so it has only the names of the steps.
+/// Draws the message diagram if the author has chosen it. The diagram shows only the step labels, because the captions are on the cards.
 fn diagram(cx: &Cx, editor: &Editor) -> Option<Html> {
     let diagram = cx.state.messages.as_ref()?;
     let first = cx.state.outputs.shown(editor).start;
@@ -142,7 +142,7 @@ fn diagram(cx: &Cx, editor: &Editor) -> Option<Html> {
     )
 }
 
-/// Each action and decision gets the same room, so that a long calm doesn't crowd out an election.
+/// Draws the timeline. Each action and decision gets the same width, so that a long idle period doesn't crowd out an election.
 fn timeline(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     let (changes, cursor) = (&editor.recording.changes, editor.cursor);
     let Some(preview) = &editor.preview else { return Html::default() };

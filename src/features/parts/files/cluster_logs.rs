@@ -8,7 +8,7 @@ use crate::features::incidents;
 use crate::features::prelude::*;
 use crate::features::shared::part::SharedValue;
 
-/// A file that comes in parts, and may be the log of a cluster.
+/// A file that is being read in chunks and may be the log of a cluster.
 pub(super) struct PartlyRead {
     logs: ClusterLogs,
     name: String,
@@ -16,9 +16,9 @@ pub(super) struct PartlyRead {
     size: u64,
 }
 
-/// Shows these logs, or reports why they can't be read. False if they may be something else, such as a trace.
+/// Shows the logs as an incident, or reports why they can't be read. Returns false if they may be another kind of file, such as a trace.
 fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
-    // Where we ask for logs, any text is one.
+    // The incident page asks for logs, so any text that is opened there is treated as a log.
     let is_meant = player.scene == Scene::Incident || !logs.groups().is_empty() || logs.advice().is_some();
     is_meant && show_any(logs, name, player, screen)
 }
@@ -37,7 +37,7 @@ fn show_any(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Scr
     true
 }
 
-/// Shows a file that is nothing else as a log, if it has errors.
+/// Shows a file of no recognized kind as a cluster log if it contains error messages. Returns whether the file was handled.
 pub(super) fn show_errors(file: &FileChunk, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
     let mut logs = ClusterLogs::default();
     logs.add(&file.name, &file.bytes);
@@ -45,7 +45,8 @@ pub(super) fn show_errors(file: &FileChunk, name: &str, player: &mut Player, scr
 }
 
 impl State {
-    /// Opens whole files if they are the logs of a cluster, and returns whether they are.
+    /// Opens the files if they are the logs of a cluster, and returns whether they were handled. If given only the first chunk of a single
+    /// file, starts reading that file incrementally.
     pub(super) fn open_cluster(
         &mut self,
         files: &[FileChunk],
@@ -78,7 +79,7 @@ impl State {
         show(logs, name, player, screen)
     }
 
-    /// Reads the next part of the partly read log. Parts of another file are ignored.
+    /// Reads the next chunk of the partly read log. Chunks of any other file are ignored.
     pub(super) fn read_cluster(&mut self, part: &FileChunk, player: &mut Player, screen: &mut Screen) {
         let Some(mut file) = self
             .cluster
@@ -95,7 +96,7 @@ impl State {
         }
     }
 
-    /// How much of the partly read log is read, in percent.
+    /// The percentage of the partly read log that has been read so far.
     pub(super) fn percent_of_cluster(&self) -> Option<u64> {
         self.cluster.as_ref().map(|file| 100 * file.read / file.size)
     }

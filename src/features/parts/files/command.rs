@@ -1,4 +1,4 @@
-//! Opening files.
+//! The commands that open files.
 
 use player::FileChunk;
 
@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 
 commands! {
     "share", "Sharing" {
-        /// Open the first part of a file, or continue with the next one.
+        /// Open the first chunk of a file, or continue with the next chunk.
         OpenChunk(FileChunk) = button("drop-file", "", "Drop a file onto the page to open it").or(FILES);
         /// Read files, and then open them.
         Read(ChosenFiles) = one_of(FILES);
@@ -17,7 +17,7 @@ commands! {
         OpenFile(Result<String, String>) = one_of(FILES);
         /// Open files that were dropped together.
         OpenFiles(Vec<FileChunk>) = one_of(FILES);
-        /// Do what opens a file, but accept only progress.
+        /// Run a command that opens files, but accept only progress files.
         OnlyProgress(Box<Command>) = one_of(FILES);
         /// Save all of the learner's work as a file.
         SaveProgress;
@@ -25,17 +25,17 @@ commands! {
         StopReading;
         /// Map the log's field at this index to a known name, or to none.
         MapField(usize, Option<&'static str>) = one_of(FILES);
-        /// Open the log with these names.
+        /// Open the log with the field names that the visitor has mapped.
         OpenWithNames = button("open-fields", "Open the log", "Open the log with these fields").always();
         /// Copy the header line that declares the field names.
         CopyNames = button("copy-fields", "Copy", "Copy this line").always();
-        /// Close the dialog about the fields.
+        /// Close the dialog for mapping fields.
         CloseFields = button("close-fields", "", "Close").icon(icon::CLOSE).always();
     }
 }
 
 impl Command {
-    /// Reads the files. `on` then gets the commands that open their contents.
+    /// Creates the command that reads these files. The commands that open their contents are then sent to `on`.
     pub(crate) fn read(files: Vec<web_sys::File>, on: Callback<crate::features::Command>) -> Command {
         Command::Read(ChosenFiles { files, on })
     }
@@ -46,7 +46,7 @@ impl CommandHandler<State> for Command {
         if matches!(self, Command::OnlyProgress(_) | Command::SaveProgress) {
             return Vec::new();
         }
-        // Any file may be a session, with a log or a lesson in it.
+        // Any file may turn out to be a session that contains a log or a lesson, so load the code for both.
         vec![Need::Part(Part::Traces), Need::Part(Part::Texts)]
     }
 

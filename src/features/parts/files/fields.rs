@@ -1,4 +1,4 @@
-//! Logs whose fields have other names, and several files of one run.
+//! Opens logs whose fields have nonstandard names, and runs that are spread over several files.
 
 use player::{FileChunk, IncomingLog};
 use trace::{FoundField, Names, Opened, Problem};
@@ -13,11 +13,11 @@ pub(crate) struct UnmappedLog {
     files: Vec<FileChunk>,
     /// The fields, each with the known name that it maps to.
     fields: Vec<(FoundField, Option<&'static str>)>,
-    /// Why it still can't be opened.
+    /// The error from the last attempt to open the log, or an empty string.
     problem: String,
 }
 
-/// The fields of an event that can have another name. The rest of the known names are values.
+/// The known field names that a log's own fields can be mapped to. The rest of `Names::KNOWN`, from `follower` onward, are field values.
 fn known_fields() -> impl Iterator<Item = &'static str> {
     Names::KNOWN.into_iter().take_while(|name| *name != "follower")
 }
@@ -27,7 +27,7 @@ impl UnmappedLog {
         let mut names = Names::default();
         for (field, known) in &self.fields {
             if let Some(known) = known.filter(|known| *known != field.name) {
-                // The name is known, and the field has one.
+                // This can't fail, because `known` is a known name and the field has a name.
                 let _ = names.set(known, &field.name);
             }
         }
@@ -36,7 +36,7 @@ impl UnmappedLog {
 }
 
 impl State {
-    /// Opens files that were dropped together. Those that belong to one run become one.
+    /// Opens files that were dropped together. Files that belong to the same run are merged.
     pub(super) fn open_files(&mut self, files: Vec<FileChunk>, player: &mut Player, screen: &mut Screen) {
         if files.is_empty() {
             return;
@@ -88,12 +88,12 @@ fn open_contents((opened, problems): Contents, player: &mut Player) {
     problems.into_iter().for_each(|problem| player.notify(problem));
 }
 
-/// The fields, each with what it probably means. The visitor checks that.
+/// Pairs each field with the known name that it probably stands for. The visitor reviews these guesses in the dialog.
 fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static str>)> {
     let exact_match = |field: &FoundField| known_fields().find(|known| *known == field.name);
     let mut taken: Vec<&str> = fields.iter().filter_map(exact_match).collect();
     let meaning = |field: FoundField| {
-        // Inside `args` and `reply`, the same words mean something else.
+        // Don't guess for fields inside `args` and `reply`, because the same names mean something else there.
         let is_inner = field.name.starts_with("args.") || field.name.starts_with("reply.");
         let likely = field.likely.filter(|likely| !is_inner && !taken.contains(likely));
         taken.extend(likely);

@@ -19,7 +19,7 @@ impl State {
             return self.read_cluster(part, player, screen);
         }
         self.cluster = None;
-        // The code in it looks like a log in JSON.
+        // Check for a progress file first, because the learner's code in it could be mistaken for a JSON log.
         if part.bytes.starts_with(b"raft-progress") {
             screen.close_dialog(player);
             return screen.effects.push(SideEffect::UseStorage(progress::load, progress::text_of(part)));
@@ -27,7 +27,7 @@ impl State {
         let name = short(&part.name);
         let is_short = part.size <= 2 * Session::MAX_BYTES as u64;
         let text = || scenario::text_of(&part.bytes);
-        // This comes first, because a scenario can contain a log.
+        // Check for a session or a scenario before checking for a log, because a scenario can contain a log.
         if is_short && text().is_ok_and(|text| Session::is_meant(&text) || Scenario::parse(&text).is_ok()) {
             return open_file(&name, text(), player, screen);
         }
@@ -63,17 +63,18 @@ impl State {
     }
 }
 
-/// Reads a file as a trace, to tell what it is: a short one completely, and of a long one only the beginning.
+/// Tries to parse a file as a trace, to detect its kind. A short file is parsed completely, and a long file only at the beginning.
 pub(super) fn read_head(file: &FileChunk) -> Result<trace::File, Problem> {
     trace::read(&file.bytes[..file.bytes.len().min(2 * Session::MAX_BYTES)])
 }
 
-/// Whether a file begins with decisions, as the trace of a Raft does. Other JSON may have a field `server`, too.
+/// Whether the beginning of a file contains Raft decisions, as the trace of a Raft implementation does. Parsing successfully isn't enough,
+/// because other JSON logs may have a `server` field too.
 pub(super) fn has_decisions(head: &Result<trace::File, Problem>) -> bool {
     head.as_ref().is_ok_and(|head| head.runs.iter().any(|run| run.trace.has_decisions()))
 }
 
-/// Opens a file or a pasted text, whatever it is.
+/// Opens a file or pasted text as a progress file, a session or a scenario, depending on its content.
 pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut Player, screen: &mut Screen) {
     screen.close_dialog(player);
     let readable = text.map_err(|why| format!("{why}. {OPENABLE}"));
@@ -83,7 +84,7 @@ pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut P
             Ok(())
         }
         text if Session::is_meant(text) => open_text(SessionSource::File, text, player, screen),
-        // It would start a default cluster, which would surprise the visitor.
+        // An empty text is a valid scenario, but it would start a default cluster and surprise the visitor.
         text if text::says_nothing(text) => Err(format!("it is empty. {OPENABLE}")),
         text => open_scenario(name, text, player, screen),
     });
@@ -92,7 +93,7 @@ pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut P
     }
 }
 
-/// Plays a scenario. One with errors opens in the editor.
+/// Plays a scenario. A scenario with errors opens in the editor instead.
 fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Screen) -> Result<(), String> {
     if let Some(right) = screen.allowed.missing_for_text(text, player) {
         return Err(locked_content(right));
@@ -116,6 +117,6 @@ fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Scree
     }
 }
 
-/// What visitors can open.
+/// The sentence in error messages that lists what visitors can open.
 pub(in crate::features) const OPENABLE: &str =
     "You can open a scenario, a saved session, saved progress, or logs from a cluster or your own Raft";

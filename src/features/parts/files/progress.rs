@@ -10,7 +10,7 @@ use crate::platform::{self, preferences};
 type Transfer = fn(Option<String>) -> Result<String, String>;
 
 entry! {
-    /// The function behind the export `transfer_progress` in `element`, which describes it.
+    /// Returns the implementation of the `transfer_progress` export, which is documented in `element`.
     pub(crate) fn transfer() -> Transfer, in files { without_page }
 }
 
@@ -36,7 +36,8 @@ pub(super) fn load(player: &mut Player, file: &str) -> Option<SideEffect> {
     None
 }
 
-/// With much code, it is longer than a scenario can be.
+/// Decodes a progress file. If the learner has written a lot of code, the file exceeds the size limit of `scenario::text_of`, so this falls
+/// back to lossy UTF-8 decoding.
 pub(super) fn text_of(file: &FileChunk) -> String {
     scenario::text_of(&file.bytes).unwrap_or_else(|_| String::from_utf8_lossy(&file.bytes).into_owned())
 }

@@ -1,4 +1,4 @@
-//! Reads the files that the visitor has chosen. Only this part can open them, so the main bundle doesn't need this code.
+//! Reads the files that the visitor has chosen. Only this lazy chunk can open them, so this code stays out of the main bundle.
 
 use experiment::SessionError;
 use js_sys::Uint8Array;
@@ -16,7 +16,7 @@ use crate::platform::when_done;
 #[derive(Clone, PartialEq, Debug)]
 pub struct ChosenFiles {
     pub(super) files: Vec<web_sys::File>,
-    /// Gets the commands that open their contents.
+    /// Receives the commands that open the files' contents.
     pub(super) on: Callback<Command>,
 }
 
@@ -48,7 +48,7 @@ pub(super) fn open_all(ChosenFiles { files, on }: ChosenFiles) {
 
 const UNREADABLE: &str = "this browser can't read it. If it is a folder, choose a file in it";
 
-/// The size of the parts in which a file is read. Each one takes a moment, and the page stays responsive in between.
+/// A file is read in chunks of this size. Each chunk is processed quickly, and the page stays responsive between chunks.
 const PART_BYTES: f64 = 4e6;
 
 fn open(file: &web_sys::File, on: &Callback<Command>) {
@@ -78,7 +78,7 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
 /// The magic number of gzip.
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 
-/// A whole file, unpacked, if it has at most this many bytes.
+/// Reads a whole file, and decompresses it if it is gzipped. Fails if the result is larger than `room` bytes.
 async fn read_whole(file: &web_sys::File, room: u64) -> Result<FileChunk, String> {
     let name = short(&file.name());
     if (room as f64) < file.size() {

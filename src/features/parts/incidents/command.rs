@@ -1,4 +1,4 @@
-//! What the ordinary logs of a real cluster show.
+//! The commands of the incident page.
 
 use incident::{ClusterLogs, Millis, RaftGroup};
 
@@ -10,35 +10,35 @@ use crate::features::shared::part::SharedValue;
 
 commands! {
     "incident", "Logs of a cluster" {
-        /// Show logs that were read. They are added to the open ones if they are of the same cluster.
+        /// Show logs that were just read. If they come from the same cluster as the open logs, they are merged with the open logs.
         Take(SharedValue<ClusterLogs>);
-        /// Show the logs of an example.
+        /// Show example logs from a real etcd cluster.
         Example = button("incident-example", "See an example", "See an incident in the logs of a real etcd cluster").always();
-        /// Show another region.
+        /// Show another Raft group (region) from the logs.
         Group(RaftGroup);
-        /// Put this insight into the headline.
+        /// Show the insight (finding) with this index as the headline.
         SelectInsight(usize);
-        /// Show the lines of this episode.
+        /// Show the log lines of the episode (event) with this index.
         SelectEpisode(usize);
-        /// Show the lines of the previous episode in the picture.
+        /// Show the log lines of the previous event in the picture.
         Previous = button("incident-previous", "", "Show the previous event").icon(icon::BACK).always();
-        /// Show the lines of the next episode in the picture.
+        /// Show the log lines of the next event in the picture.
         Next = button("incident-next", "", "Show the next event").icon(icon::FORWARD).always();
         /// Show the cluster at this time.
         ShowMoment(Millis);
-        /// Show the whole time range of the logs, or only the time around the headline.
+        /// Switch between the full time range of the logs and the time around the headline's finding.
         Whole = button("incident-whole", "Whole logs", "Show the full time range of the logs").always();
-        /// Run our cluster in the same situation, with and without remedies.
+        /// Simulate the same situation with and without settings that might have prevented the incident.
         Prevent = button("incident-prevent", "What would have prevented this?", "Simulate this situation with other settings").always();
-        /// Call the servers by invented names, or by their own.
+        /// Switch between invented server names and the real names.
         InventNames = button("incident-names", "Invent names", "Hide the names of your servers so you can share the picture or the summary").always();
-        /// Save the picture.
+        /// Save the headline and the timeline as an SVG file.
         Save = button("incident-save", "Save picture", "Save the headline and the picture as an SVG file").always();
         /// Copy the findings as Markdown.
         CopySummary = button("incident-copy", "Copy summary", "Copy the findings as Markdown, for a post-mortem or an issue").always();
-        /// Copy a command that saves logs.
+        /// Copy a shell command that saves a server's logs to a file.
         CopyCommand(&'static str);
-        /// Forget the logs.
+        /// Close the logs and discard them.
         Close = button("incident-close", "Close logs", "Forget these logs").always();
     }
 }
@@ -98,7 +98,7 @@ impl CommandHandler<State> for Command {
                 open
             }
             (Command::CopySummary, Some(open)) => {
-                // The lines have the real names.
+                // Quoted log lines contain the real server names, so leave them out while names are invented.
                 let logs = (!state.invents_names).then_some(&open.logs);
                 screen.effects.push(SideEffect::Copy(open.incident.markdown(open.insight, logs)));
                 Some(open)

@@ -1,4 +1,4 @@
-//! Shows the pictures of `crates/incident`, in the colors of the page.
+//! Renders the pictures from `crates/incident` in the page's theme colors.
 
 use incident::{Incident, Millis, Paint, SvgNode, Window};
 use yew::virtual_dom::{AttributeOrProperty, VTag};
@@ -16,7 +16,7 @@ pub(super) struct Props {
     pub(super) on: Callback<Command>,
 }
 
-/// The lanes, as wide as there is room.
+/// The timeline with one lane per server. It fills the available width.
 #[component]
 pub(super) fn Lanes(Props { incident, window, moment, chosen, on }: &Props) -> Html {
     let node = use_node_ref();

@@ -1,4 +1,4 @@
-//! The headline, the pictures, and the lines that prove them.
+//! The view of the incident page: the headline, the pictures and the log lines that support them.
 
 use incident::{Citation, Complaint, Insight, RaftGroup, RemedyResult};
 use player::FileChunk;
@@ -11,14 +11,14 @@ use crate::features::{files, incidents, lesson, opening};
 use crate::ui::input_value;
 
 const PRIVACY_NOTE: &str = "Nothing leaves this browser.";
-/// The list has the most serious insights, at most this many.
+/// The maximum number of insights in the list. The most serious are kept.
 const MAX_LISTED: usize = 50;
-/// The menu has the groups with the most elections, at most this many.
+/// The maximum number of Raft groups in the menu. The groups with the most elections are kept.
 const MAX_GROUPS: usize = 500;
-/// The number of stops of the slider.
+/// The number of steps on the time slider.
 const SLIDER_STOPS: i64 = 500;
 
-/// How to get the logs.
+/// Shell commands that save a server's logs, each with the name of its platform.
 const COMMANDS: [(&str, &str); 4] = [
     ("systemd", "journalctl -u etcd --since -2h -o short-iso-precise > $(hostname).log"),
     ("kubectl", "kubectl -n kube-system logs -l component=etcd --prefix --tail=-1 > etcd.log"),
@@ -39,7 +39,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let open = on.clone();
     let pasted = move |event: InputEvent| {
         let bytes = input_value(event).into_bytes();
-        // A few characters were typed, not pasted.
+        // Ignore short input, which was probably typed instead of pasted.
         if 40 < bytes.len() {
             let (name, size) = ("pasted text".to_owned(), bytes.len() as u64);
             open.emit(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes }).into());
@@ -70,7 +70,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
 fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command>) -> Html {
     let (incident, insight) = (&open.incident, &open.incident.insights[open.insight]);
     let (files, lines, useful) = open.logs.size();
-    // The lines have the real names.
+    // Quoted log lines contain the real server names, so leave them out while names are invented.
     let [key_lines, errors] =
         incident.citations(open.insight, (!cx.state.invents_names).then_some(&open.logs));
     let read = format!(
@@ -167,7 +167,7 @@ fn slider(open: &OpenIncident, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The lines of the chosen episode, or else of the headline.
+/// Draws the log lines of the selected episode or, if no episode is selected, the lines that support the headline.
 fn proof(open: &OpenIncident) -> Html {
     let episode = open.episode.map(|index| &open.incident.episodes[index]);
     let title = episode.map_or(
@@ -216,7 +216,7 @@ fn citation(citation: &Citation<'_>) -> Html {
     html! { <li><code>{ citation.text }</code><small>{ &citation.note }</small></li> }
 }
 
-/// The results of the remedies. Each row opens its run.
+/// Draws the simulated result of each remedy. Each row has a button that plays the simulated run.
 fn remedies(cx: &ViewContext, insight: &Insight, results: &[RemedyResult], on: &Callback<Command>) -> Html {
     let Some(first) = results.first() else { return Html::default() };
     let row = |RemedyResult { name, result, scenario, without_leader, .. }: &RemedyResult| {

@@ -1,4 +1,4 @@
-//! A short page for each kind of visitor who isn't new to Raft. A new feature gets an entry here, not on the first screen.
+//! A short landing page for each kind of visitor who already knows Raft. A new feature gets an entry here instead of on the start page.
 
 use player::Audience;
 
@@ -11,7 +11,7 @@ use crate::features::shared::earlier_figures::EarlierFigures;
 use crate::features::shared::route::page_href;
 use crate::features::{Command as AnyCommand, embed, incidents, opening};
 
-/// The pages for audiences. They have no state: the scene decides which one is shown.
+/// The feature that shows the audience pages. It has no state, because the player's `Scene` determines which page is shown.
 #[derive(Default)]
 pub struct State;
 
@@ -23,12 +23,12 @@ impl Feature for State {
     }
 }
 
-/// Something that the playground has for an audience: its name, what it does, and how to get there.
+/// A feature that is offered to an audience: its name, its description and where its link or button leads.
 type AudienceEntry = (&'static str, &'static str, Target);
 
 /// Where an entry leads.
 enum Target {
-    /// To a place of the site.
+    /// To a route within the playground.
     Place(Route),
     /// To free play, or to a figure that the visitor has edited.
     Figures,
@@ -38,13 +38,13 @@ enum Target {
     Link(&'static str),
     /// To *Write Raft*.
     WriteRaft,
-    /// To a command for a terminal.
+    /// To a shell command, which is shown as text.
     Terminal(&'static str),
 }
 
 use Target::{Figures, Link, Place, Runs, Terminal, WriteRaft};
 
-/// `docs/teaching.md` has the minutes for each part.
+/// The link to the plan for a 90-minute lecture. `docs/teaching.md` lists how many minutes each part takes.
 const LECTURE: &str = "homework.html#present=1&do=story-1-one-server&do=story-2-sold-twice\
     &do=story-3-majority&do=story-4-leader&do=story-5-log&do=story-6-raft\
     &do=election-you-terms&do=log-you-sell&do=log-turned-away&do=log-you-append\
@@ -62,7 +62,7 @@ fn panel(tab: Tab) -> Target {
     Place(Route::Tool(tab))
 }
 
-/// The headline of a page, and its sections. The first entry is the main one, and stands below the headline.
+/// The headline and the sections of an audience's page. The first entry is the main one, and is shown directly below the headline.
 #[rustfmt::skip]
 fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<AudienceEntry>)>) {
     match audience {
@@ -137,13 +137,13 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
     }
 }
 
-/// A picture of what an audience gets, which `cargo xtask pictures` takes from the built page.
+/// A screenshot for an audience's page. `cargo xtask pictures` captures it from the built site.
 struct Screenshot {
-    /// The name of its files in `www/site/pictures`.
+    /// The base name of the image files in `www/site/pictures`.
     name: &'static str,
-    /// Whether it also exists in dark. A saved figure is white in any theme.
+    /// Whether there is also a version for the dark theme. A saved figure has none, because it is white in every theme.
     has_dark: bool,
-    /// Its approximate width and height, which keep its place while it loads.
+    /// The approximate width and height, which reserve space for the image while it loads.
     size: (u16, u16),
     alt: &'static str,
     caption: &'static str,
@@ -223,11 +223,12 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
     }
 }
 
-/// Only the site has the screenshots. The kit, the single file and a host page get a small drawing instead.
+/// Draws the audience's screenshot. Only the playground's own site has the screenshots, so the embedding kit, the single HTML file and host
+/// pages show a small drawing instead.
 fn picture(audience: Audience, cx: &ViewContext) -> Html {
     let Some(root) = cx.screen.root() else { return art::for_audience(audience) };
     let Screenshot { name, has_dark, size: (width, height), alt, caption } = screenshot(audience);
-    // The style hides one of the two, and the browser doesn't download a lazy image that is hidden.
+    // The style sheet hides either the light or the dark image, and the browser doesn't download a hidden image that is loaded lazily.
     let image = |theme: &'static str| {
         let src = page_href(&format!("site/pictures/{name}-{theme}.png"), root, &cx.screen.location.address);
         html! { <img class={has_dark.then_some(theme)} loading="lazy" {src} {alt} width={width.to_string()} height={height.to_string()} /> }
@@ -235,7 +236,8 @@ fn picture(audience: Audience, cx: &ViewContext) -> Html {
     html! { <figure>{ image("light") }{ has_dark.then(|| image("dark")) }<figcaption>{ caption }</figcaption></figure> }
 }
 
-/// Many lecturers have taught with RaftScope, the picture on Raft's own site.
+/// A table that maps RaftScope's controls to this playground's. Many lecturers have taught with RaftScope, the visualization on the Raft
+/// website.
 fn from_raftscope() -> Html {
     const HABITS: [(&str, &str); 7] = [
         ("Click a server for its state", "Click the server. You also see what it knows about the cluster"),
@@ -268,7 +270,7 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
     html! { <li>{ way }<p>{ about }</p>{ more }</li> }
 }
 
-/// The link or button of an entry, and what stands below its description.
+/// Returns the link or button of an entry, and any extra content to show below the entry's description.
 fn way_to(
     name: &'static str,
     target: Target,
@@ -287,7 +289,7 @@ fn way_to(
             )
         }
         Runs(command) => (labeled_button(command, name, on), None),
-        // The playground in a single file has no other pages.
+        // The single-file version of the playground has no other pages to link to.
         Link(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },
             Some(

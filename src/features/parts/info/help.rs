@@ -1,4 +1,4 @@
-//! The help and the shortcuts.
+//! The help dialog, which includes the keyboard shortcuts.
 
 mod command;
 pub(crate) mod dialog;
@@ -9,7 +9,7 @@ pub use command::Command;
 
 pub(in crate::features) const DIALOG: &str = "help";
 
-/// The help dialog. It has no state: the screen and the player keep the visitor's choices.
+/// The help dialog. It has no state, because `Screen` and `Player` store the visitor's choices.
 #[derive(Default)]
 pub struct State;
 

@@ -1,4 +1,4 @@
-//! The console.
+//! The console, in which the visitor types scenario statements and runs them one at a time.
 
 mod command;
 mod line;
@@ -13,7 +13,7 @@ pub use command::Command;
 /// The state of the console.
 #[derive(Default)]
 pub struct State {
-    /// The line and its results.
+    /// The input line and the results of earlier lines.
     pub(in crate::features) line: Prompt,
 }
 

@@ -1,6 +1,6 @@
-//! The three roles, as in Figure 4 of the paper, with each server in its role.
+//! The state diagram of the three roles (Figure 4 of the Raft paper), with each server shown in its current role.
 //!
-//! The panel shows the visitor's run. The recap of elections has no run, so it shows a `sample`.
+//! The Roles panel shows the visitor's run. The recap of the elections chapter has no run, so it shows a demo cluster (`sample`).
 
 mod change;
 mod command;
@@ -28,7 +28,7 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Actions, LazyFeature::Roles),
 };
 
-/// What the pictures show. Each exists only while it is visible.
+/// The state of the Roles panel (`tracker`) and of the recap's demo cluster (`sample`). Each is `Some` only while it is visible.
 #[derive(Default)]
 pub struct State {
     tracker: Option<Tracker>,
@@ -36,7 +36,7 @@ pub struct State {
 }
 
 impl Feature for State {
-    /// The picture of the open recap, if it has one.
+    /// Draws the diagram for the open recap, if that recap has one.
     fn view(&self, cx: &ViewContext, on: &On) -> Html {
         let Some(sample) = &self.sample else { return Html::default() };
         let picture = Picture::of(sample.run.world(), &sample.tracker, cx.player, cx.screen);
@@ -99,7 +99,7 @@ impl Feature for State {
     }
 }
 
-/// The panel. It caches nothing, because [`Fitted`] skips a picture that hasn't changed.
+/// The Roles panel. It caches nothing, because [`Fitted`] doesn't redraw a picture that hasn't changed.
 struct RolesPanel;
 
 impl Backdrop for RolesPanel {

@@ -1,4 +1,4 @@
-//! The lessons and the scenario text.
+//! The lesson library, and the Scenario panel with its text editor.
 
 mod chapter;
 mod command;
@@ -17,27 +17,27 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// The lessons and the text in the panel.
+/// The state of the lesson library and of the Scenario panel's text editor.
 #[derive(Default)]
 pub struct State {
-    /// The page on which the visitor has searched.
+    /// The library page on which the visitor typed the search text.
     searched: Option<LibraryPage>,
-    /// The search text of the lessons.
+    /// The text in the library's search field.
     search: String,
     /// Whether the visitor has chosen *Reset*, and not confirmed it yet.
     asks_to_reset: bool,
-    /// The text as the visitor has changed it; `None` while it is unchanged.
+    /// The scenario text with the visitor's edits, or `None` if it is unchanged.
     pub(in crate::features) edited: Option<Rc<str>>,
-    /// The errors in it.
+    /// The parse errors in the edited text.
     errors: Vec<ScenarioError>,
-    /// The text whose `# focus` comments were checked last, and the warnings about them.
+    /// The text whose `# focus` comments were checked most recently. `warnings` holds the result of that check.
     checked: Option<Rc<str>>,
     warnings: Vec<Failure>,
-    /// The text that was replaced by another one.
+    /// The visitor's earlier text, which is kept after another text replaced it so that it can be restored.
     pub(in crate::features) kept: Option<Rc<str>>,
-    /// The wall-clock time since the last edit; `None` once its errors were announced.
+    /// The wall-clock time since the last edit. `None` once the errors have been announced to screen readers.
     typed_us: Option<u64>,
-    /// The errors for screen readers.
+    /// The summary of the errors that screen readers announce.
     pub(in crate::features) announcement: String,
 }
 
@@ -61,7 +61,7 @@ impl Feature for State {
         }
         let here = (player.scene == Scene::Lessons).then_some(player.library_page);
         self.asks_to_reset &= here.is_some();
-        // *Back* from a result returns to the page of the search, with the other results.
+        // Keep the search text when the visitor opens a result, so that *Back* returns to the search page with the other results.
         let has_left_for_result = here.is_none() && self.searched == Some(LibraryPage::Search);
         if self.searched != here && !has_left_for_result {
             self.search.clear();

@@ -1,4 +1,4 @@
-//! Plan a cluster.
+//! The commands of *Plan a cluster*.
 
 use planner::{Forecast, FormField, PlanForm};
 use player::Place;
@@ -11,17 +11,17 @@ use crate::link::query;
 
 commands! {
     "plan", "Plan a cluster" {
-        /// Show the plan in this line of a link.
+        /// Show the plan that is encoded in this string, which comes from the `plan` parameter of a link.
         Open(String);
         /// Change a field.
         Enter(FormField, String);
-        /// Compare with this what-if, or stop doing so.
+        /// Compare the plan with the alternative at this index, or stop comparing if it is already selected.
         WhatIf(usize);
-        /// Make the what-if the plan.
+        /// Replace the plan with the alternative that it is being compared with.
         Adopt = button("plan-adopt", "Use this plan", "Replace your plan with this one").always();
         /// Play the crash with the median outage.
         Watch = one_of(&["run-text"]);
-        /// Copy these settings of the report.
+        /// Copy the recommended settings at this index of the report.
         CopySettings(usize);
         /// Copy a link to the plan.
         CopyLink = button("plan-link", "Copy link", "Copy a link to this plan").always();
@@ -70,7 +70,7 @@ impl CommandHandler<State> for Command {
                 Err(why) => player.warn(format!("plan={}: {why}", text::short(&line))),
             },
             Command::Enter(field, text) => {
-                // The settings of one product mean nothing to another.
+                // Clear the flags when the product changes, because one product's flags mean nothing to another.
                 let form = if field == FormField::Product {
                     state.form.clone().with(FormField::Flags, "")
                 } else {
@@ -93,7 +93,7 @@ impl CommandHandler<State> for Command {
             Command::Watch => {
                 let Some(scenario) = &state.typical_crash else { return };
                 player.open_host_text(scenario);
-                // Before its first step, the cluster is only set up.
+                // Skip to the scenario's first step, because the lines before it only set up the cluster.
                 if let Some(before) = scenario.lines().position(|line| line.starts_with("say")) {
                     player.seek(Place::Line(before as u32 + 1));
                 }

@@ -1,4 +1,4 @@
-//! What people enter about their cluster.
+//! The form in which the visitor describes their cluster.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -26,7 +26,7 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
         };
         (name, enter(FormField::Product, product.name()))
     };
-    // Members without a region have their clients beside them.
+    // If the members have no regions, the clients are assumed to be next to them, so the form doesn't ask where the clients are.
     let has_regions = form.has_named_members() && !state.is_without_times;
     let has_clients =
         form.value(FormField::Ping).is_empty() && (has_regions || !form.value(FormField::Clients).is_empty());
@@ -57,11 +57,11 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Azure's regions, and then the others in the order of their names.
+/// The regions for the menus: Azure's regions first, then all other regions in alphabetical order.
 static REGIONS: LazyLock<Vec<&str>> =
     LazyLock::new(|| regions().chain(other_regions().collect::<BTreeSet<_>>()).collect());
 
-/// A menu for each member or client. Where their regions say nothing, it shows only their number.
+/// Draws a region menu for each member or client. If the regions don't matter (`is_count`), shows only the number of members.
 fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
     let (noun, max) = if field == FormField::Members {
         ("member", PlanForm::MOST_MEMBERS)
@@ -69,7 +69,7 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         ("region", PlanForm::MOST_CLIENTS)
     };
     let all = &*REGIONS;
-    // A city or a region of another cloud keeps its name, so that the report can say what it was taken for.
+    // Keep the name that was entered for a city or another cloud's region, so that the report can say which region it was mapped to.
     let mut list = state.form.list(field);
     for (region, entered) in list.iter_mut().zip(state.form.names(field)) {
         if !region.replace(' ', "").eq_ignore_ascii_case(&entered.replace(' ', "")) {
@@ -101,7 +101,7 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         let onclick = is_possible.then(|| click(command, on));
         html! { <button type="button" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ words }</button> }
     };
-    // Round trips can have more ends than the form has members.
+    // The entered round-trip times can imply more members than the form lists, so prefer the number from the forecast.
     let number = state
         .forecast
         .as_ref()

@@ -18,7 +18,7 @@ fn run(page: &mut Page, command: impl Into<Command>) -> Vec<SideEffect> {
     effects
 }
 
-/// The headline after a second of frames.
+/// Runs 60 frames (one second) and returns the report's headline.
 fn headline(page: &mut Page) -> String {
     (0..60).for_each(|_| _ = run(page, time::Command::Pass(16_667)));
     page.state::<plan::State>().report.as_ref().expect("a second is enough").headline.clone()

@@ -1,4 +1,4 @@
-//! The form, and beside it the answer.
+//! The view of *Plan a cluster*: the form, with the report next to it.
 
 use planner::{Forecast, PlanReport, ReportSection, ReportTopic};
 

@@ -1,4 +1,4 @@
-//! The code that embeds the playground.
+//! The Embed dialog, which generates the code for embedding the playground in another page.
 
 mod command;
 pub(crate) mod dialog;
@@ -16,16 +16,15 @@ pub use command::Command;
 
 const DIALOG: &str = "embed";
 
-/// The dialog and its settings.
+/// The state of the Embed dialog.
 #[derive(Default)]
 pub struct State {
-    /// The settings.
     settings: EmbedSettings,
-    /// What is known about the starting moment, while the dialog is open.
+    /// The progress of the search for the starting moment. `Some` only while the dialog is open.
     start_search: Option<StartSearch>,
     /// The scenario to embed instead of the visitor's run.
     figure: Option<String>,
-    /// The line for the reader, from *Share*.
+    /// The note for the reader that the visitor typed in the Share dialog.
     note: String,
 }
 

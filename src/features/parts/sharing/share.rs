@@ -11,7 +11,7 @@ use crate::features::shared::route::page_href;
 
 pub use command::Command;
 
-/// Many programs cut longer addresses.
+/// The maximum length of a share link. Many programs truncate longer URLs.
 pub const MAX_LINK_LENGTH: usize = 8_000;
 
 const DIALOG: &str = "share";
@@ -19,15 +19,15 @@ const DIALOG: &str = "share";
 /// The state of the Share dialog.
 #[derive(Default)]
 pub struct State {
-    /// What it shares; `None` while it is closed.
+    /// The session that is being shared, or `None` while the dialog is closed.
     pub(in crate::features) session: Option<Result<String, SessionError>>,
-    /// `None` until the link is ready.
+    /// The link to the session, or `None` until the link is ready.
     link: Option<String>,
-    /// The address of the place, if that opens the same: the visitor hasn't changed the run.
+    /// The short URL of the current page. `Some` only if that URL opens the same thing, because the visitor hasn't changed the run.
     place: Option<String>,
-    /// The sender's line to the reader.
+    /// The sender's note for the reader.
     note: String,
-    /// The session that the browser is packing. It gets one at a time, so that the links come back in order.
+    /// The session that the browser is encoding as a link. Only one session is encoded at a time, so that the links come back in order.
     packing: Option<String>,
     /// Whether the session is a figure.
     is_figure: bool,
@@ -47,7 +47,7 @@ impl Feature for State {
     }
 }
 
-/// The short address for what the visitor sees, unless they have changed the run.
+/// The short URL of the page that the visitor is viewing, or `None` if they have changed the run.
 fn place(player: &Player, screen: &Screen) -> Option<String> {
     let route = screen.route(player);
     let (setup, branches) = (player.world().setup(), player.run.history().branches());
@@ -56,9 +56,9 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
     let is_same = match route {
         Route::Scene(_) | Route::Library(_) => true,
         Route::Lesson(_) => actions == 0 && player.has_lessons_seed() && player.student().is_none(),
-        // The question is a random one.
+        // A practice question is random, so the short URL would open a different question.
         Route::Practice(_) => false,
-        // The cluster of the start page has got one request.
+        // The start page sends one request to its cluster automatically, so exactly one action means that the run is unchanged.
         _ => {
             actions == 1
                 && !player.has_scenario()
@@ -66,7 +66,7 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
                 && setup.servers == Setup::default().servers
         }
     };
-    // Links are the same in all languages, so this one doesn't lead into the folder of the visitor's.
+    // Links are the same in all languages, so build this link from the site's root instead of the folder for the visitor's language.
     let link = || {
         screen.root().map_or_else(
             || screen.href(route),
@@ -77,7 +77,7 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
 }
 
 impl State {
-    /// Takes the session with the note, and asks for its link.
+    /// Captures the session, including the note, and asks the browser to encode it as a link.
     fn pack(&mut self, player: &Player, screen: &mut Screen) {
         let (mut view, note) = (screen.view(player), self.note.trim());
         view.extend((!note.is_empty()).then(|| format!("note {note}")));

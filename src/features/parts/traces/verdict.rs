@@ -1,4 +1,4 @@
-//! What the open log of another implementation shows: the first decision that Raft doesn't allow, and the other runs.
+//! The verdict on a log from another Raft implementation: the first decision that Raft doesn't allow, and a menu of the log's other runs.
 
 use ::trace::{Remark, Run};
 use experiment::Timeline;
@@ -11,7 +11,7 @@ use crate::features::shared::draw::{labeled_button, menu};
 use crate::features::{cluster, evidence, evidence_card, lesson, traces};
 use crate::ui::memo;
 
-/// The strip above the cluster, for a run that comes from a log.
+/// Draws the bar above the cluster that shows the verdict for a run from a log.
 pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let in_file = cx.player.log().and_then(|(log, shown)| *log.suspicions.get(shown)?);
     let suspicious = || Some(suspicious(&in_file?, |line| line_of(cx.player, line), Some((cx.player, on))));
@@ -42,7 +42,7 @@ pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// A choice of the file's runs, the servers' names in it, and how much of it isn't part of the trace.
+/// Draws information about the log file: a menu of its runs, its names for the servers, and the number of skipped lines.
 fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     let item = |(index, (run, is_wrong)): (usize, &(Run, bool))| {
         let symbol = match is_wrong {
@@ -57,7 +57,7 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     let servers = log.runs.get(shown).map(|(run, _)| own_names(run)).unwrap_or_default();
     let skipped = log.file_of(shown).map_or(0, |file| file.skipped);
     let other_lines = text::count(skipped.into(), "other line", "other lines");
-    // The header has the file's name.
+    // The page header already shows the file name, so there is nothing to add in this case.
     if log.runs.len() == 1 && servers.is_empty() && skipped == 0 {
         return Html::default();
     }
@@ -74,7 +74,7 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Whether a verdict covers the whole run. Only the clients' answers take a closer look.
+/// Whether everything in the run was checked. `TraceCoverage` is only computed if it is needed to judge the answers to clients.
 fn is_all_checked(run: &Run) -> bool {
     let trace = &run.trace;
     trace.has_decisions()
@@ -82,7 +82,7 @@ fn is_all_checked(run: &Run) -> bool {
         && (trace.surroundings().is_empty() || TraceCoverage::of(run).is_complete)
 }
 
-/// How the log was read, where that isn't obvious.
+/// Lists the assumptions that were made when the log was parsed, if there are any.
 fn assumptions(log: &OpenLog, shown: usize) -> Html {
     let of_file = log.file_of(shown).into_iter().flat_map(|file| &file.taken).map(String::as_str);
     let of_run = log.runs.get(shown).into_iter().flat_map(|(run, _)| run.taken.iter().copied());
@@ -94,7 +94,7 @@ fn assumptions(log: &OpenLog, shown: usize) -> Html {
     }
 }
 
-/// A line of the log, with its file if there are several.
+/// Names a line of the log, such as “line 4”. Adds the file name if the log consists of several files.
 fn line_of(player: &Player, line: u32) -> String {
     let file = player.log().and_then(|(log, shown)| log.file_of(shown));
     match file.map(|file| file.place(line)) {
@@ -103,27 +103,27 @@ fn line_of(player: &Player, line: u32) -> String {
     }
 }
 
-/// How the servers are called in the log, unless that is obvious.
+/// Lists the names that the log uses for S1, S2 and so on. Empty if the mapping is obvious.
 fn own_names(run: &Run) -> String {
     let name = |(number, name)| format!("S{number} is {name}");
     let names = (1..).zip(&run.servers).map(name).collect::<Vec<_>>().join(", ");
     if run.has_own_names() { names } else { String::new() }
 }
 
-/// What isn't understood.
+/// Lists the parts of the log that the parser didn't understand.
 fn remarks(run: &Run, name_line: impl Fn(u32) -> String) -> Html {
     let line = |remark: &Remark| html! { <p class="file">{ format!("{}: {remark}.", text::capitalize(&name_line(remark.line))) }</p> };
     run.remarks.iter().map(line).collect()
 }
 
-/// A run, and how far its log reaches if there is no mistake.
+/// The input of `coverage`. `until` is `Some` only if no mistake was found, and holds the text from the `until` function.
 #[derive(PartialEq)]
 struct Checked {
     run: Run,
     until: Option<String>,
 }
 
-/// What else wasn't checked, and the verdict if there is no mistake.
+/// Lists what couldn't be checked, followed by the verdict if no mistake was found.
 fn coverage(Checked { run, until }: &Checked) -> Html {
     let TraceCoverage { verdict, unchecked, .. } = TraceCoverage::of(run);
     html! {
@@ -149,7 +149,7 @@ fn reopened(Reopened { trace, until }: &Reopened) -> Html {
     let run = ::trace::reread(trace);
     let names = run.as_ref().map(own_names).filter(|names| !names.is_empty());
     let line = |line| format!("line {line}");
-    // The page's own world only knows the past.
+    // The page's world has only replayed the log up to the current moment. Replay the whole log in a new world to get later findings too.
     let world =
         run.as_ref().filter(|_| until.is_some()).and_then(|run| World::new(scenario::replayed(run)).ok());
     let finding = world.and_then(|mut world| {
@@ -177,7 +177,7 @@ fn reopened(Reopened { trace, until }: &Reopened) -> Html {
     }
 }
 
-/// The first wrong decision, with a button that goes there.
+/// Draws the first wrong decision, with a button that jumps to it.
 fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let mut mistakes = player::mistakes(&player.run);
     let Some(WrongDecision { moment, server, line, mistake }) = mistakes.next() else {
@@ -204,7 +204,8 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     })
 }
 
-/// A decision that is wrong unless something happened that the log doesn't show. With a player, a button goes there.
+/// Draws a suspicious decision: one that is wrong unless something happened that the log doesn't show. If `player` is given, adds a button
+/// that jumps to the decision.
 fn suspicious(
     suspicion @ &Suspicion { server, line, mistake, excuse, .. }: &Suspicion,
     name_line: impl Fn(u32) -> String,
@@ -241,7 +242,7 @@ fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
     }
 }
 
-/// A broken guarantee. A log can break one although every decision in it looks right, because it is incomplete.
+/// Reports a violated safety guarantee. An incomplete log can violate a guarantee even though every decision in it looks correct.
 fn broken(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let is_in_log = |moment: &Moment| player::taken_over(&player.run).is_none_or(|end| *moment <= end);
     let (property, moment) = player::broken_guarantee(&player.run).filter(|(_, moment)| is_in_log(moment))?;
@@ -253,7 +254,7 @@ fn broken(player: &Player, on: &Callback<Command>) -> Option<Html> {
     })
 }
 
-/// How far the log reaches, if our own servers have taken over.
+/// Returns a prefix such as “Up to 1 s, ” if the playground's own servers have taken over from the log, and an empty string otherwise.
 fn until(player: &Player) -> String {
     let taken_over = player::taken_over(&player.run);
     taken_over.map_or_else(String::new, |end| format!("Up to {} s, ", text::seconds(end.at)))
@@ -263,7 +264,7 @@ fn until(player: &Player) -> String {
 mod tests {
     use super::*;
 
-    /// Whether the strip says this about a log that comes from a link.
+    /// Asserts that the verdict bar contains all `expected` texts when `log` is opened from a link.
     #[track_caller]
     fn check(log: &str, expected: &[&str]) {
         let trace = ::trace::read(log.as_bytes()).expect("it has events").runs[0].trace.clone();

@@ -1,4 +1,5 @@
-//! Draws the diagram in pieces, between which a page can end. `www/styles/tools/figure-messages.css` has its styles.
+//! Draws the message diagram. The diagram is split into pieces so that a page can break between them. The styles are in
+//! `www/styles/tools/figure-messages.css`.
 
 use raft::Term;
 use sim::{Endpoint, Status};
@@ -9,19 +10,20 @@ use crate::features::shared::classes::term_class;
 use crate::ui::point::{Rect, Vector, draw_arrow, px, vector};
 use crate::ui::spoken;
 
-/// In pixels. The captions stand beside this width.
+/// The width of the diagram in pixels, excluding the captions beside it.
 const WIDTH: f64 = 500.0;
 const ROW: f64 = 24.0;
 const HEAD: f64 = 32.0;
-/// How far below the top of its row an arrow runs. Its label is above that.
+/// The distance from the top of a row to its arrow. The label is above the arrow.
 const ARROW_Y: f64 = 18.5;
 const LABEL_HEIGHT: f64 = 13.0;
 const NOTE_HEIGHT: f64 = 18.0;
-/// The rows of a piece fit on a slide, with the title, the names and the key.
+/// The maximum number of rows in a piece. This many fit on a slide together with the title, the server names and the legend.
 const MAX_ROWS: usize = 13;
 
 impl Diagram {
-    /// A `<figure>` for each piece. `caption` gets the place of a step among the chosen ones, and whether the piece is its first.
+    /// Draws a `<figure>` for each piece. `caption` is called with the step's index among the chosen steps, and with whether this is the
+    /// step's first piece.
     pub(in super::super) fn draw(&self, caption: &dyn Fn(usize, bool) -> Html) -> Html {
         let mut pieces = Vec::new();
         for (step, stretch) in self.stretches.iter().enumerate() {
@@ -41,7 +43,8 @@ impl Diagram {
         pieces.into_iter().collect()
     }
 
-    /// The names, which only show at the top of a page; the rows; and the lines beside the rest of the caption.
+    /// Draws one piece as three SVGs: the server names, which are only visible at the top of a page; the rows; and a continuation of the
+    /// lifelines, for a caption that is taller than the rows.
     fn piece(&self, before: &Roles, rows: &[Row], after: &Roles) -> Html {
         let height = rows.len() as f64 * ROW;
         let told: Vec<String> = rows.iter().map(in_words).collect();
@@ -61,7 +64,7 @@ impl Diagram {
         }
     }
 
-    /// The middle of a line. That of the clients is at the left.
+    /// The x coordinate of an endpoint's lifeline. All clients share the leftmost lifeline.
     fn x(&self, end: Endpoint) -> f64 {
         let clients = usize::from(self.has_clients);
         let line = match end {
@@ -94,7 +97,8 @@ impl Diagram {
         }
     }
 
-    /// The line of each server changes in the middle of a row, where its note stands.
+    /// Draws the lifelines. If a row has a note about a server, that server's lifeline changes its style in the middle of the row, where
+    /// the note is.
     fn lines(&self, before: &Roles, rows: &[Row], height: f64) -> Html {
         let line = |server: usize| {
             let mut parts = vec![(0.0, before.get(server))];
@@ -148,7 +152,7 @@ impl Diagram {
         }
     }
 
-    /// The symbols that occur.
+    /// Draws the legend, which lists only the symbols that appear in the diagram.
     pub(in super::super) fn key(&self) -> Html {
         let rows = || self.stretches.iter().flat_map(|stretch| &stretch.rows);
         let roles = || {
@@ -184,7 +188,7 @@ impl Diagram {
     }
 }
 
-/// A part of a server's line, in the color of its term. A crashed server has none.
+/// Draws a segment of a server's lifeline in the color of the server's term. Draws nothing for a crashed server.
 fn life(x: f64, part: std::ops::Range<f64>, (status, term): (Status, Term)) -> Html {
     let bar = |x: f64, width: f64| bar(classes!("of-server", term_class(term)), x, width, part.clone());
     match status {
@@ -199,7 +203,7 @@ fn bar(class: Classes, x: f64, width: f64, part: std::ops::Range<f64>) -> Html {
     html! { <rect {class} x={px(x - width / 2.0)} y={px(part.start)} width={px(width)} height={px(part.end - part.start)} /> }
 }
 
-/// The box for some words of 12 pixels, as near to a place as the edges allow.
+/// The box for a label in a 12-pixel font, placed as close to `center` as the edges of the diagram allow.
 fn around(words: &str, center: Vector, height: f64, padding: f64) -> Rect {
     let letters = language::width(words) + words.matches(['←', '★', '✕']).count();
     let width = (5.9 * letters as f64 + 2.0 * padding).min(WIDTH);
@@ -215,7 +219,8 @@ fn label(class: &'static str, words: &str, area: Rect) -> Html {
     }
 }
 
-/// The arrows from a dot to the lines at `ends`. Unless it arrives, an arrow ends visibly short of its line.
+/// Draws arrows from a dot at `start` to the lifelines at `ends`. If the message doesn't arrive, its arrows stop visibly short of the
+/// lifelines.
 fn arrows(start: Vector, ends: &[f64], ending: Ending) -> Html {
     const HEAD_SIZE: (f64, f64) = (7.0, 3.5);
     const ARM: f64 = 3.5;
@@ -248,7 +253,7 @@ fn arrows(start: Vector, ends: &[f64], ending: Ending) -> Html {
     }
 }
 
-/// A row for a reader who can't see it.
+/// Describes a row in words, for screen readers.
 pub(super) fn in_words(row: &Row) -> String {
     let words = &row.words;
     match &row.content {

@@ -1,4 +1,5 @@
-//! All that happens between the steps of a figure, in order, and which messages matter to its episodes.
+//! Records everything that happens between the steps of a figure, in order, and decides which messages are relevant. A message is relevant
+//! if it changes something or belongs to an episode (a group of related events, such as an election or a write).
 
 use std::collections::BTreeMap;
 
@@ -14,24 +15,24 @@ use crate::features::prelude::*;
 pub(super) struct Record {
     pub(super) marks: Vec<Mark>,
     pub(super) trips: Vec<Trip>,
-    /// The index of each trip that is under way.
+    /// For each message in flight, its index in `trips`.
     under_way: BTreeMap<MessageId, usize>,
-    /// The requests that have arrived, and have no reply yet.
+    /// The indexes in `trips` of the requests that have arrived but have no reply yet.
     unanswered: Vec<usize>,
     roles: Roles,
     paused: ServerSet,
 }
 
-/// Something that happens, with the roles after it.
+/// A recorded event, with the roles of the servers after the event.
 pub(super) struct Mark {
     pub(super) what: What,
     pub(super) roles: Roles,
 }
 
 pub(super) enum What {
-    /// The trip with this index begins.
+    /// The message with this index in `trips` is sent.
     Sent(usize),
-    /// The trip with this index ends.
+    /// The message with this index in `trips` arrives or is lost.
     Ended(usize),
     Note {
         server: ServerId,
@@ -53,25 +54,26 @@ pub(super) enum NoteKind {
     Other,
 }
 
-/// The way of one message.
+/// One message, from when it is sent until it arrives or is lost.
 pub(super) struct Trip {
     pub(super) packet: Packet,
     pub(super) words: String,
-    /// Whether it was already on its way at the first step.
+    /// Whether the message was already in flight at the first step.
     pub(super) is_from_before: bool,
     sent_at: Time,
-    /// Whether a link was cut or healed while it was under way.
+    /// Whether a link was cut or healed while the message was in flight.
     has_seen_network_change: bool,
-    /// `None` if the figure ends first.
+    /// Whether the message arrived or was lost. `None` if it is still in flight when the figure ends.
     pub(super) end: Option<End>,
-    /// Whether it arrives at the very moment of a step, whose caption is then about it.
+    /// Whether the message arrives exactly at a step. If so, the step's caption is about this message.
     pub(super) ends_at_step: bool,
-    /// The trip of the request that it replies to.
+    /// For a reply, the index in `trips` of the request that it answers.
     pub(super) request: Option<usize>,
     pub(super) is_heartbeat: bool,
-    /// Whether it belongs to an episode, or changes something. A reply also matters if its request does.
+    /// Whether the message belongs to an episode or changes something. A reply also matters if its request matters.
     pub(super) matters: bool,
-    /// Whether it is slow, or is overtaken by a fault, a timeout or a win. Then one row can't show both its start and its end.
+    /// Whether the message is slow, or a fault, a timeout or an election win happens while it is in flight. If so, the diagram needs
+    /// separate rows for the sending and for the arrival or loss.
     pub(super) is_late: bool,
 }
 
@@ -82,7 +84,7 @@ pub(super) enum End {
 }
 
 impl Record {
-    /// Replays the run from the player's moment, which is that of the first step.
+    /// Replays and records the run. `player` must be at the moment of the first step.
     pub(super) fn of(player: &Player, steps: &[DiagramStep]) -> Record {
         let mut run = player.run.clone();
         let mut record = Record {
@@ -114,7 +116,7 @@ impl Record {
         self.marks.push(Mark { what, roles: self.roles.clone() });
     }
 
-    /// The messages in flight belong to the story only if one of its episodes has already begun.
+    /// Adds the messages that are already in flight at the first step. They can only be relevant if an episode has already begun.
     fn begin_with_flights(&mut self, run: &Experiment) {
         let has_episode =
             Account::of(run).is_some_and(|account| account.open_episodes().any(|one| !one.is_by_page()));
@@ -126,7 +128,7 @@ impl Record {
         }
     }
 
-    /// Notes the latest step of the run.
+    /// Records the events of the latest simulation step.
     fn observe(&mut self, run: &Experiment, next_step: Moment) {
         let world = run.world();
         let mut arrival = None;
@@ -149,7 +151,8 @@ impl Record {
         }
         for event in run.happened() {
             match &event.kind {
-                // Otherwise the reply says that, but it would come after the caption of this step.
+                // Usually the reply shows that the server stored the entries. At a step, the reply would only come after the step's
+                // caption, so add a note.
                 &EventKind::Explained { server, reason: Reason::AppendedEntries { first, last, .. } }
                     if is_at_step =>
                 {
@@ -163,7 +166,7 @@ impl Record {
         }
     }
 
-    /// Makes a message a part of the story, with the request that it replies to.
+    /// Marks a message as relevant. If the message is a reply, also marks its request.
     fn keep(&mut self, trip: usize) {
         self.trips[trip].matters = true;
         if let Some(request) = self.trips[trip].request {
@@ -171,7 +174,7 @@ impl Record {
         }
     }
 
-    /// Keeps the latest heartbeat on each link, of those from this trip on.
+    /// Marks the latest heartbeat on each link as relevant. Only considers the trips from index `first` onward.
     fn keep_latest_heartbeats(&mut self, first: usize) {
         let mut links = Vec::new();
         for trip in self.trips[first..].iter_mut().rev().filter(|trip| trip.is_heartbeat) {
@@ -210,7 +213,7 @@ impl Record {
             self.trips[index].request = self.take_request(message);
         }
         let matters = match &message.body {
-            // The heartbeats for a read confirm that their sender still leads (§8).
+            // Heartbeats matter during a read, because the leader uses them to confirm that it is still the leader (§8).
             Body::AppendEntries(request) => !request.entries.is_empty() || has_open_read(message.from, run),
             Body::AppendEntriesReply(reply) if matches!(reply.outcome, AppendOutcome::Matches { .. }) => {
                 let answers_story =
@@ -224,7 +227,9 @@ impl Record {
         }
     }
 
-    /// The request that a reply is for. A follower confirms entries in the order of their arrival, and refuses at once.
+    /// Finds the request that a reply answers, and removes it from `unanswered`. A follower confirms entries in the order in which they
+    /// arrived, so a confirmation answers the oldest matching request. Other replies, such as refusals, are sent immediately, so they
+    /// answer the newest.
     fn take_request(&mut self, reply: &Message) -> Option<usize> {
         let fits = |trip: &usize| {
             let Packet::Raft(request) = &self.trips[*trip].packet else { return false };
@@ -239,7 +244,7 @@ impl Record {
     }
 
     fn end_trip(&mut self, id: MessageId, end: End, world: &World) -> Option<usize> {
-        /// A server ignores some requests, so the oldest are forgotten.
+        /// Servers never answer some requests, so `unanswered` would grow forever. Above this length, the oldest request is dropped.
         const MAX_UNANSWERED: usize = 200;
         let index = self.under_way.remove(&id)?;
         let trip = &mut self.trips[index];
@@ -257,7 +262,7 @@ impl Record {
         Some(index)
     }
 
-    /// Notes what has become of each server, and returns whether any has a new role or term.
+    /// Adds notes for the servers whose status has changed. Returns whether any server has a new role or term, or has paused or resumed.
     fn note_roles(&mut self, world: &World) -> bool {
         let roles = roles_in(world);
         let paused = world.servers_where(&Host::is_paused);
@@ -289,7 +294,8 @@ impl Record {
         true
     }
 
-    /// A request is drawn where it is sent, and a reply where it arrives. That would mislead if this happens to a server in between.
+    /// Marks the requests in flight to `server`, and the replies in flight from it, as late. Normally, a request is drawn only where it is
+    /// sent and a reply only where it arrives. That would be misleading if `server` has a fault, times out or wins in between.
     fn overtake(&mut self, server: ServerId) {
         for index in self.under_way.values() {
             let trip = &mut self.trips[*index];
@@ -315,7 +321,7 @@ impl Record {
                 Action::Cluster(ClusterAction::Partition(_))
                 | Action::Links(_, LinkAction::Cut | LinkAction::Heal),
             ) => {
-                // Of several changes in a row, only the result matters.
+                // After several consecutive network changes, only the final state is recorded.
                 self.marks.pop_if(|last| matches!(last.what, What::Network(_)));
                 self.mark(What::Network(words::network(world)));
                 self.under_way.values().for_each(|index| self.trips[*index].has_seen_network_change = true);
@@ -339,7 +345,7 @@ fn has_open_read(server: ServerId, run: &Experiment) -> bool {
     })
 }
 
-/// Whether it is a reply, to a server or to a client.
+/// Whether the packet is a reply, either to a server or to a client.
 pub(super) fn is_reply(packet: &Packet) -> bool {
     let Packet::Raft(message) = packet else { return matches!(packet, Packet::Answer { .. }) };
     matches!(

@@ -1,4 +1,4 @@
-//! The rows of the diagram: the messages that matter, without repeats.
+//! Chooses the rows of the message diagram: the relevant messages, without repeats.
 
 use raft::{Body, Term};
 use sim::{Endpoint, Packet};
@@ -7,10 +7,10 @@ use super::record::{End, Mark, NoteKind, Record, Trip, What, is_reply};
 use super::{Content, Ending, Row, Stretch, words};
 use crate::features::prelude::*;
 
-/// Between two steps, more rows than this lose their middle.
+/// The maximum number of rows between two steps. If there are more, the middle rows are left out.
 const MAX_ROWS: usize = 36;
 
-/// A stretch for each step.
+/// Chooses the rows, and groups them into one `Stretch` for each step.
 pub(super) fn choose(record: &Record) -> Vec<Stretch> {
     let mut chooser = Chooser {
         record,
@@ -33,19 +33,19 @@ pub(super) fn choose(record: &Record) -> Vec<Stretch> {
     stretches
 }
 
-/// Whether the same message can mean something new after this.
+/// Whether this event changes the situation enough that a repeated message is worth showing again.
 fn changes_situation(mark: &Mark) -> bool {
     matches!(mark.what, What::Network(_) | What::Call | What::Note { kind: NoteKind::Fault, .. })
 }
 
 fn has_several_clients(record: &Record) -> bool {
     let clients = || record.trips.iter().filter_map(|trip| trip.packet.client());
-    // One-shot clients are all drawn as the visitor.
+    // Clients that send only one request are all drawn as the visitor, so they don't count as separate clients.
     let lasting = || clients().filter(|client| !sim::Client::is_one_shot(*client));
     lasting().min() != lasting().max()
 }
 
-/// The terms of the failed elections between the first and the last one. They only repeat those.
+/// The terms of all failed elections except the first and the last. The diagram omits these elections because they show nothing new.
 fn idle_terms(marks: &[Mark]) -> Vec<Term> {
     let kinds = || {
         marks
@@ -65,21 +65,22 @@ fn idle_terms(marks: &[Mark]) -> Vec<Term> {
     failed.into_iter().skip(1).collect()
 }
 
-/// Chooses the rows, one mark at a time.
+/// Builds the diagram's rows by going through the recorded events (`Mark`) one at a time.
 struct Chooser<'a> {
     record: &'a Record,
     names_clients: bool,
-    /// For each trip, whether the diagram has it.
+    /// For each trip in the record, whether the diagram shows it.
     is_shown: Vec<bool>,
-    /// Those of the current stretch.
+    /// The terms of the failed elections that the current stretch omits.
     idle_terms: Vec<Term>,
-    /// The messages since the situation has changed.
+    /// The messages that were shown since the situation last changed (see `changes_situation`).
     seen: Vec<Seen>,
-    /// Those of the current stretch.
+    /// The rows of the current stretch.
     rows: Vec<Row>,
 }
 
-/// A message with a row. One that is equal to it is a repeat. If it has arrived, the ending of the other one doesn't matter.
+/// A message that already has a row. A later message that is equal to it counts as a repeat. If the earlier message arrived, the later
+/// message is a repeat whatever its `ending` is.
 #[derive(PartialEq)]
 struct Seen {
     link: (Endpoint, Endpoint),
@@ -99,13 +100,14 @@ impl Chooser<'_> {
             What::Note { kind: NoteKind::Candidacy(term), .. } if self.idle_terms.contains(term) => {}
             What::Note { server, words, .. } => self.push(Content::Note(*server), words.clone(), mark),
             What::Network(words) => self.push(Content::Banner, words.clone(), mark),
-            // The next caption may be about heartbeats again.
+            // The next step's caption may be about heartbeats too, so allow them to be shown again.
             What::Step => self.seen.retain(|seen| !seen.is_heartbeat),
             What::Call => {}
         }
     }
 
-    /// A request has its row where it is sent, so that its copies share one. A late message has a row here, and one at its end.
+    /// Handles the sending of a message. A request gets its row here, so that copies sent to several servers can share one row. A late
+    /// message gets one row here and another where it arrives or is lost.
     fn add_start(&mut self, index: usize, mark: &Mark) {
         let trip = &self.record.trips[index];
         let subject = trip.request.map_or(trip, |request| &self.record.trips[request]);
@@ -140,7 +142,7 @@ impl Chooser<'_> {
         }
     }
 
-    /// Returns false for a repeat, which gets no row.
+    /// Adds a message to the rows. Returns false, and adds nothing, if the message is a repeat.
     fn add_message(&mut self, trip: &Trip, words: String, ending: Ending, mark: &Mark) -> bool {
         let from = trip.packet.from();
         let receiver = trip.packet.to();
@@ -158,7 +160,7 @@ impl Chooser<'_> {
         true
     }
 
-    /// The receivers of the row in which a server has just sent the same message to others, with the same ending.
+    /// If `sender` has just sent the same message to other receivers with the same ending, returns that row's list of receivers.
     fn broadcast(&mut self, sender: Endpoint, words: &str, wanted: Ending) -> Option<&mut Vec<Endpoint>> {
         for row in self.rows.iter_mut().rev() {
             match &mut row.content {
@@ -178,8 +180,9 @@ impl Chooser<'_> {
     }
 }
 
-/// A server's reply has its row where it arrives, so that a commit or a win follows the reply that has decided it. A client's answer
-/// stays with its commit, unless its arrival has a caption.
+/// Whether a message is drawn where it arrives instead of where it is sent. This is true for a reply to a server, so that a commit or an
+/// election win directly follows the reply that caused it. An answer to a client is drawn next to its commit instead, unless a step's
+/// caption is about the answer's arrival.
 fn is_drawn_at_end(trip: &Trip) -> bool {
     is_reply(&trip.packet) && (trip.packet.client().is_none() || trip.ends_at_step)
 }
@@ -192,7 +195,7 @@ fn ending_of(trip: &Trip) -> Ending {
     }
 }
 
-/// Replaces the middle of a long stretch with one row that says so.
+/// Replaces the middle rows of a long stretch with a banner that says how many rows are left out.
 fn shorten(rows: &mut Vec<Row>) {
     if rows.len() > MAX_ROWS {
         let middle = MAX_ROWS / 2..rows.len() + 1 - MAX_ROWS / 2;

@@ -1,4 +1,4 @@
-//! The diagram tells the story of a run, and nothing false.
+//! Tests that the message diagram shows the important events of a run and nothing that is false.
 
 use raft::Dice;
 use sim::Status;
@@ -12,7 +12,7 @@ use crate::prerender::render;
 
 const LED: &str = "servers 3\nseed 1\noption no-op off\nelect S1\nwait 130ms\nsay Before.";
 
-/// The diagram from the calm cluster of `LED` to the end of these lines, which semicolons separate.
+/// The diagram for these scenario lines, starting from the idle cluster in `LED`. The lines are separated by semicolons.
 fn diagram(lines: &str) -> Rc<Diagram> {
     of_scenario(&format!("{LED}\n{}\nsay After.", lines.replace("; ", "\n")))
 }
@@ -94,7 +94,7 @@ fn the_key_lists_only_what_occurs() {
     assert_eq!(key("crash S1; timeout S2; wait 200ms")[..3], [true; 3]);
 }
 
-/// The rows that can't be true where they stand.
+/// The rows that are impossible at their position: a crashed server sends or receives a message, or a server votes without being asked.
 fn false_rows(rows: &[&Row]) -> Vec<String> {
     let is_down = |end: &Endpoint, row: &Row| match end {
         Endpoint::Server(server) => row.roles[usize::from(server.number()) - 1].0 == Status::Crashed,

@@ -1,4 +1,4 @@
-//! The labels of the diagram. A request has its name from the paper, and a reply says what it means.
+//! The labels in the message diagram. A request is labeled with its name in the Raft paper, and a reply with its meaning in plain words.
 
 use player::names::{Names, is_refused, operation_in};
 use player::servers::{all_servers, sides};
@@ -30,12 +30,12 @@ pub(super) fn message(packet: &Packet, run: &Experiment) -> String {
     }
 }
 
-/// The label of a request, where several clients share one line.
+/// Prefixes a request's label with the client's name. This is needed when several clients share the one client lifeline.
 pub(super) fn with_client(words: &str, client: ClientId) -> String {
     [&text::endpoint(Endpoint::Client(client)), translated(": "), words].concat()
 }
 
-/// `refusal` is the decision behind a vote that says no.
+/// The label of a message between two servers. If the message refuses a vote, `refusal` is the reason.
 fn between_servers(message: &Message, refusal: Option<Reason>, run: &Experiment) -> String {
     let Message { to, term, .. } = message;
     let is_outdated = || tr!("no: the term is now {term}");
@@ -74,7 +74,7 @@ fn between_servers(message: &Message, refusal: Option<Reason>, run: &Experiment)
     }
 }
 
-/// Whether a reply confirms more than its leader knows of.
+/// Whether a reply confirms entries that the leader doesn't yet know the follower has.
 fn is_news(reply: &Message, matched: LogIndex, world: &World) -> bool {
     matched.0 > 0 && !player::traffic::is_routine_reply(&Packet::Raft(reply.clone()), world)
 }
@@ -120,7 +120,7 @@ fn to_client(answer: Answer, operation: Option<Operation>, names: Names<'_>) -> 
     }
 }
 
-/// Which links are cut.
+/// The text of a banner that says which links are cut.
 pub(super) fn network(world: &World) -> String {
     const MAX_LINKS: usize = 4;
     let names = |side: &ServerSet| side.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(" ");

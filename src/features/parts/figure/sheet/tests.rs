@@ -8,7 +8,7 @@ const CALM: &str = "servers 5\noption no-op off\nelect S5\nrequest C1 S5 set x 7
 const SPLIT: &str = "partition S4 S5\nrequest C11 S5 set x 8\nuntil S4 log 2";
 const HEALED: &str = "elect S2\nrequest C12 S2 set x 9\nuntil S2 commit 2\nheal\nuntil all commit 2";
 
-/// A player after each piece of a scenario.
+/// Returns one player for each piece of a scenario. Each player has played the scenario up to the end of its piece.
 fn played(pieces: &[&str]) -> Vec<Player> {
     let play = |count: usize| {
         let mut player = Player::new(sim::Setup::default());
@@ -35,7 +35,7 @@ fn drawn(pieces: &[&str], show: Show, only: Option<usize>) -> String {
     render(sheet_of(pieces, show, only).draw())
 }
 
-/// The pieces of a text that stand between two marks.
+/// All substrings of `text` that are between the delimiters `from` and `to`.
 fn between<'a>(text: &'a str, from: &str, to: &str) -> Vec<&'a str> {
     text.split(from).skip(1).filter_map(|rest| Some(rest.split_once(to)?.0)).collect()
 }
@@ -54,7 +54,7 @@ fn the_key_lists_only_what_occurs() {
 #[test]
 fn an_overwritten_command_has_one_row_for_the_servers_that_had_it_one_step_before() {
     let pieces = [CALM, SPLIT, HEALED, "wait 1ms"];
-    // A recorded run has no steps of its own.
+    // Build each step without a `say` line, because a recorded run has none.
     let step = |count: usize| {
         let mut run =
             Experiment::new(scenario::Scenario::parse(&pieces[..count].join("\n")).unwrap()).unwrap();

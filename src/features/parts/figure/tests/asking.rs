@@ -1,4 +1,4 @@
-//! Questions in the author's own words.
+//! Tests for questions that the author writes or rewords.
 
 use super::*;
 use crate::prerender::render;

@@ -1,4 +1,4 @@
-//! An author's focus, summary and language survive each way of sharing.
+//! Tests that an author's `# focus` comments, summary and language are preserved by every way of sharing.
 
 use super::*;
 use crate::features::lesson::question;
@@ -103,7 +103,7 @@ fn a_draft_survives_when_its_lesson_gains_a_step() {
     update(&mut page, Do::Open);
     update(&mut page, reword(2, "My own words."));
     let (stops, figure) = (editor(&mut page).recording.stops.len(), editor(&mut page).figure.clone());
-    // The lesson had one step less, before the last one.
+    // Simulate a draft from an older version of the lesson, which had one step fewer before its last step.
     let last = figure.steps.iter().filter_map(|step| step.stop).max().unwrap();
     let older = |line: &String| {
         let line = line.replace(&format!("log-figure-8/{stops} "), &format!("log-figure-8/{} ", stops - 1));

@@ -1,4 +1,4 @@
-//! A figure that is made from a lesson is true of its pictures, and so is a printed lesson.
+//! Tests that the captions match the pictures, both in a figure made from a lesson and in a printed lesson.
 
 use super::*;
 use crate::prerender::render;
@@ -18,7 +18,8 @@ fn saved(page: &mut Page, show: Show) -> String {
     render(Outputs { show: Some(show), ..Outputs::default() }.sheet(editor(page)).draw())
 }
 
-/// Calls `check` with each step of each lesson, its caption, and its sentences that certain pictures can't show.
+/// Calls `check` for each step of each lesson. The arguments are the lesson's name, the step's text, its caption, and a function that
+/// returns the sentences to leave out for a given kind of picture.
 fn for_all_sentences(mut check: impl FnMut(&str, &scenario::Text, String, &dyn Fn(Drawn) -> Vec<String>)) {
     for lesson in lessons::LESSONS {
         let whole = Scenario::parse(lesson.text()).expect("a lesson is valid");

@@ -1,10 +1,10 @@
-//! The proposed steps show what a run is about, and why.
+//! Tests that the proposed steps show the main events of a run and explain why they happen.
 
 use super::*;
 use crate::prerender::render;
 use pictures::Show;
 
-/// The scenes of the designs, each with what some step must say.
+/// The example scenarios in `tests/scenes`, each with the phrases that must appear in its captions.
 const SCENES: [(&str, &[&str]); 14] = [
     (
         "eyes",
@@ -38,7 +38,7 @@ fn scene(name: &str) -> Page {
     )
 }
 
-/// Free play after some statements, in the editor.
+/// Performs `statements` in free play, and then opens the editor.
 fn played(query: &str, statements: &str) -> Page {
     let mut page = visit(&format!("at=playground/&{query}"));
     let leader = page.player.world().leader().unwrap();
@@ -59,7 +59,7 @@ fn played(query: &str, statements: &str) -> Page {
     page
 }
 
-/// In a cluster of seven, S8 takes the place of the leader and a follower.
+/// A membership change for a cluster of seven that replaces the leader and one follower with S8.
 fn replacement(leader: ServerId, follower: ServerId) -> Action {
     let voters = ServerSet::first(8).without(leader).without(follower);
     Action::Cluster(sim::ClusterAction::ChangeMembership { via: None, change: raft::Change::Replace(voters) })
@@ -219,7 +219,7 @@ fn a_leader_that_is_deposed_by_a_cut_off_follower_gets_a_step_and_idle_campaigns
     assert!(all.iter().filter(|caption| caption.contains("S2 starts an election")).count() <= 2, "{all:#?}");
 }
 
-/// The steps that have these words, which must be different steps in this order.
+/// Returns the index of the first step that contains each phrase. Asserts that these steps are distinct and in the given order.
 #[track_caller]
 fn steps_in_order<const N: usize>(page: &mut Page, points: [&str; N]) -> [usize; N] {
     let steps = points.map(|words| step_with(page, words));

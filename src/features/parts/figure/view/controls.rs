@@ -1,4 +1,4 @@
-//! The buttons and fields of the editor. Their labels aren't in `commands!`, which would put them into the main bundle.
+//! The editor's buttons and fields. Their labels aren't declared in `commands!`, because that would put the labels into the main bundle.
 
 use web_sys::HtmlTextAreaElement;
 
@@ -8,7 +8,7 @@ use crate::features::shared::draw::icon;
 
 pub(super) type Cx<'a> = FeatureContext<'a, State>;
 
-/// A button, unless its command is hidden.
+/// Draws a button for `command`, or nothing if the command is hidden.
 pub(super) fn action(
     cx: &Cx,
     command: Do,
@@ -25,7 +25,7 @@ pub(super) fn action(
     }
 }
 
-/// Buttons of which one is pressed, each with its id and its label.
+/// Draws a row of toggle buttons in which only `chosen` is pressed. Each choice consists of a command, an ID and a label.
 pub(super) fn one_of(choices: &[(Do, &'static str, &str)], chosen: &Do, on: &Callback<Command>) -> Html {
     html! {
         <p class="figure-show">
@@ -57,7 +57,7 @@ pub(super) fn text_area(
     html! { <textarea rows="2" data-control={id} aria-label={label} {placeholder} {value} oninput={on.reform(typed)} /> }
 }
 
-/// The text of the area in which the author has typed.
+/// The current text of the `<textarea>` that fired the event.
 pub(super) fn typed(event: InputEvent) -> String {
     event.target_unchecked_into::<HtmlTextAreaElement>().value()
 }

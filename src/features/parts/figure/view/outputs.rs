@@ -1,4 +1,4 @@
-//! The ways to take a figure elsewhere.
+//! The editor's export options.
 
 use super::controls::{Cx, action, checkbox, one_of};
 use crate::effect::PictureFormat::{Pdf, Png, Svg};
@@ -55,7 +55,7 @@ pub(super) fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html 
     }
 }
 
-/// The menus for the steps to save.
+/// The menus for choosing which steps to save.
 fn steps(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     let count = editor.facts.len();
     let shown = cx.state.outputs.shown(editor);
@@ -88,7 +88,7 @@ fn steps(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     }
 }
 
-/// What the files are like.
+/// A description of the files that are saved for this format.
 fn about(fit: Fit) -> &'static str {
     match fit {
         Fit::Pages => translated(

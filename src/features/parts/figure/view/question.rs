@@ -1,4 +1,4 @@
-//! The question of a step: the choice of one, and the fields for the author's own words.
+//! The controls for a step's question: a menu for choosing the question, and fields for the author's own text.
 
 use super::controls::text_area;
 use crate::control::icon;
@@ -10,7 +10,8 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::icon;
 use crate::ui::{input_value, menu};
 
-/// The menu, and the fields. `has_focus` says whether its question is the one that the author has chosen last.
+/// Returns the question menu and, if a question is chosen, its input fields. `has_focus` is true for the step whose question the author
+/// chose most recently.
 pub(super) fn question(
     index: usize,
     step: &Step,
@@ -64,7 +65,7 @@ fn own_fields(own: &OwnQuestion, id: Option<&'static str>, on: &Callback<Edit>) 
     let answer = |index: usize| {
         let letter = answer_letter(index);
         let name = tr!("Answer {letter}");
-        // The radio buttons share no name, or Tab would skip all but one of them.
+        // The radio buttons have no common `name`, because Tab would then skip all but one of them.
         html! {
             <p key={index}>
                 <input autocomplete="off" aria-label={name.clone()} placeholder={name} value={own.answers.get(index).cloned().unwrap_or_default()}

@@ -1,4 +1,4 @@
-//! The help and the shortcuts.
+//! The commands of the help dialog.
 
 use player::Verbosity;
 
@@ -7,7 +7,7 @@ use crate::features::prelude::*;
 
 commands! {
     "look", "View" {
-        /// Show or hide the shortcuts.
+        /// Open or close the help dialog, which lists the shortcuts.
         Toggle = button("help", "", "Keyboard shortcuts").icon(icon::HELP).help("Show or hide the keyboard shortcuts").keys(&["?"]);
         /// Switch single-character shortcuts on or off.
         Shortcuts = button("shortcuts", "", "Single-key shortcuts").always();

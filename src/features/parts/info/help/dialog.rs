@@ -24,13 +24,13 @@ const GESTURES: [[&str; 2]; 5] = translatable([
     ["Drag along the timeline", "Go back and forward in time"],
 ]);
 
-/// The help dialog: symbols and words, and then keys or gestures. The browser keeps the focus in the dialog while it is
-/// open.
+/// Draws the help dialog: the symbols and the glossary, followed by the keyboard shortcuts or touch gestures. The browser keeps the focus
+/// in the dialog while it is open.
 pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let allowed = &cx.screen.allowed;
     let levels = Verbosity::ALL
         .map(|level| (translated(level.name()).to_owned(), help::Command::SetVerbosity(level).into()));
-    // The browser has other ways to close the dialog, so the model is told.
+    // The browser can close the dialog itself, for example on Escape, so the `close` event must update the model.
     let onclose = on.reform(|_: Event| Command::Help(help::Command::Toggle));
     let about = html! {
         <>
@@ -81,7 +81,7 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// A word with its meaning, and the lesson that shows it if the visitor may open lessons.
+/// Draws a glossary word and its definition. Adds a button for the related lesson if the visitor is allowed to open lessons.
 fn glossary_entry(word: &GlossaryWord, allowed: &Allowed, on: &Callback<Command>) -> Html {
     let open = |lesson: &Lesson| Command::from(lesson::Command::Open(lesson.name));
     let lesson = word.lesson.and_then(Lesson::named);
@@ -101,7 +101,7 @@ fn line(name: Html, text: Html) -> Html {
     html! { <div><dt>{ name }</dt><dd>{ text }</dd></div> }
 }
 
-/// The shortcuts, from the table of controls.
+/// Draws the keyboard shortcuts in groups. They are generated from the definitions of the controls.
 fn shortcut_groups(allowed: &Allowed) -> Html {
     html! {
         <div class="groups">

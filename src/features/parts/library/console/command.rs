@@ -1,4 +1,4 @@
-//! The console.
+//! The console's commands.
 
 use super::State;
 use crate::control::{Control, button};
@@ -33,7 +33,7 @@ commands! {
         Up;
         /// Accept the selected suggestion.
         Accept;
-        /// Accept this suggestion.
+        /// Accept the suggestion with this index.
         Write(usize);
         /// Close the suggestions.
         CloseWords;

@@ -15,10 +15,11 @@ pub(crate) struct Prompt {
     /// Whether the suggestions are open.
     open: bool,
     chosen: Option<usize>,
-    /// Whether the visitor selected that suggestion, rather than typed its beginning.
+    /// Whether the visitor selected the `chosen` suggestion with the arrow keys. False if it was preselected because they typed its first
+    /// letters.
     is_selected_by_hand: bool,
     history: Vec<String>,
-    /// The position in the history, and the line that was being written before.
+    /// How many lines the visitor has gone back in the history. `draft` holds the unfinished line that they were typing before.
     back: usize,
     draft: String,
     answers: VecDeque<LineResult>,
@@ -28,15 +29,15 @@ pub(crate) struct Prompt {
 /// A line that was entered, and its result.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct LineResult {
-    /// Its number, from 1.
+    /// The sequence number of the line, starting at 1.
     pub number: u64,
-    /// The line.
+    /// The text that the visitor entered.
     pub line: String,
-    /// Its result.
+    /// The result of running the line.
     pub outcome: StatementResult,
 }
 
-/// The length of the history.
+/// The maximum number of lines in the history.
 const MAX_LINES: usize = 100;
 /// The maximum number of results that are shown.
 const MAX_ANSWERS: usize = 20;
@@ -58,7 +59,7 @@ impl Prompt {
         self.chosen.filter(|_| self.open)
     }
 
-    /// What is wrong with the line up to the cursor, or missing there.
+    /// A message about what is wrong or missing in the line up to the cursor.
     pub(crate) fn problem(&self) -> Option<&str> {
         self.completion.problem.as_deref().filter(|_| !self.text.trim().is_empty())
     }
@@ -200,7 +201,7 @@ impl Prompt {
             Err(StatementError::Elsewhere(why)) => StatementResult::Refused(translated(why).to_owned()),
             Err(StatementError::Wrong(error)) => error_result(&line, &error),
         };
-        // A line with an error stays, so that it can be corrected.
+        // A line with an error stays in the input, so that the visitor can correct it.
         let stays = if matches!(outcome, StatementResult::Wrong(..)) { line.clone() } else { String::new() };
         self.write(stays);
         self.answer(&line, outcome);
@@ -208,7 +209,7 @@ impl Prompt {
     }
 }
 
-/// An error, with its position in the line.
+/// Converts a parse error to a result that includes the error's byte range in the line.
 fn error_result(line: &str, error: &ScenarioError) -> StatementResult {
     let offset = |column: usize| line.char_indices().nth(column).map_or(line.len(), |(at, _)| at);
     let from = (error.column as usize).saturating_sub(1);
@@ -216,6 +217,6 @@ fn error_result(line: &str, error: &ScenarioError) -> StatementResult {
     StatementResult::Wrong(offset(from), offset(until), text::capitalize(&error.message()))
 }
 
-// The random numbers of proptest are not available in a browser.
+// proptest's random number generator isn't available in a browser.
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -13,7 +13,7 @@ use crate::platform::keyboard;
 const WORDS: &str = "statement-words";
 const HINT: &str = "statement-hint";
 
-/// The console.
+/// Draws the console: the input, the suggestions and the results.
 pub(crate) fn console(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let line = &cx.state.line;
     let submit = on.clone();
@@ -35,7 +35,7 @@ pub(crate) fn console(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                 <p class="hint" id={HINT}>{ hint(line) }</p>
             </div>
             <div class="answers" role="log" aria-label={translated("Results")} tabindex="0">
-                // The newest comes first, and the style sheet puts it next to the input.
+                // The newest result comes first, and the style sheet places it next to the input.
                 for answer in line.answers().rev() {
                     { draw_result(answer) }
                 }
@@ -63,7 +63,7 @@ fn field(line: &Prompt, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The keys for suggestions and history. All other keys are left to the input.
+/// Handles the keys for suggestions and history. All other keys keep their default behavior.
 fn keys(line: &Prompt, on: &Callback<Command>) -> Callback<KeyboardEvent> {
     let (on, is_open, is_chosen) = (on.clone(), !line.words().is_empty(), line.chosen().is_some());
     let length = line.text().encode_utf16().count() as u32;
@@ -77,7 +77,7 @@ fn keys(line: &Prompt, on: &Callback<Command>) -> Callback<KeyboardEvent> {
             "ArrowUp" => console::Command::Up,
             "Tab" if is_chosen => console::Command::Accept,
             "ArrowRight" if is_chosen && at_end() => console::Command::Accept,
-            // Without suggestions, Escape leaves the input.
+            // If no suggestions are open, Escape isn't handled here, and moves the focus out of the input.
             "Escape" if is_open => console::Command::CloseWords,
             _ => return,
         };
@@ -86,7 +86,7 @@ fn keys(line: &Prompt, on: &Callback<Command>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Converts a position in UTF-16 units, as browsers count, to bytes.
+/// Converts a position in UTF-16 code units, which browsers use, to a byte offset.
 fn utf16_to_byte_offset(text: &str, units: u32) -> usize {
     let mut left = units as usize;
     for (at, character) in text.char_indices() {
@@ -109,7 +109,7 @@ struct WordsProps {
     on: Callback<Command>,
 }
 
-/// The suggestions. The selected one is scrolled into view.
+/// The list of suggestions. The selected suggestion is scrolled into view.
 #[component]
 fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
     let (list, here) = (use_node_ref(), use_node_ref());
@@ -119,7 +119,7 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
             list.set_scroll_top(here.offset_top() - 4);
         }
     });
-    // The focus stays in the input.
+    // Keep the focus in the input when the visitor clicks a suggestion.
     let onmousedown = |event: MouseEvent| event.prevent_default();
     html! {
         <ul ref={list} id={WORDS} role="listbox" aria-label={translated("Suggestions")} hidden={words.is_empty()} {onmousedown}>
@@ -134,7 +134,7 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
     }
 }
 
-/// What is missing from the line, or a hint if it is empty.
+/// The hint for the input: a usage tip if the line is empty, and otherwise what is wrong or missing in the line.
 fn hint(line: &Prompt) -> &str {
     match line.text() {
         _ if !line.words().is_empty() => "",
@@ -143,7 +143,7 @@ fn hint(line: &Prompt) -> &str {
     }
 }
 
-/// A line and its result. Whatever was typed is only treated as text.
+/// Draws an entered line and its result. The typed input is always rendered as text, never as HTML.
 fn draw_result(LineResult { number, line, outcome }: &LineResult) -> Html {
     let (class, words) = match outcome {
         StatementResult::UnderWay => ("under-way", "…".to_owned()),

@@ -1,11 +1,11 @@
-//! The arrows between the roles, and why a server takes one.
+//! The transitions between roles, which are drawn as arrows, and their causes.
 
 use raft::{ElectionCause, Reason, Term};
 use sim::Status;
 
 use crate::features::prelude::*;
 
-/// An arrow of Figure 4.
+/// A transition between roles: an arrow in Figure 4 of the Raft paper.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Arrow {
     Start,
@@ -20,7 +20,7 @@ impl Arrow {
     pub(super) const ALL: [Arrow; 6] =
         [Arrow::Start, Arrow::Campaign, Arrow::Retry, Arrow::Win, Arrow::Concede, Arrow::StepDown];
 
-    /// Where it begins and ends.
+    /// The roles at the start and at the end of the arrow.
     pub(super) fn ends(self) -> [Status; 2] {
         match self {
             Arrow::Start => [Status::Crashed, Status::Follower],
@@ -32,7 +32,7 @@ impl Arrow {
         }
     }
 
-    /// Its label while it isn't lit.
+    /// The arrow's label while it isn't highlighted: the general rule for this transition.
     pub(super) fn rule(self) -> &'static str {
         translated(translatable(match self {
             Arrow::Start => "starts or restarts",
@@ -45,7 +45,7 @@ impl Arrow {
     }
 }
 
-/// Why a server has taken an arrow.
+/// Why a server changed its role.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Cause {
     Silence,
@@ -55,7 +55,7 @@ pub(super) enum Cause {
     LaterTerm(Term),
     HeardLeader,
     NoMajority,
-    /// The arrow says all that is known.
+    /// No cause is known beyond the transition itself.
     Plain,
 }
 
@@ -72,7 +72,7 @@ impl Change {
         Arrow::ALL.into_iter().find(|arrow| arrow.ends() == [from, to]).map(|arrow| Change { arrow, cause })
     }
 
-    /// What a decision does to a server in this role.
+    /// The transition that a decision (`reason`) causes for a server in the role `from`, if any.
     pub(super) fn of(reason: Reason, from: Status) -> Option<Change> {
         let (to, cause) = match reason {
             Reason::Started { .. } => return Some(Change { arrow: Arrow::Start, cause: Cause::Plain }),
@@ -95,7 +95,7 @@ impl Change {
         Change::between(from, to, cause)
     }
 
-    /// The label of its arrow. It is in the past tense, so it stays true.
+    /// The arrow's label while it is highlighted for `servers`. The label is in the past tense, so it stays true as the run continues.
     pub(super) fn words(self, servers: ServerSet) -> String {
         let who = if servers.len() <= 2 { text::servers(servers) } else { tr!("{} servers", servers.len()) };
         match (self.cause, self.arrow) {

@@ -1,4 +1,4 @@
-//! Saving the picture, and playing with that of the recap.
+//! The commands that save the roles diagram and control the recap's demo cluster.
 
 use super::State;
 use super::picture::Picture;

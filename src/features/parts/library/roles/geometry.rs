@@ -1,4 +1,5 @@
-//! Where the cards, the seats and the arrows are. The smallest letters are [`EM`] units high.
+//! The layout of the roles diagram. Each role is a card, and each card has a position (a seat) for every server. The smallest text is
+//! [`EM`] units high.
 
 use std::f64::consts::{PI, TAU};
 
@@ -8,26 +9,26 @@ use super::change::Arrow;
 use crate::ui::point::{Rect, Vector, vector};
 
 pub(super) const EM: f64 = 12.0;
-/// From this width on, the cards stand side by side.
+/// At this width or more, the cards are side by side instead of stacked.
 const WIDE: f64 = 580.0;
-/// The distance between two seats: the least, the least that the word *term* fits in, and the most.
+/// The minimum distance between the centers of two seats. At `FULL_PITCH`, the word *term* fits in a seat. `MAX_PITCH` is the maximum.
 pub(super) const MIN_PITCH: f64 = 37.0;
 pub(super) const FULL_PITCH: f64 = 50.0;
 const MAX_PITCH: f64 = 64.0;
 const PADDING: f64 = 3.0;
 
-/// The places in a picture.
+/// The positions of the cards and seats in a diagram.
 pub(super) struct Geometry {
     pub(super) size: Vector,
     pub(super) is_wide: bool,
-    /// The room of a seat.
+    /// The width and height that each seat can use.
     pub(super) pitch: f64,
     cards: [Rect; 3],
-    /// From the center of a card, so a server has the same seat in each.
+    /// Each server's seat as an offset from the center of a card, so that a server has the same seat in every card.
     seats: Vec<Vector>,
 }
 
-/// An arrow's line, and the room of its label with the side that the label keeps to.
+/// The points of an arrow, the area for its label, and the CSS class that aligns the label in that area.
 pub(super) struct Course {
     pub(super) line: Vec<Vector>,
     pub(super) label: Rect,
@@ -39,7 +40,7 @@ fn rect(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
 }
 
 impl Geometry {
-    /// It has the width of the room, and is higher only if the servers need that.
+    /// Lays out a diagram that is as wide as `room`. The diagram is taller than `room` only if the servers need more space.
     pub(super) fn new(room: Vector, servers: usize) -> Geometry {
         let is_wide = WIDE <= room.x;
         let (width, heading, top, bottom) = if is_wide {
@@ -48,7 +49,7 @@ impl Geometry {
             (room.x - 18.0, 20.0, 18.0, 1.0)
         };
         let inner = width - 2.0 * PADDING;
-        // Below each other, a second row of seats would push the leader out of sight.
+        // Stacked cards use narrower seats, because a second row of seats would push the leader's card out of view.
         let narrowest = if is_wide { FULL_PITCH } else { MIN_PITCH };
         let rows = servers.div_ceil(((inner / narrowest) as usize).max(1));
         let least = heading + (rows as f64 * narrowest).max(FULL_PITCH) + PADDING;
@@ -69,7 +70,7 @@ impl Geometry {
         Geometry { size: vector(room.x, cards[2].max().y + bottom), is_wide, pitch, cards, seats }
     }
 
-    /// A crashed server waits among the followers, because it restarts as one.
+    /// The card for a role. A crashed server is shown on the follower card, because it restarts as a follower.
     pub(super) fn card(&self, role: Status) -> Rect {
         match role {
             Status::Crashed | Status::Follower => self.cards[0],
@@ -82,7 +83,7 @@ impl Geometry {
         self.card(role).center + self.seats[index]
     }
 
-    /// Where a server is after a part of its way along an arrow.
+    /// The position of a server that is moving along an arrow. `part` is its progress, from 0 to 1.
     pub(super) fn on_way(&self, arrow: Arrow, index: usize, part: f64) -> Vector {
         let [from, to] = arrow.ends().map(|role| self.seat(role, index));
         let inside = Rect::new(self.size / 2.0, self.size).inflated(-self.pitch / 2.0);
@@ -101,7 +102,7 @@ impl Geometry {
     }
 
     pub(super) fn course(&self, arrow: Arrow) -> Course {
-        // An arrow doesn't touch its cards.
+        // Leave a gap between an arrow and the cards.
         let cards = self.cards.map(|card| card.inflated(3.0));
         if self.is_wide { across(arrow, cards) } else { down(arrow, cards) }
     }
@@ -111,7 +112,7 @@ fn course(line: &[(f64, f64)], label: Rect, side: &'static str) -> Course {
     Course { line: line.iter().map(|(x, y)| vector(*x, *y)).collect(), label, side }
 }
 
-/// An arrow between cards that stand side by side.
+/// Lays out an arrow for cards that are side by side.
 fn across(arrow: Arrow, [follower, candidate, leader]: [Rect; 3]) -> Course {
     let (top, middle, bottom) = (follower.min().y, follower.center.y, follower.max().y);
     let onward = |from: Rect, to: Rect| {
@@ -148,7 +149,7 @@ fn across(arrow: Arrow, [follower, candidate, leader]: [Rect; 3]) -> Course {
     }
 }
 
-/// An arrow between cards that stand below each other.
+/// Lays out an arrow for cards that are stacked vertically.
 fn down(arrow: Arrow, [follower, candidate, leader]: [Rect; 3]) -> Course {
     let (left, right) = (12.0, follower.max().x);
     let (upper, lower) = ([follower.max().y, candidate.min().y], [candidate.max().y, leader.min().y]);
@@ -177,7 +178,7 @@ fn down(arrow: Arrow, [follower, candidate, leader]: [Rect; 3]) -> Course {
     }
 }
 
-/// The pitch and the seats of a ring, as on the stage, if one fits.
+/// Arranges the seats in a ring, as in the main cluster view. Returns the pitch and the seats, or `None` if a ring doesn't fit in `floor`.
 fn ring(floor: Vector, servers: usize) -> Option<(f64, Vec<Vector>)> {
     let (side, sine) = (floor.x.min(floor.y), (PI / servers as f64).sin());
     let largest = side * sine / (1.0 + sine);

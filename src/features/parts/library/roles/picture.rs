@@ -1,4 +1,4 @@
-//! Draws the roles. The cards and the labels are HTML, so that the browser wraps their words in any language.
+//! Draws the roles diagram. The cards and labels are HTML, so that the browser can wrap their text in any language.
 
 use raft::{Role, Term};
 use sim::Status;
@@ -20,7 +20,7 @@ const ROLES: [(Status, &str); 3] = [
     (Status::Leader, translatable("Leader")),
 ];
 
-/// A larger room enlarges the letters, too. It is also the room in a file.
+/// The default size of the diagram. In a larger area, the text is scaled up too. Saved pictures use this layout as well.
 const USUAL_ROOM: Vector = vector(740.0, 290.0);
 
 /// The roles at one moment.
@@ -28,7 +28,7 @@ const USUAL_ROOM: Vector = vector(740.0, 290.0);
 pub(super) struct Picture {
     servers: Vec<Seated>,
     lit: Vec<(Change, ServerSet)>,
-    /// The remark on each card.
+    /// The short note on each role's card.
     notes: [String; 3],
 }
 
@@ -62,12 +62,12 @@ impl Picture {
         }
     }
 
-    /// The latest change in words.
+    /// Describes the latest role change in words.
     pub(super) fn news(&self) -> Option<String> {
         self.lit.last().map(|(change, servers)| tr!("{}.", change.words(*servers)))
     }
 
-    /// All of it in words: the servers, the latest change, and the arrows.
+    /// Describes the diagram for screen readers: the servers, the latest role change and the arrows.
     fn description(&self) -> String {
         let servers = self
             .servers
@@ -80,13 +80,13 @@ impl Picture {
         servers.chain(self.news()).chain(arrows).collect::<Vec<_>>().join(language::gap())
     }
 
-    /// The picture for a file, in which timers would say nothing.
+    /// Draws the diagram for saving as a file. The timers are left out, because they mean nothing in a still image.
     pub(super) fn offprint(mut self) -> Html {
         self.servers.iter_mut().for_each(|server| server.timer = None);
         html! { <div title={translated("The three roles")}>{ self.draw(USUAL_ROOM * 1.25, None) }</div> }
     }
 
-    /// `room` is in pixels.
+    /// Draws the diagram for an area of size `room`, in pixels.
     fn draw(&self, room: Vector, on: Option<&Callback<Command>>) -> Html {
         let font = (EM * (room.x / USUAL_ROOM.x).min(room.y / USUAL_ROOM.y)).floor().max(EM);
         let scale = font / EM;
@@ -125,12 +125,12 @@ impl Picture {
         }
     }
 
-    /// The latest lit arrow that a server has taken.
+    /// The most recent highlighted arrow that this server has followed.
     fn taken_by(&self, id: ServerId) -> Option<Arrow> {
         self.lit.iter().rfind(|(_, servers)| servers.contains(id)).map(|(change, _)| change.arrow)
     }
 
-    /// A dot, or the outline of the server that has just left.
+    /// Draws a server's seat on a card: an outline if the server has just left this role, and a dot otherwise.
     fn seat(&self, role: Status, index: usize, geometry: &Geometry) -> Html {
         let Seated { id, role: now, .. } = self.servers[index];
         let has_left = role != now && self.taken_by(id).is_some_and(|arrow| arrow.ends()[0] == role);
@@ -168,7 +168,7 @@ impl Picture {
     }
 }
 
-/// What a role does, unless there is news about a server in it.
+/// The note on a role's card. It usually says what the role does, but can instead report a cut-off server or a candidate's votes.
 fn note(role: Status, world: &World, counts_votes: bool) -> String {
     let servers = world.servers_where(&|host| host.status() == role);
     let only = |set: ServerSet| if set.len() == 1 { set.iter().next() } else { None };
@@ -196,7 +196,7 @@ fn note(role: Status, world: &World, counts_votes: bool) -> String {
     }
 }
 
-/// A line with round corners and a head.
+/// The SVG path for a line with rounded corners and an arrowhead.
 fn path(line: &[Vector]) -> String {
     const CORNER: f64 = 8.0;
     let (mut path, mut at) = (format!("M{}", line[0]), line[0]);
@@ -212,12 +212,13 @@ fn path(line: &[Vector]) -> String {
 #[derive(PartialEq, Properties)]
 pub(super) struct FittedProps {
     pub(super) picture: Picture,
-    /// With this, a click selects a server.
+    /// If this callback is set, clicking a server selects it.
     #[prop_or_default]
     pub(super) on: Option<Callback<Command>>,
 }
 
-/// The picture in the room that the style sheet gives it. An empty element measures that room, because the picture may exceed it.
+/// Draws the diagram to fit the area that the style sheet gives it. A separate empty element measures that area, because the diagram itself
+/// may overflow it.
 #[component]
 pub(super) fn Fitted(FittedProps { picture, on }: &FittedProps) -> Html {
     const MIN_WIDTH: u32 = 276;

@@ -1,21 +1,23 @@
-//! The cluster of the recap. It runs only until it has settled on a leader, so nothing moves while the reader reads.
+//! The demo cluster in the recap of the elections chapter. It runs only until its servers agree on a leader, so that nothing moves while
+//! the reader is reading.
 
 use sim::{Action, LinkAction, Links, ServerAction, Setup, Span, Status};
 
 use super::tracker::Tracker;
 use crate::features::prelude::*;
 
-/// How much slower than real time it runs.
+/// The demo cluster runs this many times slower than wall-clock time.
 const SLOWDOWN: u64 = 8;
-/// A longer frame is a stall, and must not skip an election.
+/// A frame that takes longer than this means that the browser stalled. Its duration is capped so that the demo doesn't skip an election.
 const MAX_FRAME_US: u64 = 100_000;
 
-/// What the reader can do to it. Together, they lead along every arrow, and leave a majority.
+/// The faults that the reader can cause in the demo cluster. Together they demonstrate every arrow, and a majority always remains
+/// available.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fault {
-    /// Crash the leader, or restart it.
+    /// Crash the leader, or restart the crashed server.
     Crash,
-    /// Cut off the leader, or reconnect it.
+    /// Cut off the leader, or reconnect the cut-off server.
     Cut,
     /// Let all followers time out at once.
     Tie,
@@ -28,7 +30,8 @@ pub(super) struct Sample {
 
 impl Sample {
     pub(super) fn new() -> Sample {
-        // With fixed delays, the servers that get the same news move together. With this seed, the first election has one candidate.
+        // With fixed delays, servers that receive the same message change roles together. With this seed, the first election has only one
+        // candidate.
         let setup = Setup {
             seed: 4,
             latency: Span::millis(10, 10),
@@ -68,7 +71,7 @@ impl Sample {
         ]
     }
 
-    /// What a button does; `None` if it has to wait for a leader.
+    /// The actions that a fault's button performs, or `None` if the button needs a leader and there is none.
     pub(super) fn actions(&self, fault: Fault) -> Option<Vec<Action>> {
         let world = self.run.world();
         let links = |server| Links {
@@ -108,7 +111,7 @@ impl Sample {
         self.tracker.is_busy() || !self.is_settled()
     }
 
-    /// Lets wall-clock time pass. The cluster waits while a change is shown.
+    /// Advances the demo by `elapsed_us` of wall-clock time. The simulation is paused while a role change is being animated.
     pub(super) fn pass(&mut self, elapsed_us: u64) {
         self.tracker.pass(elapsed_us);
         if !self.tracker.is_busy() && !self.is_settled() {

@@ -1,6 +1,7 @@
-//! Follows a run, to know which arrows are lit and which servers are on their way.
+//! Tracks the role changes in a run, to determine which arrows are highlighted and which servers are moving along an arrow.
 //!
-//! Most visits never show the roles, so this is no watcher of the experiment. After a jump, it replays the latest changes.
+//! Most visitors never open the roles diagram, so the tracker isn't attached to the experiment as a permanent watcher. After a jump in
+//! time, it catches up by replaying the latest role changes.
 
 use experiment::{Destination, Landmark};
 use raft::Rule;
@@ -9,13 +10,13 @@ use sim::{BranchId, EventKind, Status};
 use super::change::{Arrow, Cause, Change};
 use crate::features::prelude::*;
 
-/// The wall-clock time of a server's way along an arrow.
+/// The wall-clock time that a server takes to move along an arrow.
 pub(super) const TRAVEL_US: u64 = 800_000;
-/// The wall-clock time for which an arrow stays lit, even if another change follows.
+/// The minimum wall-clock time for which an arrow stays highlighted, even if another role change follows.
 pub(super) const MIN_LIT_US: u64 = 1_500_000;
-/// Servers that take an arrow within this time share its label.
+/// Servers that make the same transition within this much virtual time share one label.
 const TOGETHER: Duration = Duration::from_millis(50);
-/// The most time that is replayed, and that a jump can skip without ending all movement.
+/// The maximum virtual time that is replayed after a jump. A jump that skips more than this also ends all animations.
 const MAX_REPLAY: Duration = Duration::from_millis(1_000);
 
 /// The latest changes of roles.
@@ -23,7 +24,7 @@ const MAX_REPLAY: Duration = Duration::from_millis(1_000);
 pub(super) struct Tracker {
     seen: Option<(BranchId, Moment)>,
     roles: Vec<Status>,
-    /// The latest is last.
+    /// The highlighted arrows, oldest first.
     lit: Vec<LitArrow>,
     trips: Vec<Trip>,
 }
@@ -35,7 +36,7 @@ struct LitArrow {
     age_us: u64,
 }
 
-/// A server's way along an arrow. Its next one waits for this.
+/// The animation of a server moving along an arrow. The server's next animation starts only when this one has ended.
 struct Trip {
     server: ServerId,
     arrow: Arrow,
@@ -43,7 +44,7 @@ struct Trip {
 }
 
 impl Tracker {
-    /// The lit arrows with their servers, the latest last. None during a jump.
+    /// The highlighted arrows with their servers, oldest first. Empty while the run is jumping to another moment.
     pub(super) fn lit(&self, world: &World) -> Vec<(Change, ServerSet)> {
         let is_current = self.seen.is_some_and(|(_, seen)| seen.events == world.events());
         let running = world.servers_where(&|host| is_current && host.server().is_some());
@@ -51,7 +52,7 @@ impl Tracker {
         lit.filter(|(_, servers)| !servers.is_empty()).collect()
     }
 
-    /// The arrow that a server is on, and the part of its way that is behind it.
+    /// The arrow that a server is moving along, and the server's progress from 0 to 1.
     pub(super) fn trip(&self, server: ServerId) -> Option<(Arrow, f64)> {
         let trip = self.trips.iter().find(|trip| trip.server == server)?;
         Some((trip.arrow, trip.age_us as f64 / TRAVEL_US as f64))
@@ -61,7 +62,7 @@ impl Tracker {
         !self.trips.is_empty() || self.lit.iter().any(|lit| lit.age_us < MIN_LIT_US)
     }
 
-    /// Lets wall-clock time pass.
+    /// Advances the animations by `elapsed_us` of wall-clock time.
     pub(super) fn pass(&mut self, elapsed_us: u64) {
         let mut moved = ServerSet::EMPTY;
         for trip in &mut self.trips {
@@ -77,20 +78,20 @@ impl Tracker {
         });
     }
 
-    /// Ends all movement.
+    /// Finishes all animations immediately.
     pub(super) fn rest(&mut self) {
         self.trips.clear();
         self.pass(MIN_LIT_US);
     }
 
-    /// Notes the run's latest step, if that is the next one.
+    /// Records the run's latest simulation step, but only if it directly follows the last step that the tracker has seen.
     pub(super) fn step(&mut self, run: &Experiment) {
         if self.seen_on(run).is_some_and(|seen| seen.events + 1 == run.moment().events) {
             self.note(run);
         }
     }
 
-    /// Catches up with the run, wherever it has gone.
+    /// Catches up with the run's current moment, even after a jump or a switch to another branch.
     pub(super) fn follow(&mut self, run: &Experiment) {
         if !run.happened().is_empty() {
             self.step(run);
@@ -149,7 +150,8 @@ impl Tracker {
                     role = change.arrow.ends()[1];
                 }
             }
-            // The server has a rarer reason, or belongs to another implementation, which gives none.
+            // The role changed without a reason that `Change::of` handles. Either the reason is a rare one, or the server runs another Raft
+            // implementation, which reports no reasons.
             if role != host.status()
                 && let Some(change) = Change::between(role, host.status(), Cause::Plain)
             {
@@ -165,7 +167,7 @@ impl Tracker {
         servers.insert(server);
         self.lit.retain(|lit| lit.change.arrow != change.arrow && lit.age_us < MIN_LIT_US);
         self.lit.push(LitArrow { change, servers, at, age_us: 0 });
-        // At a high speed, the picture skips arrows, or it would fall behind the run.
+        // At high playback speeds, drop the server's queued animations. Otherwise the diagram would fall behind the run.
         if 2 <= self.trips.iter().filter(|trip| trip.server == server).count() {
             self.trips.retain(|trip| trip.server != server);
         }

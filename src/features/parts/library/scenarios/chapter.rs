@@ -1,4 +1,4 @@
-//! The pages between the lessons: a chapter's opening and its recap, all recaps, and the paper.
+//! The pages between lessons: a chapter's introduction, its recap, the page with all recaps, and the introduction to the Raft paper.
 
 use lessons::{Chapter, Effort, Lesson, Stop};
 use player::ReviewItem;
@@ -9,10 +9,10 @@ use crate::features::prelude::*;
 use crate::features::shared::art;
 use crate::features::shared::notes;
 
-/// The problem of a chapter, and its lessons.
+/// Draws a chapter's introduction: the problem that the chapter solves, and the list of its lessons.
 pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
-    // A chapter off the paths is read as a whole.
+    // If the chapter isn't on any learning path, `path` is `None` and all its lessons count as main lessons.
     let path = chapter.lessons.iter().filter_map(|lesson| progress.path.at(Stop::Lesson(lesson))).min();
     let is_main = |stop| path.is_none_or(|path| path.has(stop));
     let (main, deeper): (Vec<&Lesson>, Vec<&Lesson>) =
@@ -46,7 +46,7 @@ pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>
     }
 }
 
-/// The rules of a chapter, the questions that the reader has missed, and what to do with the rules.
+/// Draws a chapter's recap: its rules, the questions that the reader got wrong, and links to exercises and further reading.
 pub(super) fn recap(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (missed, exercises) = (missed(chapter, cx, on), chapter.exercises());
     let picture = if chapter.name() == "elections" {
@@ -60,7 +60,7 @@ pub(super) fn recap(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) 
     };
     html! {
         <div class="spread long-notes">
-            // A reader who came from the start page hasn't seen the map.
+            // Offer the choice of learning paths here too, because a reader who came from the start page hasn't seen it on the course map.
             <div class="notes">{ picture }{ chapter.is_story().then(|| map::paths(cx, on)) }{ notes::recap(chapter) }</div>
             <div class="beside-notes">
                 if !missed.is_empty() {

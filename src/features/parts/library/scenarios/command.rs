@@ -1,4 +1,4 @@
-//! The lessons and the scenario text.
+//! The commands of the lesson library and the Scenario panel.
 
 use lessons::Path;
 
@@ -18,7 +18,7 @@ commands! {
         /// Undo all changes to the text.
         Revert = button("revert-text", "Revert", "Undo your changes")
             .help("Restore the original text. Your version is kept");
-        /// Restore the text that was replaced by another one.
+        /// Restore the visitor's earlier text after another text has replaced it.
         BringBack = button("bring-back", "Restore", "Restore your earlier text");
         /// Put the caret on a line of the text.
         ToLine(u32) = button("to-line", "", "Go to this line").leads_to("scenario");
@@ -26,9 +26,9 @@ commands! {
         ToError(usize) = button("to-error", "", "Go to this error").leads_to("scenario");
         /// Show the map of the lessons.
         ShowMap = button("show-library", "Lessons", "Show all lessons").leads_to("scenario");
-        /// Follow another path through the course.
+        /// Switch to another learning path through the course.
         ChoosePath(Path) = button("choose-path", "", "Choose how much time you have").always();
-        /// Go on with a longer path.
+        /// Switch to a longer learning path and open its next page.
         Extend(Path) = button("choose-path", "", "Choose how much time you have").always();
         /// Share the reader's solution of the last task.
         ShareReplay = one_of(&["share"]);
@@ -38,17 +38,17 @@ commands! {
         Type(String);
         /// Put a text into the panel and show it.
         Write(String);
-        /// Put a text with errors into the panel and show it, whatever scene is visible.
+        /// Put a text with errors into the panel and show it, even if that means leaving the current view or presentation.
         Correct(String);
-        /// Save what the visitor has learned and written as a file.
+        /// Save the visitor's progress, code and homework as a file.
         SaveProgress = button("save-progress", "Save progress", "Save your progress, code and homework as a file").always();
-        /// Add such a file.
+        /// Load a progress file and merge it with the visitor's current progress.
         LoadProgress = button("load-progress", "Load progress", "Load progress, code and homework from a file, and keep what you already have").always();
-        /// Ask whether to forget what the visitor has learned.
+        /// Ask the visitor to confirm resetting their progress.
         AskToReset = button("forget-progress", "Reset", "Reset your progress but keep your code and tests").always();
-        /// Forget it.
+        /// Confirm the reset, and delete the visitor's progress.
         ConfirmReset = button("confirm-reset", "Delete progress", "Delete your finished lessons and review questions").always();
-        /// Keep it.
+        /// Cancel the reset, and keep the visitor's progress.
         CancelReset = button("cancel-reset", "Cancel", "Keep your progress").always();
     }
 }

@@ -1,4 +1,5 @@
-//! The text in the panel. Whatever the visitor types is kept.
+//! The editable text in the Scenario panel. When another text replaces the visitor's edits, the edits are kept so that they can be
+//! restored.
 
 use scenario::{Scenario, ScenarioError};
 
@@ -21,7 +22,7 @@ expect one leader
 say The others elect a new leader.
 ";
 
-/// What the guide shows of that text.
+/// The title and the sentences of `INITIAL_TEXT`, which the visitor sees while it plays. They are listed here so that they get translated.
 const INITIAL_LINES: [&str; 4] = translatable([
     "My scenario",
     "Five servers have just started. Which one becomes the leader?",
@@ -29,7 +30,7 @@ const INITIAL_LINES: [&str; 4] = translatable([
     "The others elect a new leader.",
 ]);
 
-/// After a pause of this length the errors are announced.
+/// Errors are announced to screen readers after the visitor has stopped typing for this long.
 const ANNOUNCE_DELAY_US: u64 = 1_000_000;
 
 impl State {
@@ -38,7 +39,8 @@ impl State {
         &self.errors
     }
 
-    /// Finds the warnings about the comments in the panel's text, if that has changed. This runs its scenario.
+    /// Checks the `# focus` comments in the panel's text and updates `warnings`, if the text has changed. The check runs the text's
+    /// scenario.
     pub(super) fn check_focus(&mut self, player: &Player) {
         let text = self.text(player);
         if self.checked.as_ref() != Some(&text) {
@@ -59,7 +61,7 @@ impl State {
         }
     }
 
-    /// Keeps the visitor's text when another scenario is opened, unless it is the same text.
+    /// Sets the visitor's edited text aside when another scenario is opened, unless that scenario is the edited text itself.
     pub(super) fn keep_draft(&mut self, before: Option<&str>, player: &mut Player) {
         let played = player.reading().text().map(|text| &**text);
         if played == self.edited.as_deref() {
@@ -72,7 +74,7 @@ impl State {
         }
     }
 
-    /// Sets the edited text aside, so that it can be restored. True if there was one.
+    /// Sets the edited text aside, so that it can be restored. Returns whether there was an edited text.
     fn keep(&mut self) -> bool {
         let edited = self.edited.take();
         let is_edited = edited.is_some();
@@ -171,12 +173,12 @@ fn original_text(player: &Player) -> Rc<str> {
     player.reading().text().map_or_else(|| INITIAL_TEXT.into(), Rc::clone)
 }
 
-/// The length of a text in UTF-16 units, as browsers count.
+/// The length of a text in UTF-16 code units, which browsers use for positions.
 fn utf16_len(text: &str) -> u32 {
     text.encode_utf16().count() as u32
 }
 
-/// The number of UTF-16 units before a character of a line. Both numbers start at 1.
+/// The offset in `text`, in UTF-16 code units, of the character at `line` and `column`. Lines and columns start at 1.
 fn utf16_offset(text: &str, line: u32, column: u32) -> u32 {
     let mut lines = text.split('\n');
     let above: u32 =

@@ -1,4 +1,4 @@
-//! The end of a path: what the reader can do now, and where to go from here.
+//! The last page of a learning path: the skills that the reader has learned, and suggestions for what to do next.
 
 use lessons::{Chapter, LESSONS, Lesson, Path, chapters};
 
@@ -6,7 +6,6 @@ use super::way;
 use crate::features::prelude::*;
 use crate::features::scenarios;
 
-/// The page.
 pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, progress) = (cx.player, &cx.player.progress);
     let is_finished = progress.path.among(LESSONS).all(|lesson| !progress.is_ahead(lesson));

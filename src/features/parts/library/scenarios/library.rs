@@ -18,12 +18,12 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let found = (!words.is_empty()).then(|| lessons::search(words));
     let count = found.as_ref().map(|found| text::lessons(found.len() as u64));
     let (title, about) = match (&count, page) {
-        // The manual may still have something.
+        // Don't say “0 lessons”, because the search may still find sections of the manual.
         (Some(_), _) if found.as_ref().is_some_and(Vec::is_empty) => (tr!("Search"), String::new()),
         (Some(count), _) => (tr!("Search"), count.clone()),
         (None, page) => (page.title(), page.about().to_owned()),
     };
-    // A page along the way has one thing to read, and one button.
+    // Pages on a learning path hide the search field, so that they have only one thing to read and one button.
     let is_stop = matches!(
         page,
         LibraryPage::Chapter(_) | LibraryPage::Recap(_) | LibraryPage::Paper | LibraryPage::End

@@ -1,4 +1,4 @@
-//! The map of the course: a river that passes each chapter.
+//! The course map, which is drawn as a river that flows past each chapter.
 
 use lessons::{Chapter, LESSONS, Lesson, Path, Stop, chapters};
 use player::Audience;
@@ -11,8 +11,8 @@ use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::{PAGES, page_href};
 use crate::features::{lesson, opening, practice, scenarios};
 
-/// The path that the map shows. The start page promises a newcomer the story, so that is their path until they choose one or
-/// read beyond the story.
+/// The learning path that the map shows. The start page offers newcomers the introductory story, so the map shows `Path::Story` until the
+/// reader chooses a path or reads beyond the story.
 fn shown_path(cx: &ViewContext) -> Path {
     let progress = &cx.player.progress;
     let has_read_more = LESSONS.iter().any(|lesson| !lesson.is_story() && progress.has_done(lesson));
@@ -20,7 +20,7 @@ fn shown_path(cx: &ViewContext) -> Path {
     if is_in_story && !progress.has_chosen_path { Path::Story } else { progress.path }
 }
 
-/// The choice of a path.
+/// Draws the buttons for choosing a learning path.
 pub(super) fn paths(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let shown = shown_path(cx);
     let choice = |path: Path| {
@@ -75,7 +75,7 @@ pub(super) fn map(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Command>)
     }
 }
 
-/// A chapter with its lessons on the path. The others are folded.
+/// Draws a chapter on the map. The lessons on `path` are listed, and the other lessons are in collapsed groups.
 fn station(chapter: Chapter, path: Path, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     let (on_path, deeper): (Vec<&Lesson>, Vec<&Lesson>) =
@@ -169,7 +169,7 @@ fn progress_controls(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Comman
     }
 }
 
-/// Asks before a reset. `www/element/manners.js` keeps the second click of a double click from confirming it.
+/// Asks the visitor to confirm a reset. `www/element/manners.js` prevents the second click of a double click from confirming it.
 fn reset_question(on: &Callback<Command>) -> Html {
     html! {
         <div class="reset" role="group" aria-labelledby="reset-question">

@@ -1,11 +1,11 @@
-//! The text of a scenario, to read along or to edit.
+//! The scenario text in the Scenario panel. The visitor can follow it while it plays, or edit it.
 
 use super::State;
 use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::editor::{Editor, TextError, text_errors};
 
-/// The errors in the text, or the failures of the scenario that runs.
+/// The parse errors of the edited text or, if the text is unchanged, the failures and warnings of the running scenario.
 fn errors(cx: &FeatureContext<State>) -> Vec<TextError> {
     if cx.state.edited.is_some() {
         return text_errors(&cx.state.errors);
@@ -15,7 +15,7 @@ fn errors(cx: &FeatureContext<State>) -> Vec<TextError> {
     failures.map(|failure| (cx.player.line_in_text(failure.line), 1, failure.message.clone())).collect()
 }
 
-/// The editor.
+/// Draws the text editor and its list of errors.
 pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use scenarios::Command::{ToError, ToLine};
     let (is_edited, mut errors) = (cx.state.edited.is_some(), errors(cx));
@@ -36,10 +36,11 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             <Editor label={translated("Scenario text")} text={cx.state.text(cx.player)} {under_way} errors={errors.clone()}
                 on_input={on.reform(|text| super::Command::Type(text).into())} />
             <p class="text-status">{ status }</p>
-            // They are not updated with every key.
+            // The errors for screen readers. This announcement is updated after a pause in typing, not on every keystroke.
             <p class="unseen" data-say="">{ &cx.state.announcement }</p>
             if !errors.is_empty() {
-                // The text of the open scenario is valid, so an error there comes from running it.
+                // Unedited text always parses, so its errors come from running it and link to a line. Parse errors link to their exact
+                // position.
                 <ul class="errors" id="text-errors" aria-label={translated("Errors")}>
                     for (index, (line, _, message)) in errors.iter().enumerate() {
                         { error(if is_edited && index < first_warning { ToError(index) } else { ToLine(*line) }, *line, message, on) }

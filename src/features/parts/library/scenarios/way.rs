@@ -4,10 +4,10 @@ use lessons::{LESSONS, Lesson, Path, Stop};
 
 use crate::features::prelude::*;
 
-/// How far the reader is on their path, and the button that continues it.
+/// Draws the reader's progress on their learning path, and the *Continue* button.
 pub(super) fn resume(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
-    // As above a lesson, the story counts by itself.
+    // The lessons of the introductory story are counted separately from the rest of the path, as in the header above a lesson.
     let is_story = progress.path == Path::Story || progress.next().is_some_and(Lesson::is_story);
     let lessons = || progress.path.among(LESSONS).filter(|lesson| lesson.is_story() == is_story);
     let name = if is_story {
@@ -34,7 +34,7 @@ pub(super) fn resume(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The main button of a page between the lessons.
+/// Draws the *Next* button of a page between lessons.
 pub(super) fn onward(stop: Option<Stop>, cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         if let Some(route) = stop.map(Route::from) {
@@ -48,7 +48,7 @@ pub(super) fn exam(cx: &ViewContext, on: &Callback<Command>) -> Html {
     cx.link(Route::Scene(Scene::Exam), Route::Scene(Scene::Exam).name(), on)
 }
 
-/// A lesson's title. A screen reader also hears whether it is finished.
+/// A link with the lesson's title. Screen readers also announce whether the lesson is finished.
 pub(super) fn lesson_link(lesson: &'static Lesson, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let state = cx.player.progress.has_done(lesson).then_some(translated(" (finished)"));
     cx.link(
@@ -58,7 +58,8 @@ pub(super) fn lesson_link(lesson: &'static Lesson, cx: &ViewContext, on: &Callba
     )
 }
 
-/// The lessons that are off the path, in groups with their headings: those that add something, and those that repeat it.
+/// Splits lessons that aren't on the learning path into two groups with headings: lessons that teach something new, and lessons that repeat
+/// material from the path. Empty groups are left out.
 pub(super) fn off_path(lessons: &[&'static Lesson]) -> impl Iterator<Item = (String, Vec<&'static Lesson>)> {
     let (repeats, deeper): (Vec<&Lesson>, Vec<_>) = lessons.iter().partition(|lesson| lesson.repeats_path());
     let groups =
@@ -66,7 +67,7 @@ pub(super) fn off_path(lessons: &[&'static Lesson]) -> impl Iterator<Item = (Str
     groups.into_iter().filter(|(_, lessons)| !lessons.is_empty())
 }
 
-/// A link into *Write Raft*, which only the site has.
+/// A link to an exercise in *Write Raft*. Draws nothing outside the playground's own site, because only the site has *Write Raft*.
 pub(super) fn write_link(exercise: usize, words: String, cx: &ViewContext) -> Html {
     let location = &cx.screen.location;
     html! {
@@ -76,7 +77,7 @@ pub(super) fn write_link(exercise: usize, words: String, cx: &ViewContext) -> Ht
     }
 }
 
-/// A lesson in a list. Once it is finished, it says what it has taught.
+/// Draws a lesson as a list item. A finished lesson shows a summary of what it taught, and any other lesson shows a preview.
 pub(super) fn entry(
     lesson: &'static Lesson,
     names_chapter: bool,

@@ -1,4 +1,4 @@
-//! The code that embeds the playground.
+//! The commands of the Embed dialog.
 
 use super::settings::{EmbedSettings, StartChoice};
 use super::snippet::{Form, MAX_URL_LENGTH};
@@ -18,11 +18,11 @@ commands! {
         SaveFigure(String);
         /// Save what the dialog shows as one HTML file.
         SavePage = button("save-page", "Save HTML file", "Save this playground as one HTML file");
-        /// Download the kit.
+        /// Download the kit: a ZIP file with everything that is needed to embed the playground on another site.
         SaveKit = button("save-kit", "Download kit", "Download the files for your own site");
         /// Download the whole playground as one file.
         SaveSingleFile = button("save-single-file", "Download", "Download the single file");
-        /// The visitor has typed a line for the reader in *Share*.
+        /// The visitor has typed a note for the reader in the Share dialog.
         Note(String);
         /// Close the dialog.
         Close = button("close-embed", "", "Close").icon(icon::CLOSE).always();
@@ -55,7 +55,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
-        // It looks for the current moment in the lesson.
+        // The dialog needs the lesson texts to find the current moment in a lesson.
         vec![Need::Part(Part::Texts)]
     }
 
@@ -85,7 +85,8 @@ impl CommandHandler<State> for Command {
             }
             Command::SetSettings(settings) => {
                 let before = std::mem::replace(&mut state.settings, *settings);
-                // With the tools, a scenario begins before its first step.
+                // `has_tools` changes what the beginning is: with the tools, a scenario starts before its first step, and without them, at
+                // its first step.
                 let is_other_beginning =
                     before.start == StartChoice::Beginning && before.has_tools != state.settings.has_tools;
                 if before.start != state.settings.start || is_other_beginning {

@@ -21,7 +21,7 @@ pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     if cx.state.start_search.is_none() {
         return Html::default();
     }
-    // The browser closes the dialog on Escape, so the model is told.
+    // The browser closes the dialog itself on Escape, so the `close` event must update the model.
     let onclose = on.reform(|_: Event| embed::Command::Close.into());
     let (settings, snippet) = (&cx.state.settings, cx.state.snippet(cx.screen));
     let notice = cx.screen.notice_in_dialog(cx.player).map(|notice| notice.text.clone());
@@ -63,7 +63,7 @@ fn start(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         ("Beginning", StartChoice::Beginning),
         ("Another moment or line", StartChoice::At(other.to_owned())),
     ];
-    // A figure isn't the run that the page shows.
+    // Don't offer the current moment for a figure, because the figure isn't the run that the page is showing.
     let starts =
         starts.into_iter().filter(|(_, start)| cx.state.figure.is_none() || *start != StartChoice::Here);
     let starts = starts.map(|(name, start)| (name, EmbedSettings { start, ..settings.clone() }));
@@ -144,7 +144,7 @@ fn locks(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
                         if !settings.locked.contains(&group) {
                             <h3>{ label_text(group) }</h3>
                             <div class="checks">
-                                // A control with the name of its group cannot be locked on its own.
+                                // A control that has the same name as its group can't be locked separately.
                                 for control in controls.into_iter().filter(|control| control.id != group) {
                                     { lock(control.id, control.name.to_owned()) }
                                 }
@@ -157,7 +157,7 @@ fn locks(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Reports the changed settings.
+/// Returns a callback that applies `change` to a copy of the settings and emits the result as a command.
 fn changed<T: 'static>(
     settings: &EmbedSettings,
     on: &Callback<Command>,
@@ -171,7 +171,7 @@ fn changed<T: 'static>(
     })
 }
 
-/// A menu with the settings that each item leads to. It shows the first one that changes nothing.
+/// Draws a menu in which each item stands for a complete set of settings. The first item that equals the current settings is selected.
 fn choose(
     id: &'static str,
     label: &'static str,
@@ -214,8 +214,8 @@ struct TypedProps {
     on: Callback<String>,
 }
 
-/// An input that reports its text when it loses the focus or Enter is pressed. Until then it keeps the
-/// text, even if the dialog is rendered again.
+/// An input that reports its text when it loses focus or the visitor presses Enter. Until then, it keeps the typed text, even if the dialog
+/// is rendered again.
 #[component]
 fn Typed(TypedProps { id, value, on }: &TypedProps) -> Html {
     let draft = use_state_eq(|| None::<String>);
@@ -240,7 +240,7 @@ fn preview(snippet: &Snippet) -> Html {
     if let Reproduction::Text { text, .. } = &snippet.reproduction {
         element.add_attribute("scenario", text.clone());
     }
-    // Keys pressed in the preview belong to the preview.
+    // Keep key presses in the preview from reaching the outer playground.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
         <>
@@ -252,7 +252,7 @@ fn preview(snippet: &Snippet) -> Html {
     }
 }
 
-/// The steps for an author's own site, and the file for an author without one.
+/// Draws the instructions for embedding on the author's own site, and a single-file download for authors who have no site.
 fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let code = |form, label| snippet_with_button(snippet, form, label, cx, on);
     let download = |command: embed::Command, lead: &str, about: &str| {
@@ -289,7 +289,7 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
     }
 }
 
-/// The snippets that lead to this site.
+/// Draws the snippets that need no download because they point to this site: an iframe, a link and a Markdown link.
 fn addresses(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let forms = [
         (Form::Frame, "An iframe, for pages that don't allow scripts:"),

@@ -1,5 +1,5 @@
-//! The kit and the HTML file. Only the element knows where the files of the program are, so it makes these downloads
-//! (`www/element/downloads.js`).
+//! Downloads the embedding kit and the single HTML file. Only the custom element knows the URLs of the playground's files, so the element
+//! performs these downloads (`www/element/downloads.js`).
 
 use js_sys::{Array, Promise};
 use wasm_bindgen_futures::JsFuture;
@@ -15,25 +15,25 @@ const FAILED: &str =
 const MISSING: &str = "This copy of Raft Playground doesn't include that download. To build it into dist/, run \
     “cargo xtask dist” in a clone of the project. You can still use “Save HTML file” in Embed";
 
-/// Downloads a file from the top folder of the site.
+/// Downloads a file from the site's root folder.
 pub(super) fn save_from_site(name: &str, kind: &'static str, player: &mut Player, screen: &mut Screen) {
     start(Download { name: name.to_owned(), kind, text: String::new() }, player, screen);
 }
 
-/// Saves a page that has this playground and the program.
+/// Saves a self-contained HTML page with this embedded playground and the code that runs it.
 pub(super) fn save_page(snippet: &Snippet, player: &mut Player, screen: &mut Screen) {
     let name = text::file_stem(&snippet.title) + ".html";
     start(Download { name, kind: "text/html", text: snippet.document() }, player, screen);
 }
 
 fn start(file: Download, player: &mut Player, screen: &mut Screen) {
-    // The browser shows nothing until it has the whole file.
+    // Show a notice, because the browser gives no feedback until the whole file is ready.
     player.inform(translated(STARTS));
     screen.effects.push(SideEffect::SaveWith(save, file));
 }
 
 fn save(root: &HtmlElement, file: &Download, on_error: Callback<&'static str>) {
-    // The element appends a promise of whether there is such a file.
+    // The custom element handles the event by appending a promise to `detail`. The promise resolves to whether the file exists.
     let detail = Array::of2(&file.name.as_str().into(), &file.text.as_str().into());
     let init = CustomEventInit::new();
     init.set_detail(&detail);

@@ -10,23 +10,23 @@ use crate::features::shared::panels::Panels;
 /// The settings of an embedded playground.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EmbedSettings {
-    /// The visible panels, in the order of the table.
+    /// The visible panels, in the order of `PANELS`.
     pub panels: Vec<&'static str>,
-    /// Whether they are there from the start. Otherwise *Details* opens them.
+    /// Whether the panels are shown from the start. Otherwise, the reader opens them with *Details*.
     pub has_tools: bool,
-    /// The locked groups and controls.
+    /// The names of the locked controls and control groups.
     pub locked: Vec<&'static str>,
     /// The starting moment.
     pub start: StartChoice,
-    /// Whether it starts playing.
+    /// Whether the playground starts playing automatically.
     pub autoplay: bool,
     /// The playback speed.
     pub speed: Speed,
-    /// Light or dark.
+    /// The color theme: light, dark, or the same as the host page.
     pub theme: Theme,
     /// The width in pixels, as typed; empty for the full width.
     pub width: String,
-    /// The height in pixels, as typed; empty for what the playground needs.
+    /// The height in pixels, as typed. If empty, the playground is as tall as its content requires.
     pub height: String,
 }
 
@@ -90,7 +90,7 @@ impl Default for EmbedSettings {
 }
 
 impl EmbedSettings {
-    /// The size.
+    /// Parses the typed width and height.
     ///
     /// # Errors
     ///
@@ -125,7 +125,7 @@ impl EmbedSettings {
         } else if self.panels.is_empty() {
             Some("none".to_owned())
         } else {
-            // The panel that is open here is open there, too.
+            // List the currently open panel first, so that the embedded playground opens it too.
             let open = self.panels.iter().filter(|name| **name == tab.name());
             let others = self.panels.iter().filter(|name| **name != tab.name());
             Some(open.chain(others).copied().collect::<Vec<_>>().join(" "))

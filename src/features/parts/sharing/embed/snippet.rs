@@ -5,10 +5,10 @@ use language::{translatable, translated};
 use crate::features::shared::local::is_local;
 pub use crate::link::query;
 
-/// Web servers refuse longer addresses, and some programs cut them.
+/// Web servers reject URLs that are longer than this, and some programs truncate them.
 pub(super) const MAX_URL_LENGTH: usize = 7_500;
 
-/// The script of the kit, from a page beside its folder.
+/// The path of the kit's script, relative to a page that is next to the kit's folder.
 const SCRIPT: &str = "raft-playground/raft-playground.js";
 
 const NEEDS_KIT: &str =
@@ -17,38 +17,38 @@ const NEEDS_SCRIPTS: &str = translatable(
     "This figure needs JavaScript. If it doesn't start, download this file and open it in a browser.",
 );
 
-/// An embedded playground.
+/// Everything that is needed to write the code for an embedded playground.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Snippet {
-    /// The address of the playground's own page.
+    /// The URL of the playground's own page.
     pub page: String,
-    /// Its title, for screen readers and where it cannot be shown.
+    /// The title, for screen readers and as fallback text where the playground can't be shown.
     pub title: String,
-    /// The author's line for the reader; it may be empty.
+    /// The author's note for the reader. It may be empty.
     pub note: String,
-    /// The settings that apply however it reaches its moment: names from the table, and values.
+    /// The attributes that apply to every kind of `reproduction`, as pairs of name and value.
     pub settings: Vec<AttributeValue>,
-    /// How it reaches its moment.
+    /// How the embedded playground reproduces its starting moment.
     pub reproduction: Reproduction,
-    /// Its size.
+    /// The size of the embedded playground.
     pub size: Size,
 }
 
 /// The name of a setting, and its value.
 pub type AttributeValue = (&'static str, String);
 
-/// How a playground reaches its moment.
+/// How an embedded playground reproduces its starting moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reproduction {
-    /// With settings only.
+    /// Settings alone, such as a seed or a lesson name, reproduce the moment.
     Settings(Vec<AttributeValue>),
-    /// With the fragment of a link, which includes all actions.
+    /// The URL fragment of a share link reproduces the moment. The fragment encodes all actions.
     Link(String),
-    /// With a scenario text and settings where there is room for a text, and with a link elsewhere.
+    /// A scenario text and settings reproduce the moment. Formats that can't hold a text, such as a URL, use the link instead.
     Text {
-        /// The text; it [`fits`] into a page.
+        /// The scenario text. [`fits`] must be true for it.
         text: String,
-        /// The settings that belong to it.
+        /// The settings that apply only together with the text.
         settings: Vec<AttributeValue>,
         /// The fragment of the link to the same moment.
         link: String,
@@ -56,7 +56,7 @@ pub enum Reproduction {
 }
 
 impl Reproduction {
-    /// With this text. Its link is filled in later.
+    /// Creates a reproduction from a scenario text. The link is filled in later.
     pub(super) fn of_text(text: String) -> Reproduction {
         Reproduction::Text { text, settings: Vec::new(), link: String::new() }
     }
@@ -65,41 +65,41 @@ impl Reproduction {
 /// The size in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Size {
-    /// `None` for the full width.
+    /// The width, or `None` for the full available width.
     pub width: Option<u16>,
-    /// The height; `None` for what the playground needs.
+    /// The height, or `None` to be as tall as the content requires.
     pub height: Option<u16>,
 }
 
-/// An iframe can't take the height that it needs. This one is enough at any width.
+/// The default height of an iframe, which can't resize itself to fit its content. This height is enough at any width.
 const FRAME_HEIGHT: u16 = 680;
 
-/// The format of the code.
+/// The format of the embed code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Form {
     /// The custom element and its script.
     Tag,
     /// The custom element, for a site that loads the script on each page.
     Element,
-    /// The lines of `mkdocs.yml` that do so.
+    /// The lines in `mkdocs.yml` that load the script on every page.
     MkDocsSetting,
-    /// A frame, for pages without scripts.
+    /// An iframe, for pages that don't allow scripts.
     Frame,
-    /// An address.
+    /// A plain URL.
     Link,
     /// A link with a title in Markdown.
     Markdown,
 }
 
 impl Form {
-    /// Whether it has all settings in an address of the playground's own page.
+    /// Whether this format encodes all settings in a URL of the playground's own page.
     pub fn is_address(self) -> bool {
         matches!(self, Form::Frame | Form::Link | Form::Markdown)
     }
 }
 
 impl Snippet {
-    /// The code for the page.
+    /// Writes the embed code in the given format.
     pub fn write(&self, form: Form) -> String {
         match form {
             Form::Tag => self.block(&format!("<script type=\"module\" src=\"{SCRIPT}\"></script>\n")),
@@ -126,7 +126,7 @@ impl Snippet {
         link.into_iter().chain(more.iter().chain(&self.settings).map(|(name, value)| (*name, &**value)))
     }
 
-    /// The size as a style.
+    /// The size as the value of a `style` attribute.
     pub fn style(&self) -> String {
         let Size { width, height } = self.size;
         let width = width.map_or_else(|| "100%".to_owned(), |width| format!("{width}px"));
@@ -134,7 +134,7 @@ impl Snippet {
         format!("width:{width};max-width:100%{height}")
     }
 
-    /// A whole page, to which the program is appended.
+    /// A complete HTML document that embeds the playground. The playground's code is appended to it later.
     pub fn document(&self) -> String {
         let page = if self.has_public_page() { attribute("page", &self.page) } else { String::new() };
         let theme = self.settings.iter().find(|(name, _)| *name == "theme");
@@ -151,7 +151,7 @@ impl Snippet {
         )
     }
 
-    /// Markdown leaves a `div` as it is, up to the first empty line.
+    /// Wraps `script` and the element in a `div`, because Markdown passes a `div` through unchanged up to the first empty line.
     fn block(&self, script: &str) -> String {
         let (address, mut title) = (self.address(), escape_html(&self.title));
         if self.has_public_page() && address.len() <= MAX_URL_LENGTH {
@@ -161,11 +161,13 @@ impl Snippet {
         format!("<div>\n{script}{}</div>\n", self.element(&attribute("style", &self.style()), &fallback))
     }
 
-    /// The note, and the element with further attributes and its content. Both are HTML.
+    /// The HTML for the note and the custom element. `more` holds extra attributes, and `fallback` is the element's content. Both are
+    /// inserted without escaping.
     fn element(&self, more: &str, fallback: &str) -> String {
         let mut attributes: String = self.attributes().map(|(name, value)| attribute(name, value)).collect();
         attributes += more;
-        // Not in a script: nothing can be escaped there, and some site generators remove it.
+        // The text goes in an attribute instead of a `<script>` element, because a script's content can't be escaped and some site
+        // generators remove scripts.
         if let Reproduction::Text { text, .. } = &self.reproduction {
             attributes += " scenario=\"";
             for line in text.trim().lines().map(str::trim_end) {
@@ -198,7 +200,7 @@ impl Snippet {
     }
 
     fn markdown(&self) -> String {
-        // Brackets would end the address too early.
+        // A parenthesis would end the URL too early in Markdown.
         let address = self.address().replace('(', "%28").replace(')', "%29");
         let words = if self.note.is_empty() { &self.title } else { &self.note };
         format!("[{}]({address})\n", escape_markdown(words))
@@ -209,18 +211,19 @@ impl Snippet {
     }
 }
 
-/// Whether an attribute can have this scenario. In a single line, a semicolon would end the statement.
+/// Whether this scenario text can be written in the `scenario` attribute. It must have several lines, because in a one-line value a
+/// semicolon would end the statement.
 pub fn fits(text: &str) -> bool {
     text.trim().contains('\n') && !text.contains('\0')
 }
 
-/// An attribute, after a space. In HTML, true needs no value.
+/// Formats an HTML attribute with a leading space. An empty value produces a boolean attribute, which means true.
 fn attribute(name: &str, value: &str) -> String {
     if value.is_empty() { format!(" {name}") } else { format!(" {name}=\"{}\"", escape_html(value)) }
 }
 
-/// Escapes a text for HTML, between tags or in an attribute. Site generators would read braces as templates, and in an
-/// indented block also links and code.
+/// Escapes text for HTML content or an attribute. Also escapes `{`, `[` and backticks, because site generators would treat braces as
+/// template syntax and, in an indented block, would treat the other two as Markdown links and code.
 fn escape_html(text: &str) -> String {
     let entities = [
         ('&', "&amp;"),

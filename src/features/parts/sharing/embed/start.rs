@@ -13,13 +13,13 @@ use crate::features::shared::screen::WITHOUT_TOOLS;
 
 /// The progress of the search for the starting moment.
 pub(super) enum StartSearch {
-    /// A second player is seeking the moment, which is the first step if the flag is set.
+    /// A second player is seeking to the moment. The flag is true if the moment is the scenario's first step.
     Seeking(Box<Player>, Reproduction, bool),
-    /// The moment is found, and its link is being made.
+    /// The moment was found, and the browser is still creating its link.
     Packing(StartingMoment),
     /// The moment is found, and its link is ready if it needs one.
     Found(StartingMoment),
-    /// There is no such moment, for this reason.
+    /// The moment can't be reached. The string says why.
     Failed(String),
 }
 
@@ -27,7 +27,8 @@ pub(super) enum StartSearch {
 #[derive(Clone)]
 pub(super) struct StartingMoment {
     reproduction: Reproduction,
-    /// `None` at the first step, because its author may edit the scenario.
+    /// The `pin` attribute, which identifies the world's state at this moment. `None` when starting at the first step, because the author
+    /// may edit the scenario later.
     pin: Option<String>,
     title: String,
 }
@@ -53,7 +54,7 @@ impl State {
         });
     }
 
-    /// Why there is no code, if so.
+    /// The error that prevents generating the embed code, if any.
     pub(super) fn embed_error(&self) -> Option<String> {
         match self.start_search.as_ref()? {
             StartSearch::Failed(why) => Some(why.clone()),
@@ -63,13 +64,13 @@ impl State {
         }
     }
 
-    /// The code; `None` until everything is known.
+    /// The snippet for the current settings. `None` until the starting moment and its link are ready, or if the size is invalid.
     pub(super) fn snippet(&self, screen: &Screen) -> Option<Snippet> {
         let StartSearch::Found(StartingMoment { reproduction, pin, title }) = self.start_search.as_ref()?
         else {
             return None;
         };
-        // A reader has nothing to compare at first, and the scenario's text has the answers.
+        // Never start on the Compare or Scenario tab: a reader has nothing to compare at first, and the scenario text reveals the answers.
         let tab = Some(screen.tab).filter(|tab| ![Tab::Compare, Tab::Scenario].contains(tab));
         let mut settings = self.settings.attributes(tab.unwrap_or_default());
         settings.extend(pin.clone().map(|pin| ("pin", pin)));
@@ -83,7 +84,7 @@ impl State {
         })
     }
 
-    /// Continues the second player for one frame.
+    /// Advances the player that is seeking the starting moment by one frame.
     pub(super) fn continue_seeking(&mut self, screen: &mut Screen) {
         let Some(StartSearch::Seeking(probe, reproduction, is_first_step)) = &mut self.start_search else {
             return;
@@ -110,7 +111,7 @@ impl State {
     }
 }
 
-/// A figure with the default settings, and without its link.
+/// The snippet for a figure, with the default settings. Its link is left empty.
 pub(super) fn figure_snippet(text: String, screen: &Screen) -> Snippet {
     let (probe, _) = Options { text: Some(text.clone()), ..Options::default() }.player(0, Vec::new());
     Snippet {
@@ -123,7 +124,7 @@ pub(super) fn figure_snippet(text: String, screen: &Screen) -> Snippet {
     }
 }
 
-/// A lesson opens there by itself.
+/// Makes a scenario text start at its first step. A lesson needs no such setting, because it opens at its first step by default.
 fn at_first_step(reproduction: Reproduction) -> Reproduction {
     match reproduction {
         Reproduction::Text { .. } => starting_at(reproduction, "first-step"),
@@ -139,13 +140,14 @@ fn start_here(run: Reproduction, player: &Player, screen: &mut Screen) -> StartS
         let at = Statement::At { time: now, event: None }.to_string();
         starting_at(run, at.trim_start_matches("at").trim())
     } else {
-        // A time means the moment after all events at that time.
+        // A `start` time refers to the moment after all events at that time. Some of those events are still pending, so only a link can
+        // reproduce this moment.
         BY_LINK
     };
     describe_start(reproduction, false, player, screen)
 }
 
-/// Starts a second player, as the embedded one will start, and sends it to the chosen place.
+/// Creates a second player with the same options as the embedded playground, and makes it seek to `place`.
 fn seek_start(reproduction: Reproduction, place: Place, player: &Player, screen: &Screen) -> StartSearch {
     let mut options = match &reproduction {
         Reproduction::Settings(settings) => parse_settings(settings),
@@ -168,7 +170,7 @@ fn title_of(player: &Player) -> String {
     player.scenario_title().map_or(format!("Raft cluster with {servers}"), lesson_line)
 }
 
-/// The current moment, with the way to reach it. Asks for a link, if one is needed.
+/// Uses the player's current moment as the starting moment. Requests a link if the reproduction needs one.
 fn describe_start(
     reproduction: Reproduction,
     is_first_step: bool,
@@ -181,7 +183,7 @@ fn describe_start(
     }
     let pin = (!is_first_step).then(|| Pin::of(player.world()).to_string());
     let start = StartingMoment { pin, reproduction, title };
-    // The settings of the embedded playground decide its panel and its speed.
+    // Leave the current view out of the session, because the embed settings determine the panel and the speed.
     match (&start.reproduction, screen.session_with(vec![WITHOUT_TOOLS.to_owned()], player)) {
         (Reproduction::Settings(_), _) => StartSearch::Found(start),
         (_, Ok(session)) => {
@@ -192,7 +194,7 @@ fn describe_start(
     }
 }
 
-/// Whether the name or the text of a scenario with steps reproduces this run.
+/// Whether the run is an unmodified scenario with steps, so that the scenario's name or text is enough to reproduce it.
 pub(super) fn is_unchanged_scenario(player: &Player) -> bool {
     player.stops().next().is_some() && reproduction_of(player) != BY_LINK
 }
@@ -223,14 +225,14 @@ fn settings_of(player: &Player) -> Vec<AttributeValue> {
     let setup = player.world().setup();
     let seed = ("seed", setup.seed.to_string());
     let Some(name) = player.lesson() else {
-        // The load is always written, because the playground's own page has one by default.
+        // Always write `load`, even if it is zero, because the playground's own page generates client load by default.
         let load = setup.load_interval.map_or(0, Duration::as_millis);
         return vec![seed, ("servers", setup.servers.to_string()), ("load", format!("{load}ms"))];
     };
     [("scenario", name.to_owned())].into_iter().chain((!player.has_lessons_seed()).then_some(seed)).collect()
 }
 
-/// Adds a starting moment to a reproduction. A link includes its own.
+/// Adds a `start` setting to a reproduction. A link is left unchanged, because it already includes its starting moment.
 fn starting_at(mut reproduction: Reproduction, moment: &str) -> Reproduction {
     if let Reproduction::Settings(settings) | Reproduction::Text { settings, .. } = &mut reproduction {
         settings.push(("start", moment.to_owned()));

@@ -1,4 +1,4 @@
-//! Sharing and saving the current moment.
+//! The commands of the Share dialog.
 
 use super::{DIALOG, State};
 use crate::effect::{Download, PictureFormat};
@@ -11,13 +11,13 @@ commands! {
     "share", "Sharing" {
         /// Open the dialog for the current moment.
         Open = button("share", translatable("Share"), translatable("Share this moment, save it, or open a file")).icon(icon::SHARE).keys(&["s"]);
-        /// Open the dialog for the session of a figure, and perhaps copy its link.
+        /// Open the dialog for a figure's session. If the flag is true, also copy the link.
         OpenFigure(String, bool);
         /// Close the dialog.
         Close = button("close-share", "", "Close").icon(icon::CLOSE).always();
-        /// Share the current moment instead of the short address.
+        /// Share a link to the current moment instead of the page's short URL.
         Moment = button("share-moment", "Link to this moment", "Link to this moment instead").always();
-        /// Type a line for the reader.
+        /// Set the note for the reader.
         Note(String);
         /// Copy the link to the clipboard.
         CopyLink = button("copy-link", "Copy link", "Copy the link");
@@ -55,7 +55,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
-        // For *Embed*, which then replaces this dialog at once.
+        // The Embed dialog needs the lesson texts. Load them here, so that *Embed* can replace this dialog without a delay.
         vec![Need::Part(Part::Texts)]
     }
 

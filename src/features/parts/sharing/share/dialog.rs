@@ -17,7 +17,7 @@ const NO_PAGE: &str = "Links aren't available because the author of this page ha
 pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use share::Command::{Close, CopyLink, Moment, ReplaceAddress, SaveFile, SavePng, SaveSvg};
     let Some(session) = &cx.state.session else { return Html::default() };
-    // The browser closes the dialog on Escape, so the model is told.
+    // The browser closes the dialog itself on Escape, so the `close` event must update the model.
     let onclose = on.reform(|_: Event| Close.into());
     let notice = cx.screen.notice_in_dialog(cx.player).map(|notice| notice.text.clone());
     let oninput = on.reform(|event: InputEvent| share::Command::Note(input_value(event)).into());
@@ -57,7 +57,7 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     }
 }
 
-/// The link, or why there is none.
+/// Draws the link, or an error that says why there is no link.
 fn link(session: &Result<String, SessionError>, state: &State) -> Html {
     let link = state.place.as_deref().or(state.link.as_deref()).unwrap_or_default();
     let characters = |count: usize| text::count(count as u64, "character", "characters");

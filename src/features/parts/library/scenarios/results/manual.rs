@@ -1,4 +1,4 @@
-//! The sections of the manual that a search finds. `xtask/site/manual.mjs` lists them in a file of the site.
+//! Search results from the manual. The manual's sections are loaded from a file on the site, which `xtask/site/manual.mjs` generates.
 
 use std::cell::Cell;
 use std::sync::OnceLock;
@@ -15,7 +15,7 @@ use yew::platform::time::sleep;
 use crate::features::prelude::*;
 use crate::features::shared::draw::english;
 
-/// The browser handles keys between two batches.
+/// The manual is indexed in batches of this size, so that the browser can handle key presses between batches.
 const SECTIONS_PER_BATCH: usize = 25;
 
 #[wasm_bindgen]
@@ -32,29 +32,30 @@ extern "C" {
     fn text(this: &Response) -> Promise;
 }
 
-/// It outlasts the results, so that it is downloaded and indexed once.
+/// The indexed manual. It outlives the results component, so that the manual is downloaded and indexed only once.
 static MANUAL: OnceLock<Manual> = OnceLock::new();
 
 thread_local! {
-    /// While the manual is on its way: what redraws the results.
+    /// The callbacks that redraw the results when the manual has loaded. Empty unless a download is in progress.
     static WAITING: Cell<Vec<Callback<()>>> = const { Cell::new(Vec::new()) };
 }
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub words: AttrValue,
-    /// The top folder of the site.
+    /// The URL of the site's root folder.
     pub root: AttrValue,
     pub lessons: Vec<&'static Lesson>,
-    /// The list of those lessons.
+    /// The rendered list of `lessons`.
     pub children: Html,
 }
 
-/// The best sections around the lessons. Only a better answer stands above them.
+/// Shows the best-matching sections of the manual together with the lesson results. A section is listed above the lessons only if it is a
+/// better match.
 #[component]
 pub(super) fn ManualResults(Props { words, root, lessons, children }: &Props) -> Html {
     let redraw = use_force_update();
-    // Each new query tries again if the download has failed.
+    // If the download failed, each new query retries it.
     use_effect_with((words.clone(), root.clone()), move |(_, root)| {
         provide(root, Callback::from(move |()| redraw.force_update()));
     });
@@ -83,7 +84,7 @@ fn sections(found: Vec<Section>, title: Option<&'static str>, root: &str) -> Htm
     }
 }
 
-/// Loads the manual, unless it is there or on its way, and then redraws.
+/// Starts loading the manual, unless it is already loaded or loading. Calls `redraw` when the pending download ends.
 fn provide(root: &str, redraw: Callback<()>) {
     if MANUAL.get().is_some() {
         return;
@@ -93,7 +94,7 @@ fn provide(root: &str, redraw: Callback<()>) {
     if others.is_empty() {
         let address = format!("{root}site/sections.txt");
         spawn_local(async move {
-            // The lessons are found without it, so a failure needs no message.
+            // Searching the lessons works without the manual, so a failed download isn't reported.
             if let Some(manual) = load(&address).await {
                 MANUAL.get_or_init(|| manual);
             }
@@ -115,7 +116,7 @@ async fn load(address: &str) -> Option<Manual> {
     Some(manual)
 }
 
-/// Reads a line of the file, whose fields are separated by tabs.
+/// Parses one line of `sections.txt`. The fields are separated by tabs.
 fn section(line: &str) -> Option<Section> {
     let mut fields = line.split('\t').map(str::to_owned);
     Some(Section {

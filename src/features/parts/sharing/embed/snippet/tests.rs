@@ -3,7 +3,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::features::shared::options::Options;
 
-/// The formats that have the settings.
+/// The formats that include the playground's settings.
 const FORMS: [Form; 5] = [Form::Tag, Form::Element, Form::Frame, Form::Link, Form::Markdown];
 
 fn snippet(reproduction: Reproduction) -> Snippet {
@@ -87,9 +87,9 @@ fn the_full_width_is_a_hundred_percent() {
     assert!(snippet.write(Form::Tag).contains("<raft-playground link=\"r1z.A\" panels"));
 }
 
-// ── What is written is read again ──
+// ── Round trips: writing a snippet and parsing it again ──
 
-/// The settings that a browser reads from the snippet, as a query.
+/// Extracts the settings that a browser would read from the snippet, as a URL query string.
 fn read_again(form: Form, text: &str) -> String {
     match form {
         Form::MkDocsSetting => String::new(),
@@ -116,7 +116,7 @@ fn query_of(address: &str) -> String {
     address.split_once('?').map_or("", |(_, query)| query).to_owned()
 }
 
-/// The attributes of a tag, up to its end.
+/// Parses the attributes of a tag, up to the closing `>`.
 fn attributes(mut tag: &str) -> Vec<AttributeValue> {
     let mut found = Vec::new();
     loop {

@@ -24,7 +24,7 @@ fn step(page: &mut Page, events: usize) {
     }
 }
 
-/// Steps to a moment that a time alone identifies.
+/// Advances by at least `events` events, to a moment with no more events pending at the same time. A time alone identifies such a moment.
 fn step_to_a_time(page: &mut Page, events: usize) {
     step(page, events);
     while page.player.run.next_at() == Some(page.player.world().now()) {
