@@ -5,7 +5,7 @@ use raft::{Change, ClientId, Duration, ServerId, ServerSet};
 use crate::setting::MAX_SERVERS;
 use crate::{Interception, MessageId, MessagePattern, Operation, Permille, ServerAction, Setting, Span};
 
-/// An action. The groups follow the statements of the scenario language.
+/// An action applied to the simulation from outside. The variants are grouped like the statements of the scenario language.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Action {
     /// An action on a server.
@@ -67,7 +67,7 @@ pub enum ClusterAction {
     Request {
         /// The client, [`World::VISITOR`](crate::World::VISITOR) or another.
         client: ClientId,
-        /// The server to ask first. If none, the one that the client believes is the leader.
+        /// The server to ask first. If `None`, the client asks the server that it believes is the leader.
         via: Option<ServerId>,
         /// The requested operation.
         operation: Operation,
@@ -91,14 +91,14 @@ pub enum ClusterAction {
     Intercept(MessagePattern, Interception),
     /// Remove the rule with this pattern, or all rules. Messages already held stay held.
     StopIntercepting(Option<MessagePattern>),
-    /// Let a client stop waiting for its current request, which may still take effect, and continue with the
-    /// next one.
+    /// Make a client stop waiting for its current request and continue with its next request. The abandoned request may still take
+    /// effect.
     GiveUp(ClientId),
-    /// End the replay of a trace, and change nothing else. From now on, the servers follow Raft, with the same state
-    /// and the same messages in flight.
+    /// End the replay of a trace (another implementation's logged run), and change nothing else. The servers keep their state and
+    /// the messages in flight, and run the built-in Raft from then on.
     FollowRaft,
-    /// Restart these servers as the voters of one new cluster. Each gets the most up-to-date of their logs. A witness's
-    /// log doesn't count, and it becomes an ordinary voter.
+    /// Restart these servers as the voters of one new cluster. Each server gets a copy of the most up-to-date log among them. A
+    /// witness has no data, so its log is never chosen, and the witness becomes an ordinary voter.
     ForceNewCluster(ServerSet),
     /// Restart these servers as the voters of one new cluster, each with the backup instead of its own data.
     Restore(ServerSet),

@@ -1,6 +1,6 @@
 //! A client, which performs one operation at a time, finds the leader, and retries if it gets no answer.
 //!
-//! A *one-shot* client leaves the experiment to the visitor: it has no queue and no timer, and follows one redirect.
+//! A *one-shot* client has no queue and no retry timer, and follows at most one redirect. The visitor decides whether to try again.
 
 use std::ops::RangeInclusive;
 
@@ -12,16 +12,18 @@ use crate::{Ask, Operation, Packet};
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Client {
     id: ClientId,
-    /// The server it sends requests to: the leader as far as it knows (§8).
+    /// The server that the client sends requests to, which it believes to be the leader (§8).
     asks: ServerId,
     trail: ClientTrail,
     serial: u64,
-    /// Its session, as far as it knows.
+    /// The session that the client believes it has. The servers may have dropped the session since.
     session: Option<SessionId>,
     call: Option<Call>,
-    /// Whether a guest has refused the last request, so that it is safe to ask again.
+    /// Whether a guest (a server of another implementation) refused the last request. A refused request had no effect, so it is safe
+    /// to send again.
     pub(crate) was_refused: bool,
-    /// Whether a one-shot client's operation was sent twice, so that one refusal doesn't settle it.
+    /// Whether a one-shot client's request was sent more than once. In that case a refusal doesn't end the operation, because
+    /// another copy of the request may still take effect.
     pub(crate) was_repeated: bool,
     waiting: Vec<(Option<ServerId>, Operation)>,
 }
@@ -29,33 +31,34 @@ pub struct Client {
 /// An operation in progress.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Call {
-    /// The client's number for it.
+    /// The serial number that the client gave the operation.
     pub serial: u64,
     /// The requested operation.
     pub operation: Operation,
-    /// How many requests were sent for it.
+    /// How many requests the client has sent for the operation.
     pub attempts: u32,
 }
 
 /// The servers that a client has tried since its last answer, to detect redirect loops.
 ///
-/// A leader behind a partition doesn't answer, and its followers send the client back to it. With servers chosen at
-/// random (§8), a client would leave this loop sooner or later. A client ignores a redirect only after such a loop, because
-/// stored runs without one must not change.
+/// A leader behind a partition doesn't answer, but its followers keep redirecting the client to it. A client that chose servers at
+/// random (§8) would leave this loop sooner or later, but this client tries them in order. The client ignores a redirect only after
+/// it has detected a loop, so that stored runs without a loop replay unchanged.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct ClientTrail {
-    /// When it sent the first request.
+    /// When the client sent the first of these requests.
     begun: Option<Time>,
-    /// The redirects that it followed: from which server to which.
+    /// The redirects that the client followed, as pairs of the redirecting server and the leader that it named.
     redirects: Vec<(ServerId, ServerId)>,
-    /// Once it has detected a loop, the servers that it has asked. It asks each of them before it asks one again.
+    /// The servers that the client has asked since it detected a loop, or `None` if it has detected no loop. The client asks every
+    /// server once before it asks any server again.
     asked: Option<ServerSet>,
 }
 
 impl Client {
     /// The maximum number of waiting operations.
     pub const MAX_WAITING: usize = 100;
-    /// The numbers of the one-shot clients.
+    /// The ids of the one-shot clients, which never retry a request by themselves.
     pub const ONE_SHOT: RangeInclusive<u32> = 11..=40;
 
     /// Whether a client sends its request only once, unless it is told to ask again.
@@ -91,13 +94,13 @@ impl Client {
         self.call
     }
 
-    /// The server it sends requests to.
+    /// The server that the client sends requests to.
     #[must_use]
     pub fn asks(&self) -> ServerId {
         self.asks
     }
 
-    /// Its session, as far as it knows.
+    /// The session that the client believes it has. The servers may have dropped the session since.
     #[must_use]
     pub fn session(&self) -> Option<SessionId> {
         self.session
@@ -155,12 +158,12 @@ impl Client {
         self.call.is_some_and(|call| call.serial == serial && call.attempts == attempts)
     }
 
-    /// Whether an answer concerns the operation in progress, or the session it needs.
+    /// Whether an answer with this serial number is for the operation in progress, or for the session that the operation needs.
     pub(crate) fn asked(&self, serial: u64) -> bool {
         self.call.is_some_and(|call| serial == call.serial || serial == 0 && self.session.is_none())
     }
 
-    /// Sends requests to this server from now on, because it has answered, or was chosen by hand.
+    /// Makes the client send its requests to `leader` from now on. Called when that server has answered, or was chosen explicitly.
     pub(crate) fn find_leader(&mut self, leader: ServerId) {
         self.asks = leader;
         self.trail = ClientTrail::default();
@@ -169,11 +172,11 @@ impl Client {
     /// "If the client's first choice is not the leader, that server will reject the client's request and supply
     /// information about the most recent leader it has heard from" (§8).
     ///
-    /// Returns false if the client should ignore the redirect and try another server: it has been in a redirect loop for
-    /// longer than `election`, the time in which the servers elect another leader if they can.
+    /// Returns false if the client should ignore the redirect and try another server. That happens once the client has been in a
+    /// redirect loop for `election`, which is long enough for the servers to elect another leader if they can.
     pub(crate) fn follow(&mut self, from: ServerId, leader: ServerId, now: Time, election: Duration) -> bool {
         let ClientTrail { begun, redirects, asked } = &mut self.trail;
-        // A late answer doesn't mean that the client came back.
+        // Only a redirect from the server being asked counts as a loop. A redirect from another server is a late answer.
         let is_circle = from == self.asks && redirects.contains(&(from, leader));
         if is_circle && begun.is_some_and(|begun| begun + election <= now) {
             asked.get_or_insert([from, leader].into_iter().collect());
@@ -207,7 +210,8 @@ impl Client {
         !self.trail.redirects.is_empty()
     }
 
-    /// Whether it can take another operation. A one-shot client that waits can only repeat its own.
+    /// Whether the client can take another operation. While a one-shot client waits for an answer, it can only repeat the operation
+    /// in progress.
     pub(crate) fn accepts(&self, operation: Operation) -> bool {
         if Client::is_one_shot(self.id) {
             self.call.is_none_or(|call| call.operation == operation)

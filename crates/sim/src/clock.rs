@@ -23,7 +23,7 @@ impl Clock {
 
     /// The first moment at which the clock shows `reading` or more.
     pub(crate) fn when(self, reading: Time) -> Time {
-        // Most clocks are true, and the division is slow.
+        // Most clocks run at normal speed, so skip the slow division for them.
         if self.rate == ClockRate::TRUE {
             return self.since + reading.since(self.shown);
         }

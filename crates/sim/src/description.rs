@@ -1,4 +1,5 @@
-//! The one description of each setting. The scenario language, its reference and the page read it.
+//! The single source of each setting's name, unit, range and description. The scenario language, its reference manual and the web
+//! page all use it.
 
 use raft::Duration;
 
@@ -8,17 +9,17 @@ use crate::{Setting, Span};
 /// The metadata of a setting: its name, unit, range and documentation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Description {
-    /// Its name in scenarios.
+    /// The setting's name in the scenario language.
     pub name: &'static str,
-    /// The unit of its values.
+    /// The unit of the setting's values.
     pub unit: SettingUnit,
-    /// Whether it can have no value.
+    /// Whether the setting can be turned off, so that it has no value.
     pub can_be_off: bool,
     /// The smallest and the largest value that are worth trying.
     pub range: (u64, u64),
-    /// What it does.
+    /// A short description of what the setting does.
     pub sentence: &'static str,
-    /// Where the paper or the thesis describes it. Empty if neither does.
+    /// Where the Raft paper or thesis describes the setting. Empty if neither does.
     pub source: &'static str,
 }
 
@@ -33,11 +34,11 @@ pub enum SettingUnit {
     Percent,
     /// A number of items.
     Count,
-    /// On is any value, and off is none.
+    /// An on/off switch. Any value means on, and no value means off.
     Switch,
 }
 
-/// The value of a setting in its unit. A single value has two equal ends.
+/// The value of a setting in its unit, as a range. For a single value, `min` equals `max`.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct SettingValue {
     /// The lower end.
@@ -46,23 +47,24 @@ pub struct SettingValue {
     pub max: u64,
 }
 
-/// The page shows only the sentences of the switches, so only those have the mark `translatable` for translators.
+/// Defines `SettingKind` and the description of each setting. The web page shows only the sentences of on/off switches, so only
+/// those sentences are marked `translatable`.
 macro_rules! describe {
     ($(
         $kind:ident($type:ty) = $name:literal, $unit:ident, $range:expr, $source:literal,
         $($sentence:literal)? $(translatable($shown:literal))?;
     )*) => {
-        /// A [`Setting`] without its value. Flaws are not among them.
+        /// A [`Setting`] without its value. Flaws (deliberate bugs) have no `SettingKind`.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum SettingKind {
             $(#[doc = concat!("`", $name, "`: ", $($sentence)? $($shown)?, ".")] $kind,)*
         }
 
         impl SettingKind {
-            /// All kinds, in the order of the reference.
+            /// All kinds, in the order in which the scenario language reference lists them.
             pub const ALL: &[SettingKind] = &[$(SettingKind::$kind),*];
 
-            /// Its description.
+            /// The name, unit, range and documentation of this kind of setting.
             #[must_use]
             pub const fn description(self) -> &'static Description {
                 match self {
@@ -77,7 +79,7 @@ macro_rules! describe {
                 }
             }
 
-            /// The setting with a value. None is *off*.
+            /// The setting of this kind with the given value. `None` turns the setting off.
             #[must_use]
             pub fn with(self, value: Option<SettingValue>) -> Setting {
                 match self {
@@ -87,7 +89,7 @@ macro_rules! describe {
         }
 
         impl Setting {
-            /// Its kind and its value. None for a flaw.
+            /// Splits the setting into its kind and its value. Returns `None` for a flaw (a deliberate bug).
             #[must_use]
             pub fn parts(self) -> Option<(SettingKind, Option<SettingValue>)> {
                 match self {
@@ -172,7 +174,7 @@ impl SettingKind {
 }
 
 impl SettingUnit {
-    /// Whether a value is valid for this unit. The world may still refuse it.
+    /// Whether a value is valid for this unit. The world may still reject a valid value for other reasons.
     #[must_use]
     pub fn allows(self, SettingValue { min, max }: SettingValue) -> bool {
         let (lower_bound, upper_bound) = match self {

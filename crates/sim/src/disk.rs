@@ -9,18 +9,18 @@ use crate::HostLog;
 pub struct Disk {
     held: Recovered,
     writing: Vec<(Mark, DiskWrite)>,
-    /// The record torn by a crash, until the restart discards it.
+    /// The record that a crash left half written. It stays on the disk until the restart discards it.
     torn: Option<DiskWrite>,
     /// The contents before the last write that was reported as durable.
     before: Option<BeforeWrite>,
     /// When the last pending write will complete.
     pub(crate) busy_until: Time,
-    /// The entry that can't be read, or the last one in such a snapshot.
+    /// The index of the unreadable entry. If the snapshot is unreadable instead, the last index that the snapshot covers.
     pub(crate) corrupt: Option<LogIndex>,
 }
 
-/// The contents of a disk before a write. Most writes only append entries, so their number is enough to
-/// restore the log.
+/// The contents of a disk before a write. Most writes only append entries, so the earlier number of entries is enough to restore the
+/// log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum BeforeWrite {
     Fewer { current_term: Term, voted_for: Option<ServerId>, entries: usize },
@@ -51,7 +51,7 @@ impl Disk {
         self.writing.len()
     }
 
-    /// The last pending write.
+    /// The mark that identifies the last pending write.
     #[must_use]
     pub fn last_writing(&self) -> Option<Mark> {
         self.writing.last().map(|(mark, _)| *mark)
@@ -68,31 +68,33 @@ impl Disk {
         self.busy_until
     }
 
-    /// The record torn by a crash, until the restart discards it.
+    /// The record that a crash left half written. It stays on the disk until the restart discards it.
     #[must_use]
     pub fn torn(&self) -> Option<&DiskWrite> {
         self.torn.as_ref()
     }
 
-    /// The entry that can't be read, if there is one. If that is the snapshot, its last entry.
+    /// The index of the unreadable entry, if there is one. If the snapshot is unreadable instead, the last index that the snapshot
+    /// covers.
     #[must_use]
     pub fn corrupt(&self) -> Option<LogIndex> {
         self.corrupt
     }
 
-    /// Whether it is the snapshot that can't be read.
+    /// Whether the snapshot on the disk is unreadable.
     #[must_use]
     pub fn has_corrupt_snapshot(&self) -> bool {
         self.corrupt.is_some() && self.corrupt == self.held.snapshot.as_ref().map(Snapshot::index)
     }
 
-    /// `index`, or by default the last index, if the disk has an entry there.
+    /// Returns `index` if the disk has an entry at that index. If `index` is `None`, the last index is used.
     pub(crate) fn entry_at(&self, index: Option<LogIndex>) -> Option<LogIndex> {
         let log = HostLog::OnDisk(&self.held);
         log.entry(index.unwrap_or(log.last_index())).map(|entry| entry.index)
     }
 
-    /// Changes the contents, and clears `corrupt` once that entry is deleted or covered, or that snapshot is replaced.
+    /// Changes the disk's contents. Clears `corrupt` if the change deletes the corrupt entry, covers it with a snapshot, or replaces
+    /// the corrupt snapshot.
     fn change(&mut self, change: impl FnOnce(&mut Recovered)) {
         let was_snapshot = self.has_corrupt_snapshot();
         change(&mut self.held);
@@ -113,14 +115,14 @@ impl Disk {
         }
     }
 
-    /// Keeps only what a witness needs.
+    /// Removes the state machine's data and the clients' commands, which a witness (a voter without data) doesn't need.
     pub(crate) fn forget_data(&mut self) {
         self.held.snapshot = self.held.snapshot.as_ref().map(Snapshot::witnessed);
         self.held.entries = self.held.entries.iter().map(Entry::witnessed).collect();
         self.before = None;
     }
 
-    /// Whether it has reported a write as durable that it could lose.
+    /// Whether `lose_last_write` has anything to undo: a write that the disk has reported as durable.
     pub(crate) fn can_lose(&self) -> bool {
         self.before.is_some()
     }
@@ -160,7 +162,8 @@ impl Disk {
         *self = Disk { held, writing: Vec::new(), torn: None, before: None, busy_until: now, corrupt: None };
     }
 
-    /// Completes the first half of the pending data, counted in entries, and tears the next record.
+    /// Simulates a crash during a write: stores the first half of the pending records, and leaves the next record half written. Each
+    /// log entry counts as one record.
     pub(crate) fn tear(&mut self) {
         let size = |write: &DiskWrite| match write {
             DiskWrite::Entries(entries) => entries.len(),

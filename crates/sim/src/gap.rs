@@ -1,9 +1,9 @@
-//! What a log lacks for a proof.
+//! The information that can be missing from another implementation's log file, and that is needed to prove a mistake.
 
-/// Something that keeps a log from showing all that a server has seen.
+/// A reason why a log file doesn't show everything that a server has seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Gap {
-    /// No event has a number.
+    /// No event has a sequence number.
     Numbers,
     /// No server handles a RequestVote.
     VoteRequests,
@@ -13,15 +13,15 @@ pub enum Gap {
     Heartbeats,
     /// No server handles a reply to AppendEntries.
     AppendReplies,
-    /// The members may change.
+    /// The log file reports the cluster's membership, so the membership may change during the run.
     Members,
-    /// The server has a term or entries in its first event.
+    /// The server already has a term or entries in its first event, so its earlier events are missing.
     Beginning,
-    /// An event has no number, or isn't understood.
+    /// An event has no sequence number, or isn't understood.
     Unnumbered,
-    /// The numbers show that events are missing.
+    /// The sequence numbers show that events are missing.
     Skipped,
-    /// The state changes in a way that the event doesn't explain.
+    /// The server's state changes in a way that the logged event doesn't explain.
     Unexplained,
     /// An event lacks the role.
     Role,
@@ -29,29 +29,29 @@ pub enum Gap {
     Term,
     /// An event lacks the vote.
     Vote,
-    /// An event lacks the terms of the entries, or where they begin.
+    /// An event lacks the terms of the server's log entries, or the index at which the listed entries begin.
     Log,
     /// An event lacks the commit index.
     Commit,
-    /// A message lacks a field, or a request its reply.
+    /// A message lacks a field, or the reply to a request is missing.
     Message,
-    /// A request has only the number of its entries.
+    /// An AppendEntries request shows how many entries it carries, but not their terms.
     EntryTerms,
-    /// The server has got a snapshot that its state doesn't show yet.
+    /// The server has received a snapshot that its logged state doesn't show yet.
     Snapshot,
-    /// A decision that counts replies isn't logged with one of them.
+    /// A decision that needs a majority of replies isn't logged together with the reply that caused it.
     Cause,
 }
 
-/// A set of gaps, each with the first line that has it.
+/// A set of gaps, each with the first line of the log file where it occurs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Gaps([Option<(Gap, u32)>; Gaps::MAX]);
 
 impl Gaps {
-    /// More advice at once wouldn't be read.
+    /// The maximum number of gaps kept. Each gap becomes advice for the user, who wouldn't read a longer list.
     const MAX: usize = 8;
 
-    /// The gaps in the order in which they were found. Those of the whole log have line 0.
+    /// The gaps and their line numbers, in the order in which they were found. A gap that concerns the whole log file has line 0.
     pub fn iter(&self) -> impl Iterator<Item = (Gap, u32)> {
         self.0.iter().flatten().copied()
     }

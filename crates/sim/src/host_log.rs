@@ -57,7 +57,7 @@ impl<'a> HostLog<'a> {
         self.term_at(self.last_index()).unwrap_or_default()
     }
 
-    /// The last term and index. Of two logs, the one with the greater end is more up-to-date (§5.4.1).
+    /// The term and index of the last entry. Of two logs, the log with the greater pair is more up-to-date (§5.4.1).
     #[must_use]
     pub fn end(self) -> (Term, LogIndex) {
         (self.last_term(), self.last_index())

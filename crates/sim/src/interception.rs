@@ -1,7 +1,7 @@
 //! Rules that drop, hold or delay matching messages.
 //!
-//! Rules draw no random numbers, so that they change only the messages that they match. They hold at most `World::MAX_HELD`
-//! messages, so that memory stays bounded.
+//! Rules draw no random numbers, so a rule affects only the messages that it matches. At most `World::MAX_HELD` messages are held at
+//! a time, so that memory stays bounded.
 
 use raft::{Body, Duration, VotePurpose};
 
@@ -10,11 +10,11 @@ use crate::{Endpoint, Packet};
 /// What a rule does to the messages it matches.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Interception {
-    /// Drops them.
+    /// Drops the messages.
     Drop,
-    /// Holds each one until it is released, delivered or dropped.
+    /// Holds each message until it is released, delivered or dropped.
     Hold,
-    /// Delays them by this duration.
+    /// Delays the messages by this duration.
     Delay(Duration),
 }
 
@@ -71,8 +71,8 @@ impl MessagePattern {
 }
 
 impl Packet {
-    /// Whether the message is of this kind. Every AppendEntries is also either a heartbeat or one with
-    /// entries.
+    /// Whether the message is of this kind. Every AppendEntries matches two kinds: `AppendEntries`, and either `Heartbeat` or
+    /// `Entries`.
     #[must_use]
     pub fn is(&self, kind: MessageKind) -> bool {
         let own = self.kind();

@@ -24,7 +24,7 @@
 //! | --- | --- |
 //! | `world/act` | when an action is possible, and what it does |
 //! | `setting`, `description` | the settings, with the name, unit, range and sentence of each |
-//! | `host` | a server with its `disk`, `clock` and state `machine`, and the actions on it |
+//! | `host` | a server with its `disk`, `clock` and state `machine`, and the actions on a server |
 //! | `network`, `packet`, `interception`, `client` | links, messages, rules that intercept messages, and clients |
 //! | `record`, `digest` | the events, and their fingerprint |
 //! | `history` | seeking and branches: a [`History`] replays timed actions from keyframes to reach a [`Moment`] |
@@ -34,18 +34,18 @@
 //!
 //! # Invariants
 //!
-//! - The same setup and actions give the same record, natively and in wasm (`tests/app/determinism.rs`), because seeking, links
-//!   and tests depend on replays.
-//! - [`World::digest`] covers only what can be observed, and its encoding is written out by hand. Links contain it, so a
-//!   new reason, field or variant must not change it.
-//! - Each purpose has its own random numbers: each server's timeouts, each disk, each link. So an action on S1 doesn't
+//! - The same setup and actions give the same record, natively and in wasm (`tests/app/determinism.rs`), because seeking, shared
+//!   links and tests depend on replays.
+//! - [`World::digest`] covers only what can be observed, and its encoding is written out by hand. Shared links contain the
+//!   digest, so a new `Reason`, field or variant must not change it.
+//! - Each server's timeouts, each disk and each network link have their own random number generator. So an action on S1 doesn't
 //!   change the numbers that S3 draws.
 //! - Impossible actions are rejected and not recorded, so that the record holds only what happened.
-//! - Disk writes complete in order, and durable entries stay, because Raft relies on both. Only these actions lose them:
+//! - Disk writes complete in order, and durable entries stay, because Raft relies on both. Only these actions lose durable entries:
 //!   [`ServerAction::CrashLossy`], [`ServerAction::WipeDisk`], [`ServerAction::Truncate`], [`ServerAction::Restore`] and
 //!   [`ServerAction::SetState`]. [`ServerAction::MakeWitness`] keeps the entries without the clients' commands.
 //! - Cloning a world is cheap, because logs and disks share their data ([`raft::Chunked`]). Keyframes, branches and
-//!   searches clone it all the time.
+//!   searches clone worlds all the time.
 
 mod action;
 mod client;

@@ -8,7 +8,7 @@ use raft::ClientId;
 /// The state that results from a server's applied entries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct KeyValue {
-    /// Ordered by key. (Sorted vectors, because each type of `BTreeMap` would add 3 KB to the download.)
+    /// Ordered by key. Both fields are sorted vectors, because each instantiation of `BTreeMap` would add 3 KB to the download.
     values: Vec<(Key, i64)>,
     /// The last answer to each client, in case the client repeats its command (thesis 6.3).
     answers: Vec<(ClientId, Option<i64>)>,
@@ -28,18 +28,18 @@ pub enum Operation {
         /// The new value.
         value: i64,
     },
-    /// Add to the value of a key, which starts at 0. Executing this twice has a visible effect.
+    /// Add to the value of a key. A missing key counts as 0. Executing this operation twice has a visible effect.
     Add {
         /// The key.
         key: Key,
         /// The amount to add.
         by: i64,
     },
-    /// Set the value of a key if it has the expected one.
+    /// Compare and swap: set the value of a key only if its current value is `expected`.
     Swap {
         /// The key.
         key: Key,
-        /// The value that it must have.
+        /// The value that the key must have for the swap to happen.
         expected: i64,
         /// The new value.
         value: i64,
@@ -204,7 +204,7 @@ impl Operation {
         })
     }
 
-    /// The key it reads or changes.
+    /// The key that the operation reads or changes.
     #[must_use]
     pub const fn key(self) -> Key {
         match self {
@@ -221,7 +221,7 @@ impl Operation {
         matches!(self, Operation::Get { .. })
     }
 
-    /// The bytes of a command: the operation, the key and the value. *cas* has the expected value as well.
+    /// Encodes the operation as the bytes of a command: a tag, the key and the value. For *cas*, the expected value follows.
     #[must_use]
     pub fn to_bytes(self) -> Arc<[u8]> {
         let (tag, value) = match self {
@@ -279,7 +279,7 @@ impl fmt::Display for Operation {
 /// Why a text can't be parsed as an [`Operation`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum OperationError {
-    /// It is not of the form `set x 1`, `add x 5`, `cas x 1 2` or `get x`.
+    /// The text is not of the form `set x 1`, `add x 5`, `cas x 1 2` or `get x`.
     NotAnOperation(String),
     /// The key is invalid.
     BadKey(String),

@@ -4,155 +4,160 @@ use raft::{Flaw, LogIndex, Refusal, Rule, ServerId, ServerSet, Term, Time};
 
 use crate::Gaps;
 
-/// A decision that Raft doesn't allow, with the numbers that show it.
+/// A server's decision that Raft doesn't allow, with the terms, indexes and servers that show what is wrong.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[expect(missing_docs, reason = "a field whose name says all has no line that repeats it")]
 pub enum Mistake {
-    /// It granted a vote that it must refuse.
+    /// The server granted a vote that it should have refused.
     GrantedVote { candidate: ServerId, term: Term, because: Refusal },
-    /// It refused a vote that it must grant.
+    /// The server refused a vote that it should have granted.
     RefusedVote { candidate: ServerId, term: Term },
-    /// It changed or forgot its vote within a term.
+    /// The server changed or forgot its vote within a term.
     ChangedVote { term: Term, old: ServerId, new: Option<ServerId> },
-    /// It did not take over the higher term of a message.
+    /// The server did not adopt the higher term of a message.
     IgnoredTerm { own: Term, seen: Term },
-    /// Its term decreased.
+    /// The server's term decreased.
     TermWentBack { old: Term, new: Term },
-    /// It became leader without a majority.
+    /// The server became leader without a majority.
     LedWithoutMajority {
         term: Term,
         voters: ServerSet,
-        /// The number of votes it needs.
+        /// The number of votes needed for a majority.
         needed: u32,
     },
-    /// It accepted the leader of its term, but stayed a candidate.
+    /// The server accepted the leader of its term, but stayed a candidate.
     StayedCandidate { leader: ServerId, term: Term },
-    /// It accepted entries from a leader of an earlier term.
+    /// The server accepted entries from a leader of an earlier term.
     ObeyedStaleLeader { leader: ServerId, leader_term: Term, term: Term },
-    /// It accepted entries although its log doesn't match the leader's before them.
+    /// The server accepted entries although its log doesn't match the leader's log at `prev_log_index`.
     SkippedCheck {
         leader: ServerId,
         prev_log_index: LogIndex,
         prev_log_term: Term,
-        /// The term of its own entry there, or none if its log is shorter.
+        /// The term of the server's own entry at `prev_log_index`, or `None` if its log is shorter.
         own_term: Option<Term>,
     },
-    /// It refused entries that fit its log.
+    /// The server refused entries although its log passes the consistency check.
     RefusedEntries {
         leader: ServerId,
-        /// The last index of its log with these entries.
+        /// The last index that the server's log would have if it had accepted the entries.
         last: LogIndex,
     },
-    /// It deleted entries that don't conflict with the leader's.
+    /// The server deleted entries that don't conflict with the leader's entries.
     DeletedEntries { from: LogIndex, last: LogIndex },
-    /// It kept an entry that conflicts with the leader's.
+    /// The server kept an entry that conflicts with the leader's log.
     KeptConflict {
         index: LogIndex,
         own_term: Term,
-        /// The term of the leader's entry there, or none if an earlier one conflicts.
+        /// The term of the leader's entry at `index`, or `None` if an earlier entry already conflicts.
         leader_term: Option<Term>,
     },
-    /// It accepted new entries but did not store them.
+    /// The server accepted new entries but did not store them.
     LostNewEntries { from: LogIndex, last: LogIndex },
-    /// As a leader, it deleted or replaced entries of its own log.
+    /// A leader deleted or replaced entries of its own log.
     RewroteOwnLog { from: LogIndex, last: LogIndex },
-    /// As a leader, it committed an entry that no majority is known to store.
+    /// A leader committed an entry that no majority is known to store.
     CommittedWithoutMajority {
         index: LogIndex,
         /// The servers known to store the entry.
         holders: ServerSet,
-        /// The number of servers it needs.
+        /// The number of servers needed for a majority.
         needed: u32,
     },
-    /// As a leader, it committed an entry of an earlier term by counting copies (Figure 8).
+    /// A leader committed an entry of an earlier term by counting replicas (Figure 8).
     CommittedOldTerm { index: LogIndex, entry_term: Term, term: Term },
-    /// As a follower, it committed entries that the leader has not confirmed.
+    /// A follower committed entries that the leader has not confirmed.
     CommittedTooMuch {
         index: LogIndex,
-        /// The last index that it may commit.
+        /// The last index that the follower may commit.
         allowed: LogIndex,
     },
-    /// It restarted in an earlier term.
+    /// The server restarted in an earlier term.
     ForgotTerm { old: Term, new: Term },
-    /// It restarted without the vote that it had given.
+    /// The server restarted without the vote that it had cast.
     ForgotVote { term: Term, candidate: ServerId },
-    /// It restarted without entries that it had stored.
+    /// The server restarted without entries that it had stored.
     ForgotEntries { from: LogIndex, last: LogIndex },
-    /// It did not take over the higher term of a reply.
+    /// The server did not adopt the higher term of a reply.
     IgnoredReply { from: ServerId, own: Term, seen: Term },
-    /// It started an election without raising its term.
+    /// The server started an election without incrementing its term.
     KeptTerm { term: Term },
-    /// It entered a new term with the vote of the old one.
+    /// The server entered a new term but kept its vote from the old term.
     KeptVote { candidate: ServerId, old: Term, new: Term },
-    /// Its entry has another command than an entry with the same index and term (Log Matching).
+    /// One of the server's entries has a different command than another entry with the same index and term, which violates Log
+    /// Matching.
     OtherCommand {
         index: LogIndex,
         term: Term,
-        /// The server that had the entry first. It can be the same one.
+        /// The server that first had an entry with this index and term. It can be the server that made the mistake.
         other: ServerId,
     },
-    /// It refused a repeated request of the candidate that has its vote.
+    /// The server refused a repeated RequestVote from the candidate that it had already voted for.
     RefusedVoteAgain { candidate: ServerId, term: Term },
-    /// It refused an AppendEntries, but changed entries that the request doesn't show to be in conflict.
+    /// The server refused an AppendEntries but still changed its log, although the request shows no conflict with the changed
+    /// entries.
     ChangedLogOnRefusal { leader: ServerId, from: LogIndex },
-    /// It refused a vote that it must refuse, but recorded it as given.
+    /// The server correctly refused a vote, but recorded the vote as granted.
     RecordedRefusedVote { candidate: ServerId, term: Term, because: Refusal },
-    /// It installed a snapshot up to this entry, and kept later entries that don't follow it (Figure 13).
+    /// The server installed a snapshot that ends at this index and term, but kept later entries that don't follow the snapshot's
+    /// last entry (Figure 13).
     KeptAfterSnapshot { index: LogIndex, term: Term },
 }
 
 /// The first mistake of its kind that [is harmless](Mistake::is_harmless).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HarmlessMistake {
-    /// When it was made.
+    /// The virtual time of the server's decision.
     pub at: Time,
-    /// The server that made it.
+    /// The server that made the decision.
     pub server: ServerId,
-    /// The line in the trace that shows it.
+    /// The line in the trace that shows the decision.
     pub line: u32,
     /// What is wrong.
     pub mistake: Mistake,
 }
 
-/// A decision that is wrong, unless something was the case that the log doesn't show.
+/// A decision that looks wrong but isn't a proven mistake, because something that the log file doesn't show could justify it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Suspicion {
-    /// When it was made.
+    /// The virtual time of the server's decision.
     pub at: Time,
-    /// The number of events up to and including it.
+    /// The number of events up to and including the decision.
     pub events: u64,
-    /// The server that made it.
+    /// The server that made the decision.
     pub server: ServerId,
-    /// The line in the trace that shows it.
+    /// The line in the trace that shows the decision.
     pub line: u32,
     /// What seems to be wrong.
     pub mistake: Mistake,
-    /// What would make it right.
+    /// What would make the decision correct.
     pub excuse: Excuse,
 }
 
-/// Something that a log doesn't show, and that would make a [`Suspicion`] void.
+/// Something that the log file doesn't show and that, if it happened, would clear a [`Suspicion`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "a field whose name says all has no line that repeats it")]
 pub enum Excuse {
-    /// The server crashed before the reply in this line left.
+    /// The server crashed before it actually sent the reply that this line logs.
     UnsentReply { line: u32 },
-    /// The server crashed before it saved the state in this line, and before it told any other server.
+    /// The server crashed before it saved the state that this line logs, and before it told any other server about that state.
     UnsavedState { line: u32 },
-    /// An event of this server is missing after the line `since`. Only numbers are needed to rule that out.
+    /// An event of this server is missing after the line `since`. Adding sequence numbers to the log file would be enough to rule
+    /// that out.
     MissingEvent { server: ServerId, since: u32 },
-    /// More servers had voted or stored the entry than their lines show, or the cluster has other members. Only numbers are
-    /// needed to rule that out.
+    /// More servers had voted or stored the entry than the log file shows, or the cluster has other members. Adding sequence numbers
+    /// to the log file would be enough to rule that out.
     MissingSupport,
-    /// Like `MissingEvent`, or without `since` like `MissingSupport`, in a log that has these gaps.
+    /// Like `MissingEvent` if `since` is set, and otherwise like `MissingSupport`. Sequence numbers alone wouldn't rule this out,
+    /// because the log file has these `gaps`.
     Incomplete { server: ServerId, since: Option<u32>, gaps: Gaps },
-    /// The list of entries begins after a snapshot, although no line shows one.
+    /// The logged list of entries begins after a snapshot, although no line mentions a snapshot.
     HiddenSnapshot,
 }
 
 impl Mistake {
-    /// A stable identifier for programs, such as `KeptTerm` or `GrantedVote AlreadyVoted`. The exercises of *Write Raft*
-    /// match it, so it stays the same if a variant is renamed.
+    /// A stable identifier for programs, such as `KeptTerm` or `GrantedVote AlreadyVoted`. The *Write Raft* exercises match on this
+    /// identifier, so it must stay the same if a variant is renamed.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -189,19 +194,19 @@ impl Mistake {
         }
     }
 
-    /// Whether it has the same effect as a lost message, which Raft tolerates (§5.1). Such a mistake is no event of a
-    /// replay: the run is judged as if the message had been lost, and
-    /// [`World::harmless_mistakes`](crate::World::harmless_mistakes) lists it.
+    /// Whether the mistake has the same effect as a lost message, which Raft tolerates (§5.1). A replay records no event for such a
+    /// mistake and judges the run as if the message had been lost. [`World::harmless_mistakes`](crate::World::harmless_mistakes)
+    /// lists the mistake instead.
     ///
-    /// A request that is refused without a reason isn't harmless: its sender acts on the refusal, and a cluster that always
-    /// refuses makes no progress. Refusing a repeated request for a vote is: the first one was granted, and a candidate does
-    /// nothing with a refusal from its own term.
+    /// Refusing a request for no reason isn't harmless: the sender acts on the refusal, and a cluster that always refuses makes no
+    /// progress. Refusing a repeated RequestVote is harmless, because the first request was granted, and a candidate ignores a
+    /// refusal from its own term.
     #[must_use]
     pub const fn is_harmless(self) -> bool {
         matches!(self, Mistake::IgnoredReply { .. } | Mistake::RefusedVoteAgain { .. })
     }
 
-    /// The rule that it breaks.
+    /// The Raft rule that the mistake breaks.
     #[must_use]
     pub const fn rule(self) -> Rule {
         match self {
@@ -235,12 +240,12 @@ impl Mistake {
         }
     }
 
-    /// Whether it depends on the replies that a candidate or leader has got.
+    /// Whether the mistake depends on which replies a candidate or leader has received.
     pub(crate) const fn counts_replies(self) -> bool {
         matches!(self, Mistake::LedWithoutMajority { .. } | Mistake::CommittedWithoutMajority { .. })
     }
 
-    /// Whether it is about what a server has lost in a crash.
+    /// Whether the mistake is about state that a server lost in a crash.
     pub(crate) const fn follows_crash(self) -> bool {
         matches!(
             self,
@@ -248,7 +253,7 @@ impl Mistake {
         )
     }
 
-    /// The flaw of our own servers that does the same, if there is one.
+    /// The flaw (a deliberate bug) that causes the same mistake in the built-in servers, if there is one.
     #[must_use]
     pub const fn flaw(self) -> Option<Flaw> {
         Some(match self {

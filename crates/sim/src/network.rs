@@ -4,8 +4,8 @@
 //!
 //! Links exist before their servers do, so that a setting for all links includes servers that are added later.
 //!
-//! Faults and latencies have separate random numbers, so losing a message doesn't change when others arrive, and runs with
-//! and without loss can be compared. (Reordering and duplication share the generator of loss.)
+//! Faults and latencies use separate random number generators. Losing a message therefore doesn't change when other messages arrive,
+//! so runs with and without loss can be compared. Loss, reordering and duplication share one generator.
 
 use raft::{ClientId, Dice, Duration, ServerId, Time};
 
@@ -25,10 +25,11 @@ pub struct Link {
     pub duplication: Permille,
     /// The probability that a message takes up to four times as long, so that later ones overtake it.
     pub reordering: Permille,
-    /// When the latest message arrives. Only kept with [`Setup::in_order`].
+    /// The latest arrival time of any message sent on the link. Only tracked if [`Setup::in_order`] is on.
     last_arrival: Time,
     latency_dice: Dice,
-    /// Separate from the latency, so that losing some messages does not change when the others arrive.
+    /// The random number generator for faults. It is separate from `latency_dice`, so that losing some messages does not change when
+    /// the other messages arrive.
     fault_dice: Dice,
 }
 
@@ -38,10 +39,11 @@ pub(crate) struct Network {
     seed: u64,
     /// Oldest first.
     flights: Vec<(MessageId, Flight)>,
-    /// The links between all servers, including ones that may be added later. Each link has its own random
-    /// numbers, so that traffic on one does not affect another.
+    /// The links between all servers, including servers that may be added later. Each link has its own random number generators, so
+    /// that traffic on one link does not affect another link.
     links: Vec<Link>,
-    /// The random numbers of the links between clients and servers that have been used: from, to, generator.
+    /// The sender, receiver and random number generator of each link between a client and a server. A link is added when it is first
+    /// used.
     client_links: Vec<(Endpoint, Endpoint, Dice)>,
     pub(crate) rules: Rules,
     sent: u64,
@@ -162,7 +164,7 @@ impl Link {
     }
 }
 
-/// The number that selects an endpoint's random numbers.
+/// The number that identifies an endpoint when a link's random number generator is seeded.
 fn dice_key(endpoint: Endpoint) -> u64 {
     match endpoint {
         Endpoint::Server(server) => server.number().into(),

@@ -13,17 +13,17 @@ pub struct MessageId(pub u64);
 pub struct Flight {
     /// The message.
     pub packet: Packet,
-    /// When it was sent. Views draw it between this time and [`Flight::arrives`].
+    /// When the message was sent. Views animate the message between this time and [`Flight::arrives`].
     pub sent: Time,
-    /// When it will arrive.
+    /// When the message will arrive.
     pub arrives: Time,
-    /// When it was held, if it is. A held message does not arrive until it is released.
+    /// When the message was put on hold, or `None` if it isn't held. A held message does not arrive until it is released.
     pub held: Option<Time>,
-    /// Whether it has arrived at a paused server.
+    /// Whether the message has reached a paused server and waits for that server to resume.
     pub waits: bool,
-    /// Whether the network will lose it.
+    /// Whether the network will lose the message.
     pub doomed: bool,
-    /// The ID of the sender's cluster, if it is a server that has one.
+    /// The ID of the sender's cluster. `None` if the sender is a client, or a server that belongs to no cluster.
     pub cluster: Option<u32>,
 }
 
@@ -38,7 +38,7 @@ pub enum Packet {
         client: ClientId,
         /// The server.
         to: ServerId,
-        /// The session that it belongs to, if the client has one.
+        /// The session that the request belongs to, if the client has a session.
         session: Option<SessionId>,
         /// The client's number for the operation, or 0 if it requests a session.
         serial: u64,
@@ -75,9 +75,10 @@ pub enum Answer {
         /// The result from the state machine, as described in [`KeyValue::apply`](crate::KeyValue::apply).
         value: Option<i64>,
     },
-    /// The command was applied. A guest doesn't report the result.
+    /// The command was applied, but its result is unknown. Guests (servers of another implementation) don't report results.
     Accepted,
-    /// The command had no effect and never will. A guest says so, and a one-shot client concludes it from a refusal.
+    /// The command had no effect and never will. A guest (a server of another implementation) sends this answer itself. A one-shot
+    /// client, which doesn't retry, infers it from a `NotLeader` answer.
     Refused,
     /// The client's session is open.
     SessionOpened {
@@ -88,7 +89,7 @@ pub enum Answer {
     NoSession,
     /// The server is not the leader.
     NotLeader {
-        /// The leader it knows of.
+        /// The leader, if the server knows who that is.
         leader: Option<ServerId>,
     },
 }
@@ -110,7 +111,7 @@ impl Flight {
 }
 
 impl Packet {
-    /// The client that sends or receives it, if any.
+    /// The client that sends or receives the message, if any.
     #[must_use]
     pub fn client(&self) -> Option<ClientId> {
         match self {

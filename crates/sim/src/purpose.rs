@@ -1,4 +1,4 @@
-//! The keys of the separate random number streams.
+//! The keys that derive a separate random number stream for each purpose from the world's seed.
 
 pub(crate) const SERVER: u64 = 1;
 pub(crate) const DISK: u64 = 2;

@@ -7,9 +7,9 @@ use crate::{Action, Answer, Interception, MessageId, Mistake, Operation, Packet}
 /// An event in the record.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Event {
-    /// When it happened.
+    /// When the event happened.
     pub at: Time,
-    /// The number of the step that caused it, starting from 1. Actions are steps, too, and a step can cause
+    /// The number of the simulation step that caused the event, starting from 1. Actions count as steps, and one step can cause
     /// several events.
     pub step: u64,
     /// What happened.
@@ -70,7 +70,7 @@ pub enum EventKind {
     Applied {
         server: ServerId,
         entry: Entry,
-        /// Whether the state machine executed it: a client's command that took effect now.
+        /// Whether the entry holds a client's command that the state machine executed at this point.
         executed: bool,
     },
     /// A server's state machine was restored from a snapshot.
@@ -96,7 +96,7 @@ pub enum EventKind {
         operation: Operation,
         answer: Answer,
     },
-    /// A rule held or delayed a message that was just sent.
+    /// An interception rule held or delayed a message that was just sent.
     Intercepted {
         /// The message's id.
         id: MessageId,
@@ -122,7 +122,7 @@ pub enum EventKind {
     /// In a replayed trace, a server decided in a way that Raft doesn't allow.
     Mistook {
         server: ServerId,
-        /// The line in the trace that shows it.
+        /// The line in the trace that shows the mistake.
         line: u32,
         mistake: Mistake,
     },
@@ -134,31 +134,32 @@ pub enum EventKind {
     },
     /// A new cluster was started.
     StartedNewCluster {
-        /// The voter whose data all voters have.
+        /// The voter whose data was copied to all voters of the new cluster.
         server: ServerId,
         voters: ServerSet,
-        /// Whether it has an ID of its own ([`Setup::safeguards`](crate::Setup::safeguards)).
+        /// Whether the new cluster has an ID of its own ([`Setup::safeguards`](crate::Setup::safeguards)).
         has_id: bool,
-        /// The last entry that it kept.
+        /// The index of the last entry that the new cluster kept.
         kept: LogIndex,
-        /// The first and the last entry of the most up-to-date log that it is missing.
+        /// The first and last index of the entries that the most up-to-date log has but the new cluster lacks.
         missing: Option<(LogIndex, LogIndex)>,
-        /// The latest committed entry, if it is missing that.
+        /// The index of the latest committed entry, if the new cluster lacks that entry.
         lost: Option<LogIndex>,
     },
-    /// A leader stopped, as in a crash, because it couldn't read an entry that it had to send, or its snapshot, which ends
-    /// at that index.
+    /// A leader stopped, as in a crash, because it couldn't read something that it had to send. That is the entry at `index` or, if
+    /// `is_snapshot` is true, the snapshot that ends at `index`.
     CouldNotRead { server: ServerId, index: LogIndex, is_snapshot: bool },
-    /// The new cluster with the data of `server` lacks these committed entries.
+    /// The new cluster, which was started from the data of `server`, lacks the committed entries from `first` to `last`.
     LostCommitted { server: ServerId, first: LogIndex, last: LogIndex },
     /// A witness got the data of its new cluster, and is an ordinary voter again.
     WitnessGotData { server: ServerId },
-    /// A server refused a message from another cluster. Until the next new cluster, this is recorded once for each sender.
+    /// A server refused a message from another cluster. Each server records this only once per sender, until another new cluster is
+    /// started.
     RefusedOtherCluster { server: ServerId, from: ServerId },
 }
 
 impl EventKind {
-    /// The server on which it happened. None for actions, messages and clients.
+    /// The server on which the event happened. `None` for events about actions, messages and clients.
     #[must_use]
     pub const fn server(&self) -> Option<ServerId> {
         use EventKind::*;
@@ -185,15 +186,15 @@ impl EventKind {
 /// Why a message was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LossCause {
-    /// An action dropped it.
+    /// An action dropped the message.
     Dropped,
     /// The receiver had crashed.
     ReceiverCrashed,
     /// The link was cut.
     LinkCut,
-    /// The link lost it at random.
+    /// The link lost the message at random.
     Chance,
-    /// A rule dropped it.
+    /// An interception rule dropped the message.
     Intercepted,
     /// The receiver belongs to another cluster.
     OtherCluster,

@@ -31,9 +31,9 @@ pub enum Refused {
     IsHeld(MessageId),
     /// The message is not held.
     IsNotHeld(MessageId),
-    /// There is no rule with this pattern, or no rule at all.
+    /// There is no interception rule with this pattern, or no rule at all.
     NoSuchRule,
-    /// The maximum number of rules is reached.
+    /// The maximum number of interception rules is reached.
     TooManyRules,
     /// There is no leader to ask.
     NoLeader,
@@ -43,7 +43,7 @@ pub enum Refused {
     TooLong(Duration),
     /// The disk has no pending write that could be torn.
     NothingToTear(ServerId),
-    /// The disk has reported no write as durable that it could lose.
+    /// The disk has no completed write that a crash could undo.
     NothingToLose(ServerId),
     /// The server has applied no entry since its last snapshot.
     NothingToCompact(ServerId),
@@ -53,9 +53,9 @@ pub enum Refused {
     ClientIsBusy(ClientId),
     /// The client is not waiting for an answer.
     ClientIsIdle(ClientId),
-    /// The new server's number is not the next one, or the cluster is full.
+    /// The new server doesn't have the next unused number, or the cluster is full.
     NotTheNextServer(ServerId),
-    /// A server appears in two groups.
+    /// A server appears in two groups of a partition.
     InTwoGroups(ServerId),
     /// The terms in the log decrease or exceed the server's term (§5.3).
     TermsOutOfOrder(ServerId),
@@ -71,7 +71,8 @@ pub enum Refused {
     TooLate,
     /// The maximum number of branches is reached.
     TooManyBranches,
-    /// The server's state rules out this action. The message has `{server}` for its name, and says what to do.
+    /// The server's state rules out this action. The string is a message that tells the user what to do, with `{server}` as a
+    /// placeholder for the server's name.
     Unfit(ServerId, &'static str),
 }
 

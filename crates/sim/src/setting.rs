@@ -1,4 +1,4 @@
-//! The settings of a world, and what can be wrong with them.
+//! The settings of a world, and the errors that make a setup invalid.
 
 use std::fmt;
 use std::mem::discriminant;
@@ -43,7 +43,7 @@ pub enum Setting {
     LeaseReads(bool),
     /// [`Config::clock_drift_bound_permille`](raft::Config::clock_drift_bound_permille).
     ClockDriftBound(u32),
-    /// Whether a flaw is on.
+    /// Turns a flaw (a deliberate bug) on or off.
     Flaw(Flaw, bool),
     /// [`Setup::client_patience`](crate::Setup::client_patience).
     ClientPatience(Duration),
@@ -82,8 +82,8 @@ pub enum Setting {
 }
 
 impl Setting {
-    /// Whether the setting may differ between servers. Some must be the same everywhere, and some do not
-    /// concern servers.
+    /// Whether the setting may differ between servers. False for settings that must be the same on all servers, and for settings
+    /// that don't concern servers.
     #[must_use]
     pub const fn may_differ(self) -> bool {
         !matches!(
@@ -199,7 +199,7 @@ impl Span {
 pub enum SetupError {
     /// The number of servers is out of range.
     Servers(u8),
-    /// The client's patience, the load interval or the time to apply is zero, so virtual time would not advance.
+    /// `client_patience`, `load_interval` or `apply_time` is zero, so virtual time would not advance.
     NoPause,
     /// A client must make at least one attempt.
     NoAttempt,

@@ -1,19 +1,21 @@
 //! A run of another implementation of Raft, as it appears in that implementation's log.
 //!
-//! `world/replay` replays a trace and finds where it differs from our own server. A log may lack lines, fields, files or
-//! its beginning, so a difference is a `Mistake` only if no correct Raft could have written these lines:
+//! `world/replay` replays a trace and finds where the logged servers decide differently from the built-in Raft server. A log may
+//! lack lines, fields, whole files or its beginning. So a difference is a `Mistake` only if no correct Raft implementation could
+//! have written the same lines. The submodules decide that:
 //!
-//! - `proof` has the rule for each mistake, and `election_proof`, `installs` and `commands` find those that the trace alone shows.
-//! - `evidence` answers what is certain: states, votes, durable values, and what a server has later.
-//! - `complete` checks whether the events are numbered and none is missing. Then everything that a server has seen is
-//!   known, and every difference counts. Otherwise, it names the gaps.
-//! - `promises` and `interrupted` allow a crash to undo what no other server relies on yet.
-//! - `extent` says which indexes a replay can hold, and `exact` whether it has to guess any state.
-//! - `unchecked_votes` finds the votes for which it lacks the voter's last entry.
-//! - `suspicion` finds what isn't proven, but wrong unless something happened that the log doesn't show.
+//! - `proof` has the conditions under which each mistake is proven.
+//! - `election_proof`, `installs` and `commands` find the mistakes that the trace shows without the built-in server's help.
+//! - `evidence` collects what the trace establishes: each server's earlier and later states, its votes, and what it has saved.
+//! - `complete` checks whether the events have sequence numbers and no event is missing. If so, everything that a server has
+//!   seen is known, and every difference counts as a mistake. Otherwise, the module lists what is missing.
+//! - `promises` and `interrupted` allow a crash to undo changes that no other server relies on yet.
+//! - `extent` says which log indexes a replay can hold, and `exact` says whether the replay has to guess any state.
+//! - `unchecked_votes` finds the votes that can't be checked because the term of the voter's last entry is unknown.
+//! - `suspicion` finds decisions that aren't proven mistakes, but that only an unlogged event could justify.
 //!
-//! A mistake with the effect of a lost message is only listed (`Mistake::is_harmless`), and the replay continues. A log
-//! can also have faults and the clients' calls (`Trace::surroundings`), which the world shows without ending the replay.
+//! A mistake that has the same effect as a lost message is only listed (`Mistake::is_harmless`), and the replay continues. A log can
+//! also contain faults and client calls (`Trace::surroundings`). The world shows those without ending the replay.
 
 mod commands;
 mod complete;
@@ -43,10 +45,10 @@ pub use commands::SeenCommand;
 pub(crate) use evidence::TraceEvidence;
 pub(crate) use slots::slot;
 
-/// The reports of all servers, in order. Cheap to clone.
+/// A logged run of another implementation: the reports of all its servers, in order. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Trace {
-    /// A slice instead of the `Vec` would copy all reports once more.
+    /// An `Arc<Vec<_>>`, because converting to an `Arc<[_]>` would copy all reports once more.
     reports: Arc<Vec<Report>>,
     /// The events outside the servers: faults, and the clients' calls and answers.
     surroundings: Arc<[(Time, EventKind)]>,
@@ -54,7 +56,8 @@ pub struct Trace {
     /// For each command, the position of the report that shows it.
     command_positions: Arc<[Option<usize>]>,
     lines: Option<Arc<[LogLine]>>,
-    /// The ordinals of each report. If there are none, each event has a line of its own.
+    /// For each report, its line numbers as if each event had a line of its own. Empty if the real line numbers already are like
+    /// that.
     ordinals: Arc<[Ordinals]>,
     /// See [`Trace::with_short_restart()`]. The restart is given by the position of its report.
     pub(crate) short_restart: Option<(usize, LogIndex)>,
@@ -71,9 +74,11 @@ struct Ordinals {
     settled: u32,
 }
 
-/// The function table for traces. It is reached only through a [`Trace`], so a program that makes none doesn't contain it.
+/// The function table for traces. The functions are reached only through a [`Trace`], so the linker leaves them out of a program
+/// that never creates a trace.
 ///
-/// The first argument of `begin` and `report` is the world, which this module doesn't know.
+/// The first argument of `begin` and `report` is the `World`. It is passed as `dyn Any` because this module doesn't depend on that
+/// type.
 #[derive(Debug)]
 pub(crate) struct TraceCode {
     pub(crate) begin: fn(&mut dyn Any, Trace),
@@ -85,28 +90,28 @@ pub(crate) struct TraceCode {
 /// A line of the log that a trace was read from.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LogLine {
-    /// Its number, starting from 1.
+    /// The line number, starting from 1.
     pub number: u32,
-    /// The event, without a prefix.
+    /// The text of the event, without any prefix that the line has before it.
     pub text: Box<str>,
 }
 
-/// An event at a server, and the server's state after it. What the log doesn't say is missing.
+/// An event at a server, and the server's state after that event. Anything that the log file doesn't say is left unset.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Report {
-    /// When it happened, counted from the beginning of the run, so that causes come before their effects.
+    /// When the event happened, counted from the beginning of the run, and adjusted so that causes come before their effects.
     pub at: Time,
-    /// When it happened by the log's own timestamps, which can be earlier than `at`. An event certainly follows another
-    /// only if this time is greater.
+    /// When the event happened according to the log file's own timestamps, which can be earlier than `at`. An event is only certain
+    /// to follow another event if its `clock` is greater.
     pub clock: Time,
-    /// Its sequence number, if the program counts its events: for each server, or for all. A missing number shows that
-    /// something is missing.
+    /// The event's sequence number, if the logged program numbers its events, either per server or across all servers. A skipped
+    /// number shows that an event is missing.
     pub number: Option<u64>,
     /// The line in the log, starting from 1.
     pub line: u32,
-    /// The line that shows the state after it. Some logs only do so with the server's next event.
+    /// The line that shows the server's state after the event. Some logs show that state only with the server's next event.
     pub settled: u32,
-    /// The server.
+    /// The server at which the event happened.
     pub server: ServerId,
     /// The event.
     pub told: Told,
@@ -117,17 +122,18 @@ pub struct Report {
 /// The kind of event that a server reports.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Told {
-    /// Only its state changed: after a timeout, an election or a new command.
+    /// The server's state changed without a message, for example after a timeout, an election or a new command.
     Change,
-    /// It started, or restarted after a crash.
+    /// The server started, or restarted after a crash.
     Start,
-    /// It sent a message.
+    /// The server sent a message.
     Send(Letter),
-    /// It handled a message.
+    /// The server handled a message.
     Handle {
-        /// The message. Ids are given in the order in which the trace reports them as sent, starting from 1.
+        /// The message's id. Messages are numbered from 1, in the order in which the trace reports them as sent.
         message: MessageId,
-        /// Whether it granted its vote or accepted the entries, if the message is a request and the log says so.
+        /// Whether the server granted its vote or accepted the entries. `None` if the message isn't a request, or the log doesn't
+        /// say.
         grants: Option<bool>,
     },
 }
@@ -141,7 +147,7 @@ pub struct Letter {
     pub term: Term,
     /// The content.
     pub says: Says,
-    /// When it is handled, if it ever is.
+    /// When the receiver handles the message, or `None` if it never does.
     pub arrives: Option<Time>,
     /// Whether the log leaves out a part of the content. Then only the kind and the term are known.
     pub partial: bool,
@@ -183,17 +189,17 @@ pub enum Sent {
 /// The logged state of a server. A field is `None` if the log omits it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Seen {
-    /// Its role.
+    /// The server's role.
     pub role: Option<SeenRole>,
-    /// Its current term.
+    /// The server's current term.
     pub term: Option<Term>,
-    /// Its vote in that term: `Some(None)` means that it has not voted.
+    /// The server's vote in its current term. `Some(None)` means that the server has not voted.
     pub voted_for: Option<Option<ServerId>>,
-    /// Its log.
+    /// The server's Raft log.
     pub log: Option<SeenLog>,
-    /// Its commit index.
+    /// The server's commit index.
     pub commit: Option<LogIndex>,
-    /// The latest configuration in its log.
+    /// The latest configuration in the server's Raft log.
     pub members: Option<Membership>,
 }
 
@@ -206,7 +212,7 @@ pub enum SeenRole {
     Leader,
 }
 
-/// The log of a server.
+/// A server's Raft log, in as much detail as the trace shows it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum SeenLog {
     /// The index of the last entry.
@@ -217,13 +223,13 @@ pub enum SeenLog {
     Rest {
         /// The last entry in the snapshot.
         after: LogIndex,
-        /// The terms, starting with the next index.
+        /// The terms of the entries, starting with index `after + 1`.
         terms: Arc<[Term]>,
     },
 }
 
 impl Report {
-    /// A report without a number, whose line shows the state as well.
+    /// Creates a report without a sequence number. `line` is the line of both the event and the state after it.
     #[must_use]
     pub fn new(at: Time, line: u32, server: ServerId, told: Told, after: Seen) -> Report {
         Report { at, clock: at, settled: line, number: None, line, server, told, after }
@@ -247,8 +253,8 @@ impl Trace {
         }
     }
 
-    /// Equality, by pointer first: two setups with the same trace usually share it, and comparing a million reports would
-    /// take long.
+    /// Whether two traces are equal. Pointers are compared first, because two setups with the same trace usually share its data, and
+    /// comparing a million reports would be slow.
     pub(crate) fn is_same(&self, other: &Trace) -> bool {
         (Arc::ptr_eq(&self.reports, &other.reports) || self.reports == other.reports)
             && self.surroundings == other.surroundings
@@ -283,14 +289,17 @@ impl Trace {
         Trace { commands: commands.into(), command_positions, ..self }
     }
 
-    /// The commands of its entries, as far as they are known.
+    /// The commands of the trace's entries, as far as they are known.
     #[must_use]
     pub fn commands(&self) -> &[SeenCommand] {
         &self.commands
     }
 
-    /// Sets the line of a restart that has lost committed entries, unless its list begins after a snapshot of which the log
-    /// has no sign. With it comes the length of that list. The report itself has no log.
+    /// Marks a restart after which a server lists too few entries. The server has lost committed entries, unless its list begins
+    /// after a snapshot that the log file never mentions.
+    ///
+    /// The argument holds the line of the restart and the length of the list. The length is passed here because the restart's own
+    /// report has no Raft log.
     #[must_use]
     pub fn with_short_restart(self, short_restart: Option<(u32, LogIndex)>) -> Trace {
         let short_restart = short_restart.and_then(|(line, kept)| {
@@ -325,19 +334,20 @@ impl Trace {
         self.ordinals(one).event == self.ordinals(other).event
     }
 
-    /// Sets how many events the log has, and whether some of its decisions can't be checked.
+    /// Sets how many events the log file has, and whether some of the logged decisions can't be checked.
     #[must_use]
     pub fn with_coverage(self, event_count: usize, is_partly_checked: bool) -> Trace {
         Trace { event_count, is_partly_checked, ..self }
     }
 
-    /// The number of events in the log that it was read from. An event can have several reports, or none.
+    /// The number of events in the log file that the trace was read from. An event can have several reports, or none.
     #[must_use]
     pub fn event_count(&self) -> usize {
         self.event_count
     }
 
-    /// Whether the log has decisions that the replay can't check, so that finding no mistake doesn't clear it.
+    /// Whether the log file has decisions that the replay can't check. If so, finding no mistake doesn't mean that the run was
+    /// correct.
     #[must_use]
     pub fn is_partly_checked(&self) -> bool {
         self.is_partly_checked
@@ -355,7 +365,8 @@ impl Trace {
         &self.reports
     }
 
-    /// Whether it shows any decision: a message, a role, a vote, an entry or a commit. Without one, nothing can be wrong.
+    /// Whether the trace shows any decision: a message, a role, a vote, an entry or a commit. A trace without decisions can't show a
+    /// mistake.
     #[must_use]
     pub fn has_decisions(&self) -> bool {
         self.reports.iter().any(|Report { told, after, .. }| {
@@ -365,7 +376,7 @@ impl Trace {
         })
     }
 
-    /// The lines that it was read from. Reading them again gives the same trace. None if the log is too long to keep.
+    /// The lines that the trace was read from. Parsing them again gives the same trace. `None` if the log file is too long to keep.
     #[must_use]
     pub fn lines(&self) -> Option<&[LogLine]> {
         self.lines.as_deref()

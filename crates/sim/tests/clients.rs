@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use raft::{Change, ClientId, Config, Dice, Duration, ServerId, ServerSet};
 use sim::{Action, Answer, ClusterAction, Event, EventKind, Operation, Packet, ServerAction, Setup, World};
 
-/// The longest time without an answer, from the moment when a majority loses its leader: an election, three election
-/// timeouts until a client knows that it went in a circle, and a round through nine servers.
+/// The longest that a client may wait for an answer after a majority loses its leader. This allows for an election, three election
+/// timeouts for the client to detect a redirect loop, and one attempt at each of nine servers.
 const SOON: Duration = Duration::from_millis(3_000);
 
 /// A cluster that has a leader, with the options of the paper or of a production system.
@@ -34,7 +34,8 @@ fn partition(world: &mut World, groups: &[ServerSet]) {
     act(world, Action::Cluster(ClusterAction::Partition(groups.to_vec())));
 }
 
-/// One client asks each server, to write or to read. All of them, and the automatic requests, get their answers.
+/// Sends a read or a write to each server, each from a different client. Checks that these requests and the automatic requests are
+/// all answered in time.
 fn everyone_gets_an_answer(world: &mut World, case: &str) {
     for server in ServerSet::first(world.hosts().len() as u8).iter() {
         let number = server.number();
@@ -62,7 +63,8 @@ fn everyone_gets_an_answer(world: &mut World, case: &str) {
     assert_eq!(late, None, "{case}: it got no answer");
 }
 
-/// Two or three groups, one of which is a majority. Neighbors are often together, as after a line across the cluster.
+/// A random partition into two or three groups, one of which is a majority. Servers with adjacent numbers often share a group, as
+/// they do when a line is drawn across the cluster.
 fn groups(dice: &mut Dice, servers: u8) -> Vec<ServerSet> {
     loop {
         let mut groups = vec![ServerSet::EMPTY; 2 + dice.below(2) as usize];
@@ -110,7 +112,8 @@ fn if_a_minority_crashes_or_pauses_every_client_gets_its_answer() {
     }
 }
 
-/// A server that doesn't vote never stands for election. If it is cut off, it names the same leader for ever.
+/// A server that doesn't vote never starts an election. If such a server is cut off, it redirects clients to the same old leader
+/// forever.
 #[test]
 fn a_removed_server_or_a_learner_does_not_mislead_clients_for_ever() {
     for seed in 0..20 {
@@ -130,7 +133,8 @@ fn a_removed_server_or_a_learner_does_not_mislead_clients_for_ever() {
     }
 }
 
-/// Each operation gives up, but the next one must not begin with the same server for ever.
+/// A client with few attempts gives up on an operation before it finds the leader. Later operations must not keep starting with the
+/// same server forever.
 #[test]
 fn a_client_with_few_attempts_finds_the_leader_with_a_later_operation() {
     for seed in 0..40 {
@@ -149,7 +153,7 @@ fn a_client_with_few_attempts_finds_the_leader_with_a_later_operation() {
     }
 }
 
-/// Stored runs must not change, except for a client that went in a circle.
+/// Loop detection must not change stored runs, except those in which a client is caught in a redirect loop.
 #[test]
 fn without_a_circle_a_client_follows_each_redirect_or_tries_the_next_server() {
     let mut circles = 0;
@@ -165,7 +169,7 @@ fn without_a_circle_a_client_follows_each_redirect_or_tries_the_next_server() {
                 2 => Action::Cluster(ClusterAction::Partition(groups(&mut dice, servers))),
                 _ => Action::Cluster(ClusterAction::Partition(Vec::new())),
             };
-            // It fails if nothing would change.
+            // The action is refused if it would change nothing, which is fine here.
             let _ = world.act(action, &mut record);
             record.extend(run(&mut world, dice.below(800)));
         }
@@ -174,7 +178,8 @@ fn without_a_circle_a_client_follows_each_redirect_or_tries_the_next_server() {
     assert!((1..70).contains(&circles), "{circles} runs have a circle");
 }
 
-/// Checks each request of the automatic client. Returns false at its first circle.
+/// Checks that each automatic request follows the last redirect or goes to the next server in order. Stops and returns false at the
+/// first redirect loop.
 fn is_simple(record: &[Event], servers: u8) -> bool {
     let mut asks = None;
     let mut redirects = Vec::new();

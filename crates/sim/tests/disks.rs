@@ -21,13 +21,13 @@ fn completed(record: &[Event]) -> Vec<u64> {
     record.iter().filter(is_done).map(|event| event.at.as_micros() / 1_000).collect()
 }
 
-/// A server with two writes that take an hour each: two elections, one after the other.
+/// A world in which S1 has started two elections in a row, and the disk write for each election takes an hour.
 fn hangs() -> World {
     let mut world = World::new(Setup { servers: 3, ..Setup::default() }).expect("valid");
     act(&mut world, ServerAction::SetDiskLatency(Span::millis(3_600_000, 3_600_000)));
     act(&mut world, ServerAction::Campaign);
     act(&mut world, ServerAction::Campaign);
-    // Each of them writes the term and the vote.
+    // Each election writes two records: the term and the vote.
     assert_eq!(world.host(S1).expect("it exists").disk().writing(), 4);
     assert_eq!(completed(&run(&mut world, 100)), []);
     world

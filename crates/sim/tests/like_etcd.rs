@@ -1,4 +1,4 @@
-//! The options in which etcd differs from the paper, and the distances and disks of real clusters.
+//! Tests the options in which etcd differs from the Raft paper, and the network and disk latencies of real clusters.
 
 use raft::{Duration, ServerId, Time};
 use sim::{
@@ -11,7 +11,7 @@ fn run(world: &mut World, ms: u64) -> Vec<Event> {
     record
 }
 
-/// Three servers with a leader, like etcd but for some settings.
+/// Three servers that have elected a leader. They are configured like etcd, with `settings` applied on top.
 fn cluster(seed: u64, settings: &[Setting]) -> (World, ServerId) {
     let mut setup = Setup {
         servers: 3,
@@ -28,7 +28,7 @@ fn cluster(seed: u64, settings: &[Setting]) -> (World, ServerId) {
     (world, leader)
 }
 
-/// The milliseconds of a write, if it is done within 900.
+/// Sends a write to the leader and returns its latency in milliseconds, or `None` if it takes more than 900 ms.
 fn write(world: &mut World, leader: ServerId) -> Option<u64> {
     let request = ClusterAction::Request {
         client: World::VISITOR,

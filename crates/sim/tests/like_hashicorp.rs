@@ -11,7 +11,8 @@ fn crash(world: &mut World, server: ServerId) {
     world.act(Action::Server(server, ServerAction::Crash), &mut Vec::new()).unwrap();
 }
 
-/// Three servers with timeouts of 1 to 2 s and one option: the world, its leader and the two followers.
+/// Starts three servers with election timeouts of 1 to 2 s and the given option. Returns the world, the leader and the two
+/// followers.
 fn cluster(seed: u64, option: Setting) -> (World, ServerId, [ServerId; 2]) {
     let mut setup = Setup { servers: 3, seed, latency: Span::millis(1, 1), ..Setup::default() };
     setup.set(Setting::ElectionTimeout(Span::millis(1_000, 2_000)));

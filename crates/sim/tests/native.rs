@@ -1,4 +1,4 @@
-//! The tests of this crate, in one program, because that compiles faster than one for each file.
+//! The integration tests of this crate. They form a single binary, because that compiles faster than one binary per file.
 
 mod clients;
 mod disks;

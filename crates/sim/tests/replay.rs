@@ -1,4 +1,5 @@
-//! Replaying a trace: our own runs are correct, and in runs with a flaw the first wrong decision is found.
+//! Tests trace replay. A trace of the built-in Raft must show no mistakes. If a flaw (a deliberate bug) is on, the replay must find
+//! the first wrong decision.
 
 use raft::{
     AppendOutcome, Body, Dice, Flaw, InstallOutcome, LogIndex, Message, Reason, Role, ServerId, ServerSet,
@@ -43,7 +44,7 @@ impl TraceRecorder {
                 _ => {}
             }
         }
-        // Whatever else happened may have changed any server.
+        // Any other event may have changed the state of any server, so report each state that differs from the last report.
         if let Some(event) = happened.last() {
             for host in world.hosts().iter().filter(|host| host.server().is_some()) {
                 let after = seen(world, host.id());
@@ -142,7 +143,7 @@ fn trace(seed: u64, flaw: Option<Flaw>) -> Trace {
             out.clear();
         }
         let action = act(&mut dice, &world);
-        // Most actions are impossible now and then.
+        // A random action is sometimes impossible, so refusals are ignored.
         let _ = world.act(action, &mut out);
         recorder.note(&world, &out);
         out.clear();
@@ -250,7 +251,7 @@ fn a_logged_snapshot_and_its_reply_are_in_flight_as_what_they_are() {
     }
 }
 
-/// The other flaws concern what a trace doesn't tell: disks, clients, snapshots and memberships.
+/// The flaws that are not tested here concern things that a trace doesn't show: disks, clients, snapshots and membership.
 #[test]
 fn the_first_wrong_decision_of_a_flaw_is_found() {
     let check = |flaw, seed, what: &str| {

@@ -10,11 +10,11 @@ use crate::{Event, EventKind};
 /// Two branches compared from the moment at which they diverge.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// The last moment that they have in common.
+    /// The last moment that the two branches have in common.
     pub parted: Moment,
     /// The first difference.
     pub difference: Difference,
-    /// What happened on each branch since then.
+    /// What happened on each branch after `parted`.
     pub sides: [Side; 2],
 }
 
@@ -22,9 +22,10 @@ pub struct Comparison {
 /// both differ as soon as one branch has an extra action.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Difference {
-    /// The first events that differ. None for a branch that had no further event by that time.
+    /// The first pair of events that differ, one for each branch. An element is `None` if its branch had no further event by that
+    /// time.
     Found(Box<[Option<Event>; 2]>),
-    /// The branches are the same as far as both have come.
+    /// The branches have the same events up to the end of the shorter branch.
     None,
     /// The search stopped at its limit without finding a difference.
     GaveUp,
@@ -35,11 +36,11 @@ pub enum Difference {
 pub struct Side {
     /// The branch.
     pub branch: BranchId,
-    /// The number of events, including actions.
+    /// The number of events since the branch diverged, including actions.
     pub events: u64,
     /// The end of the branch.
     pub end: Moment,
-    /// The actions.
+    /// The actions applied on the branch since it diverged.
     pub actions: Vec<TimedAction>,
 }
 
@@ -70,8 +71,8 @@ impl<O: Observer> History<O> {
         Ok(Comparison { parted, difference, sides })
     }
 
-    /// The last moment that two branches have in common: where the first of them leaves the shared path, or
-    /// ends on it.
+    /// The last moment that two branches have in common: the earliest moment at which either branch leaves their shared path or
+    /// ends.
     fn parted(&self, branches: [&Branch; 2]) -> Moment {
         let [one, other] = branches.map(|branch| self.tree.path(branch.id()));
         let next = one.part(&other);
@@ -146,7 +147,7 @@ enum NextEvent {
 }
 
 impl BranchReplay {
-    /// The next event that counts, ignoring actions.
+    /// The next event that is not an action and for which `counts` returns true.
     fn next(&mut self, max_events: &mut u64, counts: &dyn Fn(&Event) -> bool) -> NextEvent {
         loop {
             if let Some(event) = self.happened.pop_front() {

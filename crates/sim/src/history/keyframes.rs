@@ -1,4 +1,4 @@
-//! Copies of the world at intervals, from which a history can replay.
+//! Keyframes: copies of the world, taken at intervals, from which a history can replay.
 
 use std::sync::Arc;
 
@@ -25,9 +25,9 @@ impl<O> Keyframe<O> {
 pub struct Detail {
     /// The number of keyframes on all branches.
     pub keyframes: usize,
-    /// The maximum number of events to replay where all keyframes are kept.
+    /// The maximum number of events that a seek must replay in the parts of the branch where no keyframe was dropped.
     pub spacing: u64,
-    /// Where keyframes were dropped because there were too many.
+    /// The part of the branch where keyframes were dropped because there were too many, if any.
     pub thinned: Option<Thinned>,
 }
 
@@ -37,11 +37,11 @@ pub struct Detail {
 pub struct Thinned {
     /// All keyframes from this moment on are kept.
     pub before: Moment,
-    /// The maximum number of events to replay for an earlier moment.
+    /// The maximum number of events to replay to reach a moment earlier than `before`.
     pub spacing: u64,
 }
 
-/// The keyframes of all branches. Clones share them.
+/// The keyframes of all branches. Cloning this struct shares the keyframes instead of copying them.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes<O> {
     limits: HistoryLimits,
@@ -93,7 +93,7 @@ impl<O: Clone> Keyframes<O> {
         not_yet.max_by_key(|keyframe| keyframe.world.events())
     }
 
-    /// Removes and returns the first keyframe on a path after so many events.
+    /// Removes and returns the first keyframe on a path that comes after `events` events.
     pub(super) fn take_first_after(&mut self, path: &Path, events: u64) -> Option<Keyframe<O>> {
         let later = |k: &Keyframe<O>| path.holds(k.branch, k.world.events()) && events < k.world.events();
         let indexes = (0..self.stored.len()).filter(|index| later(&self.stored[*index]));
@@ -101,7 +101,7 @@ impl<O: Clone> Keyframes<O> {
         Some(Arc::unwrap_or_clone(self.stored.remove(index)))
     }
 
-    /// Makes `first` the first keyframe, and drops earlier ones and those of deleted branches.
+    /// Makes `first` the first keyframe. Drops all earlier keyframes, and the keyframes of branches for which `exists` is false.
     pub(super) fn begin_with(&mut self, first: Keyframe<O>, exists: impl Fn(BranchId) -> bool) {
         let begin = first.world.events();
         self.stored.retain(|k| exists(k.branch) && begin < k.world.events());
@@ -139,8 +139,8 @@ impl<O: Clone> Keyframes<O> {
         self.all().filter(|k| path.holds(k.branch, k.world.events()))
     }
 
-    /// Drops one of the older keyframes: first every second one, oldest first, then every second one of the
-    /// rest, and so on.
+    /// Drops one keyframe that is not among the most recent. Repeated calls drop every second keyframe, oldest first, then every
+    /// second remaining keyframe, and so on.
     fn thin(&mut self) {
         let older = self.stored.len() - self.limits.recent;
         let halvings =

@@ -1,4 +1,4 @@
-//! Records what is done to a world, and can return to any moment of it.
+//! Records the actions applied to a world, so that any earlier moment of the run can be restored.
 //!
 //! A history stores the setup, the [`TimedAction`]s and, at intervals, a copy of the world: a keyframe. To go
 //! back, it takes the last keyframe before the target and replays from there. That is exact, because the same
@@ -22,17 +22,17 @@ use keyframes::{Keyframe, Keyframes};
 use track::Track;
 use tree::{Path, Tree};
 
-/// Watches a world and keeps state about it, as a judge does.
+/// Watches a world and keeps state about it, for example to check Raft's safety properties.
 ///
-/// Keyframes contain the observer, and it sees replayed events again. Its state must therefore depend only on
-/// what it is shown.
+/// Each keyframe contains a copy of the observer, and a replay shows that copy the same events again. The observer's state must
+/// therefore depend only on what it is shown.
 pub trait Observer: Clone {
     /// Called after every event with the world and what the event added to the record. `happened` is empty if
     /// the observer requested this call through [`Observer::looks_at`].
     fn observe(&mut self, world: &World, happened: &[Event]);
 
-    /// The next moment at which the observer wants to be called even if nothing happens then. It must be
-    /// later than its last call. The call comes after all events of that moment and before any action.
+    /// The next time at which the observer wants to be called even if nothing happens then. That time must be later than the
+    /// observer's last call. The call comes after all events at that time and before any action.
     fn looks_at(&self) -> Option<Time> {
         None
     }
@@ -48,10 +48,10 @@ impl Observer for () {
     fn observe(&mut self, _: &World, _: &[Event]) {}
 }
 
-/// The history of a world, and a cursor: the world at one moment of it.
+/// The history of a world, with a cursor that holds the world as it is at one moment of that history.
 ///
-/// Acting at the end of a branch continues it. Acting earlier opens a new [`Branch`], and the old one
-/// remains.
+/// An action at the end of a branch continues that branch. An action at an earlier moment opens a new [`Branch`], and the old branch
+/// is kept.
 ///
 /// Memory use is bounded. When there are too many keyframes, older ones are thinned out, and going back there
 /// takes longer ([`History::detail`]). When there are too many actions, the start of the history is dropped,
@@ -68,7 +68,7 @@ pub struct History<O> {
     path: Path,
     track: Track,
     observer: O,
-    /// Where the cursor is going.
+    /// The target of the seek in progress, if any.
     target: Option<Target>,
     /// Reused between steps to avoid allocations.
     scratch: Vec<Event>,
@@ -89,8 +89,8 @@ struct HistoryLimits {
 }
 
 impl Default for HistoryLimits {
-    /// An hour at ten requests per second is 1.2 million events, or 300 keyframes, all of them recent. A
-    /// whole night at that rate stays below 64 MB.
+    /// An hour at ten requests per second is 1.2 million events, or 300 keyframes. That is fewer than `recent`, so no keyframe is
+    /// dropped. A whole night at that rate stays below 64 MB.
     fn default() -> HistoryLimits {
         HistoryLimits { spacing: 4_096, keyframes: 400, recent: 320, actions: 100_000 }
     }
@@ -239,8 +239,8 @@ impl<O: Observer> History<O> {
         self.extend_branch();
     }
 
-    /// Applies and records an action at the cursor. At the end of a branch this continues the branch.
-    /// Earlier, it opens a new one, and the cursor moves there.
+    /// Applies and records an action at the cursor. If the cursor is at the end of its branch, the action continues that branch.
+    /// Otherwise, the action opens a new branch, and the cursor moves to the new branch.
     ///
     /// # Errors
     ///
@@ -287,12 +287,12 @@ impl<O: Observer> History<O> {
         Ok(())
     }
 
-    /// Starts seeking a moment of the cursor's branch. [`History::seek_on`] continues.
+    /// Starts seeking a moment of the cursor's branch. Call [`History::seek_on`] to continue the seek.
     pub fn seek_begin(&mut self, target: Target) {
         self.switch_begin(self.current, target).expect("the cursor is on a branch");
     }
 
-    /// Starts seeking a moment of any branch. [`History::seek_on`] continues.
+    /// Starts seeking a moment of any branch. Call [`History::seek_on`] to continue the seek.
     ///
     /// The cursor moves to that branch at once, to a moment at or before the target. A target past the end of
     /// the branch means its end. Moving the cursor in any other way cancels the seek.
@@ -318,9 +318,8 @@ impl<O: Observer> History<O> {
         Ok(())
     }
 
-    /// Jumps forward to the last keyframe on the branch at which `predicate` still holds, without calling
-    /// the observer in between. The cursor stays if there is none. Once the condition is false, it must
-    /// remain false.
+    /// Jumps forward to the last keyframe on the branch at which `predicate` still holds, without calling the observer in between.
+    /// The cursor doesn't move if there is no such keyframe. Once `predicate` is false, it must stay false for all later moments.
     pub fn skip_while(&mut self, predicate: impl Fn(&O) -> bool) {
         self.target = None;
         let here = self.world().events();
@@ -360,8 +359,8 @@ impl<O: Observer> History<O> {
         self.track.put_actions(self.tree.actions(self.current));
     }
 
-    /// Changes the observer at the start of the history, and replays up to the cursor. The other keyframes have the old observer, so
-    /// they are dropped, and each is made again when the cursor passes it.
+    /// Changes the observer at the start of the history, and replays up to the cursor. All later keyframes contain the old observer,
+    /// so they are dropped. Each keyframe is created again when the cursor passes its moment.
     pub fn restart_observer(&mut self, change: impl FnOnce(&mut O)) {
         let here = self.moment();
         let mut first = self.keyframes.first().clone();
@@ -465,8 +464,8 @@ impl<O: Observer> History<O> {
         self.tree.extend(self.current, Moment::of(self.track.world()));
     }
 
-    /// Drops the start of the history, with about half of the actions before the cursor and the branches that
-    /// split off there.
+    /// Drops the start of the history, which holds about half of the actions before the cursor. Branches that split off in the
+    /// dropped part are deleted.
     fn drop_start(&mut self) {
         let later = self.keyframes.take_first_after(&self.path, self.track.middle());
         let first = later.unwrap_or_else(|| self.keyframe());

@@ -4,19 +4,19 @@ use raft::Time;
 
 use crate::{Action, Suspicion, World};
 
-/// A moment of a world: the number of events so far, and a time before the next event.
+/// A point in a run, given by the number of events so far and a time that is no later than the next event.
 ///
 /// The time alone is not enough, because several events and actions can share a microsecond.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Moment {
     /// The number of events so far, including actions.
     pub events: u64,
-    /// The time. If it is before the latest event, the time of that event counts.
+    /// The virtual time. A time before the latest event is treated as the time of that event.
     pub at: Time,
 }
 
 impl Suspicion {
-    /// The moment right after the decision.
+    /// The moment right after the suspicious decision.
     #[must_use]
     pub fn moment(&self) -> Moment {
         Moment { events: self.events, at: self.at }
@@ -30,14 +30,14 @@ pub struct TimedAction {
     pub moment: Moment,
     /// The action.
     pub action: Action,
-    /// Whether the observer requested it. On a replay, it will request the same action at the same moment.
+    /// Whether the observer requested the action. In a replay, the observer requests the same action at the same moment.
     pub was_wanted: bool,
 }
 
 /// The target of a seek.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Target {
-    /// A moment.
+    /// An exact moment, given by its number of events and its time.
     Moment(Moment),
     /// The state after all events and recorded actions up to and including a time.
     Time(Time),

@@ -7,14 +7,15 @@ use crate::{Digest, EventKind, LossCause, MessageAction, ServerAction, Span};
 
 const S1: ServerId = ServerId::new(1);
 const S2: ServerId = ServerId::new(2);
-/// Low enough for a short run to reach every limit.
+/// Limits that are low enough for a short run to reach all of them.
 const TIGHT: HistoryLimits = HistoryLimits { spacing: 16, keyframes: 24, recent: 8, actions: 1_000 };
 
 /// An observer that fingerprints everything it is shown and sometimes asks to be called between events.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct Seen {
     all: Digest,
-    /// The last event it was shown, its next requested call, and the number of such calls so far.
+    /// The number of the last event that the observer was shown, the time of its next requested call, and the number of requested
+    /// calls so far.
     events: u64,
     looks_at: Option<Time>,
     looks: u32,
@@ -112,7 +113,7 @@ fn anywhere(history: &History<Seen>, dice: &mut Dice) -> Target {
     }
 }
 
-/// Continues at random with occasional actions, and returns what could be observed after each step.
+/// Runs `steps` random steps with occasional actions, and returns what could be observed after each step.
 fn wander(history: &mut History<Seen>, dice: &mut Dice, steps: u32) -> Vec<Observation> {
     let mut sights = Vec::new();
     for _ in 0..steps {
@@ -353,10 +354,10 @@ fn keyframes_are_bounded_and_detail_reports_the_cost() {
         assert_eq!(keyframes, 1 + TIGHT.keyframes);
         let thinned = thinned.expect("some keyframes must have been dropped");
         assert!(TIGHT.recent as u64 * spacing <= history.end().events - thinned.before.events + spacing);
-        // At least half as many old keyframes are kept as there is room for.
+        // The older keyframes are spread evenly enough: the widest gap is at most four times the gap of an even spread.
         let old = (TIGHT.keyframes - TIGHT.recent) as u64;
         assert!(thinned.spacing <= 4 * thinned.before.events / old, "{thinned:?}");
-        // Seeking creates keyframes, so each case gets its own copy.
+        // Seeking creates keyframes, so each case gets its own copy of the history.
         for (events, bound) in [
             (thinned.before.events + 1, spacing),
             (history.end().events - 1, spacing),
@@ -450,7 +451,7 @@ fn a_branch_that_splits_off_after_the_new_start_remains() {
         history.switch_to(sight_then.branch).expect("the branch splits off after the new start");
         assert_eq!(observation(&history), sight_then);
     }
-    // If all actions share a moment, there is no keyframe between them, so the history starts right there.
+    // If all actions happen at the same time, there is no keyframe between them, so the start of the history moves to the cursor.
     for _ in 0..40 {
         toggle(&mut history);
     }

@@ -24,7 +24,7 @@ impl Track {
         &self.world
     }
 
-    /// Replaces the world. `actions` are given if it is on another branch.
+    /// Replaces the world. If the new world is on another branch, pass that branch's `actions`.
     pub(super) fn put(&mut self, world: World, actions: Option<Vec<TimedAction>>) {
         *self = Track::new(world, actions.unwrap_or_else(|| std::mem::take(&mut self.actions)));
     }
@@ -83,7 +83,8 @@ impl Track {
         }
     }
 
-    /// Actions count as events, so an action comes before the event with the same number.
+    /// The recorded action that is due before the next event, if any. Actions count as events, so an action is due when the world's
+    /// event count equals the count recorded with the action.
     fn next_action(&self) -> Option<&TimedAction> {
         self.actions.get(self.done).filter(|timed| timed.moment.events == self.world.events())
     }

@@ -8,7 +8,7 @@ use super::{Moment, TimedAction};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BranchId(pub u32);
 
-/// A branch: one course of a history.
+/// One timeline of a history. Acting in the past opens a new branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
     id: BranchId,
@@ -35,25 +35,25 @@ impl Branch {
         &self.name
     }
 
-    /// The branch that it split off from. None for the first branch.
+    /// The branch that this branch split off from. `None` for the first branch.
     #[must_use]
     pub fn parent(&self) -> Option<BranchId> {
         self.parent
     }
 
-    /// The moment when it split off. For the first branch, the start of the history.
+    /// The moment when the branch split off from its parent. For the first branch, the start of the history.
     #[must_use]
     pub fn fork(&self) -> Moment {
         self.fork
     }
 
-    /// The furthest moment it has reached.
+    /// The latest moment that the branch has reached.
     #[must_use]
     pub fn end(&self) -> Moment {
         self.end
     }
 
-    /// The actions applied since it split off.
+    /// The actions applied since the branch split off from its parent.
     #[must_use]
     pub fn actions(&self) -> &[TimedAction] {
         &self.actions
@@ -68,8 +68,8 @@ pub(super) struct Tree {
     last_id: BranchId,
 }
 
-/// The path from the start of a history to the end of a branch: the branches along it, each with the number
-/// of events up to which the path follows it.
+/// The path from the start of a history to the end of a branch. Each element is a branch on the path, with the event count at which
+/// the path leaves that branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Path(Vec<(BranchId, u64)>);
 
@@ -153,8 +153,7 @@ impl Tree {
         Ok(())
     }
 
-    /// Moves the start of the history to `begin` on branch `root`, and drops all branches that don't pass
-    /// through it.
+    /// Moves the start of the history to `begin` on branch `root`, and drops all branches whose path doesn't include that moment.
     pub(super) fn begin_at(&mut self, root: BranchId, begin: Moment) {
         let passes = |branch: &Branch| self.path(branch.id).holds(root, begin.events);
         let passing: Vec<BranchId> =
@@ -183,7 +182,7 @@ impl Path {
         self.0.iter().any(|&(along, until)| along == branch && events <= until)
     }
 
-    /// The branch that the path follows at this event. The fork itself belongs to the parent.
+    /// The branch that the path follows after `events` events. The moment of a fork belongs to the parent branch.
     pub(super) fn owner(&self, events: u64) -> BranchId {
         let owner = self.0.iter().find(|&&(_, until)| events <= until);
         owner.expect("the last branch of a path has no limit").0
@@ -203,15 +202,15 @@ pub enum BranchError {
     NoSuchBranch(BranchId),
     /// The cursor is on the branch, so it can't be deleted.
     CursorIsThere(BranchId),
-    /// Another branch split off from it, so it can't be deleted.
+    /// The branch can't be deleted, because another branch split off from it.
     HasBranch {
-        /// The branch.
+        /// The branch that was to be deleted.
         branch: BranchId,
         /// The branch that split off.
         child: BranchId,
     },
-    /// The start of the history was dropped because there were too many actions. It now begins at this moment
-    /// and can't be replayed from the start.
+    /// The start of the history was dropped because there were too many actions. The history begins at this moment, and can't be
+    /// replayed from the original start.
     BeginningForgotten(Moment),
 }
 

@@ -8,7 +8,7 @@ use raft::{LogIndex, ServerId, Term};
 use super::{Report, Trace};
 use crate::Mistake;
 
-/// The command of an entry, in the first line in which a server has it there.
+/// The command of a log entry, taken from the first line that shows the server holding that command in that entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct SeenCommand {
     /// The line in the log, starting from 1.
@@ -35,10 +35,12 @@ pub(super) fn positions(reports: &[Report], commands: &[SeenCommand]) -> Vec<Opt
     commands.iter().map(|command| positions.get(&(command.line, command.server)).copied()).collect()
 }
 
-/// The mistakes, by the position of the report that shows each.
+/// Finds the entries whose command differs from that of an earlier entry with the same index and term. Each mistake is keyed by the
+/// position of the report that shows it.
 pub(super) fn other_commands(trace: &Trace, servers: u8) -> BTreeMap<usize, Mistake> {
     let mut mistakes = BTreeMap::new();
-    // A server that is alone can lead a term again if it crashes before that term is on its disk.
+    // A single-server cluster isn't checked. If that server crashes before it has saved its term, it can lead the same term again
+    // and create different entries in it.
     if trace.commands().is_empty() || servers == 1 {
         return mistakes;
     }

@@ -1,5 +1,5 @@
-//! Finds out whether a log has everything that a server has seen. That takes sequence numbers, which show that no event is
-//! missing, and a sign that the program logs all kinds of events.
+//! Finds out whether a log file shows everything that a server has seen. Two things are needed: sequence numbers, which show that no
+//! event is missing, and evidence that the program logs every kind of event.
 
 use raft::{LogIndex, ServerId, ServerSet, Term};
 
@@ -7,7 +7,7 @@ use super::slots::{Slot, slot};
 use super::{Letter, Report, Says, Seen, SeenLog, SeenRole, Sent, Told};
 use crate::{Gap, Gaps};
 
-/// For each report, whether the log has everything that its server has seen until then.
+/// For each report, whether the trace shows everything that the reporting server has seen up to that report.
 pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
     let numbers = Numbers::of(reports);
     if !numbers.exist() || !has_all_kinds {
@@ -33,8 +33,8 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
     complete
 }
 
-/// Whether each server that sends or gets a message also reports its state. Otherwise, a log that begins in the middle may name a
-/// server that had left before, or an address that a server no longer has.
+/// Whether each server that sends or receives a message also reports its state. If not, a log file that begins in the middle of a
+/// run may name a server that had already left, or an address that a server no longer has.
 pub(super) fn all_named_report(reports: &[Report]) -> bool {
     let ends = |report: &Report| report.sent().map(|letter| [report.server, letter.to]);
     let named: ServerSet = reports.iter().filter_map(ends).flatten().collect();
@@ -54,12 +54,13 @@ pub(super) fn first_states(reports: &[Report]) -> impl Iterator<Item = &Report> 
     })
 }
 
-/// Whether a server has been running before its first report.
+/// Whether any server was already running before its first report.
 pub(super) fn begins_midway(reports: &[Report]) -> bool {
     first_states(reports).any(|first| first.told != Told::Start && first.after.has_past())
 }
 
-/// Why the log doesn't have everything that the server of this report has seen until then. This reads the whole log.
+/// The reasons why the trace doesn't show everything that a server has seen up to its report at `position`. This reads the whole
+/// trace.
 pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
     let (numbers, mut gaps) = (Numbers::of(reports), Gaps::default());
     if !numbers.exist() {
@@ -91,18 +92,18 @@ pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
     gaps
 }
 
-/// Follows the events of one server.
+/// Tracks the events of one server, to find the gaps in them.
 #[derive(Clone, Default)]
 struct ServerLines<'a> {
     last: Option<&'a Report>,
     awaited: Option<AwaitedSnapshot>,
-    /// Its first report, as long as it keeps the role of candidate or leader that it had there. It may have counted replies
-    /// before the log begins.
+    /// The server's first report, if the server was already a candidate or leader there. The server may have counted replies before
+    /// the log file begins. Cleared once the server becomes a follower or enters a later term.
     inherited: Option<&'a Report>,
 }
 
-/// A snapshot that a server has got, but that its state doesn't show yet. It may come in chunks, or another thread may
-/// install it.
+/// A snapshot that a server has received, but that its logged state doesn't show yet. The snapshot may arrive in chunks, or another
+/// thread may install it.
 #[derive(Clone, Copy)]
 struct AwaitedSnapshot {
     line: u32,
@@ -111,12 +112,13 @@ struct AwaitedSnapshot {
 }
 
 impl<'a> ServerLines<'a> {
-    /// Whether its lines don't show all that the server knows now, although later ones may.
+    /// Whether the server currently knows something that its lines don't show. Later lines may close that gap.
     fn is_waiting(&self) -> bool {
         self.awaited.is_some() || self.inherited.is_some()
     }
 
-    /// Adds the server's next event, and passes its gaps to `found`. `names_only_members` is [`all_named_report`].
+    /// Adds the server's next event, and calls `found` for each gap in that event. `names_only_members` is the result of
+    /// [`all_named_report`].
     fn add(
         &mut self,
         report: &'a Report,
@@ -149,7 +151,8 @@ impl<'a> ServerLines<'a> {
             None if names_only_members => self.inherited = Some(report),
             None => found(Gap::Beginning),
         }
-        // A follower decides only by its state, and a new term begins with no replies (Figure 2).
+        // Replies from before the log file begins stop mattering here: a follower decides only by its state, and a new term begins
+        // with no replies (Figure 2).
         self.inherited
             .take_if(|first| after.role == Some(SeenRole::Follower) || first.after.term < after.term);
         if let Some(letter) = message.filter(|letter| after.term == Some(letter.term))
@@ -165,7 +168,8 @@ impl<'a> ServerLines<'a> {
     }
 }
 
-/// For each report, whether no line of its server is missing since the one before.
+/// For each report, whether the sequence numbers show that no event of the same server is missing since that server's previous
+/// report.
 pub(super) fn gapless(reports: &[Report]) -> Vec<bool> {
     let numbers = Numbers::of(reports);
     let mut last = vec![None; usize::from(ServerId::MAX)];
@@ -180,7 +184,7 @@ pub(super) fn gapless(reports: &[Report]) -> Vec<bool> {
 /// The sequence numbers of the events.
 struct Numbers {
     sorted: Vec<u64>,
-    /// Whether they were counted for all servers together.
+    /// Whether all servers share one counter, as opposed to each server numbering its own events.
     are_shared: bool,
 }
 
@@ -197,7 +201,7 @@ impl Numbers {
         !self.sorted.is_empty()
     }
 
-    /// Whether nothing is missing between two events of a server.
+    /// Whether no event is missing between two events of one server, which have the sequence numbers `from` and `to`.
     fn are_all_there(&self, from: u64, to: u64) -> bool {
         let below = |number| self.sorted.partition_point(|other| *other < number) as u64;
         to.checked_sub(from)
@@ -205,7 +209,8 @@ impl Numbers {
     }
 }
 
-/// The kinds of events that any run of Raft has, but this log doesn't, and whether the members may change.
+/// The gaps that concern the whole trace. There is one for each kind of event that every run of Raft has but the trace lacks, and
+/// one if the membership may change.
 pub(super) fn missing_kinds(reports: &[Report]) -> Gaps {
     let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
     let mut gaps = Gaps::default();
@@ -255,7 +260,8 @@ impl Says {
 }
 
 impl Letter {
-    /// The gap if the log lacks a field of the message that matters to its receiver, or the receiver's reply.
+    /// The gap in how this message is logged, if any: a field that matters to the receiver is missing, or the receiver's reply is
+    /// missing.
     fn gap(&self, handling: &Report) -> Option<Gap> {
         let is_answered = matches!(handling.told, Told::Handle { grants: Some(_), .. });
         match &self.says {
@@ -280,13 +286,14 @@ impl Seen {
         fields.into_iter().filter(|(has, _)| !has).map(|(_, gap)| gap)
     }
 
-    /// Whether something has happened to this server before.
+    /// Whether the server has a term above 0 or any entries, which shows that it is past its initial state.
     pub(super) fn has_past(&self) -> bool {
         self.term > Some(Term::ZERO) || self.log.as_ref().is_some_and(|log| LogIndex::ZERO < log.last_index())
     }
 
-    /// Whether a server can get from this state to `next` with this message, or without one: with a timeout, a won election,
-    /// a new command, a snapshot or a step-down. Otherwise, the log lacks another message.
+    /// Whether a server can get from this state to `next` by handling `message`. Without a message, the possible causes are a
+    /// timeout, a won election, a new command, a snapshot and a step-down. False means that some other message is missing from the
+    /// trace.
     fn may_become(&self, next: &Seen, message: Option<&Letter>) -> bool {
         // "Each server takes snapshots independently, covering just the committed entries in its log" (§7).
         let has_own_snapshot = next.log_start() <= self.committed();
@@ -296,7 +303,8 @@ impl Seen {
         };
         match message.map(|letter| &letter.says) {
             Some(Says::Vote { pre_vote: true, .. }) => is_same(),
-            // This line includes a timeout, too.
+            // No message makes a server a candidate in a later term, so this line also covers a timeout that isn't logged
+            // separately.
             Some(_) if next.role == Some(SeenRole::Candidate) && self.term < next.term => false,
             Some(Says::AppendEntries { prev_log_index, prev_log_term, entries, .. }) => {
                 has_own_snapshot
@@ -308,7 +316,7 @@ impl Seen {
             None => match next.role {
                 Some(SeenRole::Leader) => self.role != Some(SeenRole::Follower) && self.term == next.term,
                 Some(SeenRole::Candidate) => is_same(),
-                // Whatever makes a server step down, it then forgets the replies that it has counted.
+                // The cause of a step-down doesn't matter, because the server then forgets the replies that it has counted.
                 _ => self.term <= next.term && is_same(),
             },
         }

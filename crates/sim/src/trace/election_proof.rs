@@ -1,5 +1,5 @@
-//! Mistakes about terms and votes that our own server can't find, because each of these states is one that Raft allows.
-//! Only the transition is wrong.
+//! Finds the mistakes about terms and votes that a comparison with the built-in server misses. Raft allows each of the logged
+//! states, and only the transition between them is wrong.
 
 use raft::{ServerId, Term};
 
@@ -9,7 +9,8 @@ use super::{Report, Says, Seen, SeenRole, Told};
 use crate::Mistake;
 
 impl TraceEvidence {
-    /// Whether any server has recorded a vote for this candidate. If none has, the log may call it something else there.
+    /// Whether any server's logged state shows a vote for `candidate` in `term`. If not, the log file may use a different name for
+    /// that candidate in its vote field.
     pub(crate) fn records_vote(&self, term: Term, candidate: ServerId) -> bool {
         self.elections.recorded.contains(&(term, candidate))
     }
@@ -22,7 +23,7 @@ impl TraceEvidence {
         self.sender(report).filter(|_| is_vote).map(|candidate| (request.term, candidate))
     }
 
-    /// The mistake that a report proves together with the one before it.
+    /// The mistake, if any, that the report at `position` proves together with the same server's previous report.
     pub(crate) fn election_mistake(&self, position: usize) -> Option<Mistake> {
         let report = &self.trace.reports()[position];
         if !matches!(report.told, Told::Change | Told::Handle { .. }) {
@@ -39,11 +40,13 @@ impl TraceEvidence {
     fn kept_term(&self, before: &Seen, report: &Report, position: usize) -> Option<Mistake> {
         let Report { server, after, .. } = report;
         let term = after.term.filter(|term| before.term == Some(*term))?;
-        // Otherwise, it may have raised its term a moment before it changed its role.
+        // The server must have been a follower in this term, without having started the term itself. Otherwise, it may have
+        // incremented its term just before it changed its role.
         let has_followed = before.role == Some(SeenRole::Follower)
             && before.voted_for.is_some_and(|vote| vote != Some(*server))
             && self.elections.following.get(&(term, *server)).is_some_and(|since| *since < position);
-        // Otherwise, it may only ask for pre-votes (thesis 9.6), or raise its term a moment later.
+        // The server must also request real votes in this term, or win it. Otherwise, it may only be asking for pre-votes
+        // (thesis 9.6), or may increment its term a moment later.
         let asks = after.voted_for == Some(Some(*server)) && self.elections.asking.contains(&(term, *server));
         let wins = after.role == Some(SeenRole::Candidate)
             && self
@@ -60,14 +63,15 @@ impl TraceEvidence {
         let (old, new) = before.term.zip(report.after.term).filter(|(old, new)| old < new)?;
         let candidate = report.after.voted_for?.filter(|vote| before.voted_for == Some(Some(*vote)))?;
         let may_be_new = if candidate == report.server {
-            // One line can cover both a timeout and the message that ends this election. But that raises the term by one,
-            // and a leader has no such timeout.
+            // The vote may be new, because one line can cover both a timeout and the message that ends the resulting election. But a
+            // timeout raises the term by exactly one, and a leader has no election timeout.
             !logs_timeouts || before.role != Some(SeenRole::Leader) && new == old.next()
         } else {
-            // Some programs take the sender of a higher term for their vote.
+            // Some programs record the sender of a message with a higher term as their vote.
             *logs_requests != [true; 2] || self.sender(report).is_none_or(|sender| sender == candidate)
         };
-        // If the server itself is a candidate in this term, that is later, and for pre-votes.
+        // The vote may be valid if the candidate runs in the new term. For a server's vote for itself, reporting the candidate role
+        // isn't enough: the server is a follower here, so it takes that role later, and only to ask for pre-votes.
         let stands = asking.contains(&(new, candidate))
             || candidate != report.server && standing.contains(&(new, candidate));
         (is_gapless[position] && !may_be_new && !stands).then_some(Mistake::KeptVote { candidate, old, new })

@@ -18,13 +18,14 @@ pub(super) struct TraceElections {
     pub(super) first_leaders: BTreeMap<Term, ServerId>,
     /// The candidates that any server has recorded as its vote, by term.
     pub(super) recorded: BTreeSet<(Term, ServerId)>,
-    /// The position of a server's first report as a follower in a term that it has not begun itself.
+    /// By term and server, the position of the server's first report as a follower in a term that the server didn't start itself.
     pub(super) following: BTreeMap<(Term, ServerId), usize>,
-    /// For each report, whether no line of its server is missing just before it.
+    /// For each report, whether the sequence numbers show that no event of the same server is missing just before that report.
     pub(super) is_gapless: Vec<bool>,
-    /// Whether the program logs that it starts an election.
+    /// Whether the logged program writes a line when it starts an election.
     pub(super) logs_timeouts: bool,
-    /// Whether the program logs that it handles RequestVote, and that it handles AppendEntries.
+    /// Whether the logged program writes a line when it handles a RequestVote (element 0), and when it handles an AppendEntries
+    /// (element 1).
     pub(super) logs_requests: [bool; 2],
 }
 

@@ -13,7 +13,8 @@ use super::snapshots::TraceSnapshots;
 use super::{Letter, Ordinals, Report, Says, Seen, SeenRole, Told, Trace};
 use crate::Mistake;
 
-/// The position of a report that describes a server's state, and what was durable before it.
+/// The position of a report that describes a server's state, and the term and vote that the server had certainly saved before that
+/// report.
 pub(super) type ReportedState = (u32, Durable);
 
 /// The term and vote that a server has certainly saved.
@@ -27,31 +28,32 @@ pub(super) struct Durable {
 #[derive(Debug)]
 pub(crate) struct TraceEvidence {
     pub(super) trace: Trace,
-    /// The reports of messages that were sent, by id.
+    /// For each message, in the order of the ids, the position of the report that sends it.
     sendings: Vec<u32>,
-    /// For each event, by its ordinal, the latest time up to there.
+    /// Each event's ordinal, paired with the latest timestamp of any event up to that ordinal. Sorted by ordinal.
     clocks: Vec<(u32, Time)>,
-    /// For each server, its reports that describe its state, and what was durable before each.
+    /// For each server, the reports that describe its state, each with the term and vote that were certainly saved before that
+    /// report.
     pub(super) states: Vec<Vec<ReportedState>>,
-    /// For each report, whether the log has everything that its server has seen until then.
+    /// For each report, whether the trace shows everything that the reporting server has seen up to that report.
     pub(super) is_complete: Vec<bool>,
-    /// Whether the log lacks what a server did before its first report.
+    /// Whether the log file begins in the middle of the run, so that some server's earlier events are missing.
     pub(super) begins_midway: bool,
-    /// The reports after which a server may have crashed before it saved or replied.
+    /// The positions of the reports after which a server may have crashed before it saved its state or sent its reply.
     pub(super) interrupted: BTreeSet<usize>,
     /// The number of servers that the trace names.
     pub(super) servers: u8,
-    /// Each vote by term and voter: the candidate, and the first report that shows it.
+    /// By term and voter, the candidate that got the vote and the position of the first report that shows the vote.
     pub(super) votes: BTreeMap<(Term, ServerId), (ServerId, u32)>,
-    /// The leader of each term, and its last report as that term's leader.
+    /// The leader of each term, and the position of its last report as that term's leader.
     pub(crate) leaders: BTreeMap<Term, (ServerId, u32)>,
     pub(super) elections: TraceElections,
     pub(super) snapshots: TraceSnapshots,
     /// The reports with an entry that has the wrong command.
     other_commands: BTreeMap<usize, Mistake>,
-    /// Whether any report has the members, so that they may change.
+    /// Whether any report includes the cluster's membership, which means that the membership may change.
     pub(super) logs_members: bool,
-    /// The voters, if all servers were there from the start.
+    /// The cluster's membership, if the trace shows that all servers were members from the start.
     initial_members: Option<Membership>,
 }
 
@@ -95,7 +97,8 @@ impl TraceEvidence {
                     continue;
                 }
                 Told::Handle { .. } => {
-                    // By now, its sender has certainly sent it.
+                    // A message that is handled has certainly been sent, so the sender must have saved the term and vote that the
+                    // message implies.
                     if let Some((letter, sender)) = evidence.message(report).zip(evidence.sender(report))
                         && !letter.is_pre_vote()
                     {
@@ -113,7 +116,7 @@ impl TraceEvidence {
             if report.after.role == Some(SeenRole::Leader) {
                 evidence.leaders.insert(term, (id, position));
             }
-            // A vote that a crash has undone before another server knew of it doesn't count.
+            // A vote doesn't count if a crash undid it before any other server knew of it.
             if let Some(vote) = voted_for
                 && (report.told == Told::Start || vote.is_some())
                 && evidence.votes.get(&(term, id)).is_some_and(|(old, _)| Some(*old) != vote)
@@ -139,7 +142,7 @@ impl TraceEvidence {
 
     /// Whether every server that reports anything was there before the first election.
     fn all_are_initial_members(&self) -> bool {
-        /// A log with so many events of all kinds names every member.
+        /// A trace with at least this many reports, covering all kinds of events, is assumed to name every member.
         const ENOUGH: usize = 60;
         let reports = self.trace.reports();
         if reports.len() < ENOUGH {
@@ -159,7 +162,7 @@ impl TraceEvidence {
         })
     }
 
-    /// The report of the send that belongs to the message handled in `report`.
+    /// The report that sends the message which `report` handles.
     fn sending(&self, report: &Report) -> Option<&Report> {
         let Told::Handle { message, .. } = report.told else { return None };
         let sending = *self.sendings.get(message.0.checked_sub(1)? as usize)?;
@@ -174,7 +177,8 @@ impl TraceEvidence {
         self.sending(report).map(|sending| sending.server)
     }
 
-    /// The reports about a server's state before a position, and those that are certainly after it.
+    /// Returns two slices of a server's state reports: those before `position`, and those whose timestamps show that they are
+    /// certainly after it.
     pub(super) fn states_around(
         &self,
         server: ServerId,
@@ -187,7 +191,7 @@ impl TraceEvidence {
         (&states[..here], &states[later.max(here)..])
     }
 
-    /// When the server certainly had the state that a report describes.
+    /// The time by which the server certainly had the state that the report at `position` describes.
     pub(super) fn settled(&self, position: usize) -> Time {
         let clock = self.trace.reports()[position].clock;
         let Ordinals { event, settled } = self.trace.ordinals(position);
@@ -213,23 +217,25 @@ impl TraceEvidence {
         before.last().map(|(state, _)| &self.trace.reports()[*state as usize].after)
     }
 
-    /// The first state that a server certainly had later.
+    /// The first of a server's state reports that is certainly later than `position`.
     pub(super) fn next(&self, server: ServerId, position: usize) -> Option<&Report> {
         let (_, later) = self.states_around(server, position);
         later.first().map(|(state, _)| &self.trace.reports()[*state as usize])
     }
 
-    /// The configuration that a server uses in an event, if it is known.
+    /// The configuration that a server uses for the event at `position`, if the trace shows it.
     pub(super) fn members(&self, server: ServerId, position: usize) -> Option<Membership> {
         match self.trace.reports()[position].after.members {
-            // Since its last report, it can have won an election and changed the members.
+            // The membership is known only if the server's previous report has the same one. Between the two reports, the server may
+            // have won an election and changed the membership.
             Some(now) => (self.state_before(server, position)?.members == Some(now)).then_some(now),
             None => self.initial_members,
         }
     }
 }
 
-/// For each event, by its ordinal, the latest time up to there.
+/// Pairs each event's ordinal with the latest timestamp of any event up to that ordinal. Returns an empty list if every event's own
+/// line shows the state after the event.
 fn clocks(trace: &Trace) -> Vec<(u32, Time)> {
     let all = trace.reports().iter().enumerate().map(|(position, report)| (trace.ordinals(position), report));
     if all.clone().all(|(ordinals, _)| ordinals.settled == ordinals.event) {
@@ -247,7 +253,8 @@ fn clocks(trace: &Trace) -> Vec<(u32, Time)> {
     clocks
 }
 
-/// For each message, whether the log has only its handling. Then it was sent at any time before.
+/// For each message, whether the log file shows only that it was handled, and not that it was sent. Such a message may have been
+/// sent at any earlier time.
 pub(super) fn guessed_sendings(trace: &Trace) -> Vec<bool> {
     let reports = trace.reports();
     let sendings: Vec<usize> =
@@ -264,7 +271,8 @@ pub(super) fn guessed_sendings(trace: &Trace) -> Vec<bool> {
 }
 
 impl Durable {
-    /// Adds a vote that the server has sent earlier in this term, even if its state doesn't show it.
+    /// Fills in a missing vote from `earlier`, if that is from the same term. A vote that the server has sent counts even if its
+    /// logged state doesn't show the vote.
     fn after(self, earlier: Durable) -> Durable {
         Durable {
             voted_for: self.voted_for.or(earlier.voted_for.filter(|_| earlier.term == self.term)),

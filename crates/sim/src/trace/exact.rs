@@ -1,13 +1,13 @@
-//! Finds out whether a replay has to guess any state. Guarantees are checked on the servers of the replay, so a guess can
-//! break one that the logged servers have kept.
+//! Finds out whether a replay has to guess any state. Raft's guarantees are checked on the replay's built-in servers, so a wrong
+//! guess can violate a guarantee that the logged servers kept.
 
 use super::complete::{all_named_report, begins_midway, first_states, gapless};
 use super::evidence::guessed_sendings;
 use super::{Letter, Report, Says, Sent, Trace};
 
 impl Trace {
-    /// Whether the log shows every state of every server. Only then does a guarantee about the servers' states that
-    /// breaks in the replay prove anything. This reads the whole trace.
+    /// Whether the trace shows every state of every server. If it doesn't, the replay has to guess states, and a violated guarantee
+    /// about the servers' states proves nothing. This reads the whole trace.
     #[must_use]
     pub fn is_exact(&self) -> bool {
         (self.code.is_exact)(self)
@@ -19,7 +19,8 @@ impl Trace {
             Some(letter) => letter.shows_entries(),
             None => report.after.missing_fields().next().is_none() && report.after.members.is_none(),
         });
-        // The entries in a snapshot are made up, which does no harm if all servers have the same ones.
+        // The replay makes up the entries that a snapshot covers. That is harmless if all servers begin with a snapshot up to the
+        // same index.
         let mut snapshots = first_states(reports).map(|first| first.after.log_start());
         let first_snapshot = snapshots.next();
         has_whole_states
@@ -29,13 +30,15 @@ impl Trace {
             && !self.may_lack_events()
     }
 
-    /// Whether the numbers show that an event is missing. Without numbers, a reply that no event has sent shows it.
+    /// Whether an event seems to be missing. If there are sequence numbers, the sign is a skipped number. Otherwise, the sign is a
+    /// reply that is handled although no logged event sends it.
     fn may_lack_events(&self) -> bool {
         let reports = self.reports();
         if reports.iter().any(|report| report.number.is_some()) {
             let states = reports.iter().zip(gapless(reports)).filter(|(report, _)| report.sent().is_none());
             let after_gaps = states.filter(|(_, is_gapless)| !is_gapless);
-            // Each server's first state follows no other.
+            // A server's first state has no predecessor, so it always counts as following a gap. Only further gaps mean missing
+            // events.
             return first_states(reports).count() < after_gaps.count();
         }
         let mut letters = reports.iter().filter_map(Report::sent).zip(guessed_sendings(self));
@@ -46,7 +49,7 @@ impl Trace {
 }
 
 impl Letter {
-    /// Whether the log has the whole message, with the term of each entry that it brings.
+    /// Whether the log file shows the whole message, including the term of each entry that the message carries.
     fn shows_entries(&self) -> bool {
         match &self.says {
             Says::AppendEntries { entries: Sent::Count(1..), .. } | Says::InstallSnapshot { .. } => false,

@@ -1,5 +1,5 @@
-//! Which log indexes a replay can hold. Our servers in a replay keep every entry in memory, even those that a snapshot has
-//! replaced, and a trace can claim any index.
+//! Limits the range of log indexes that a replay holds. A limit is needed because a trace can claim any index, and the built-in
+//! servers in a replay keep every entry in memory, even entries that a snapshot has replaced.
 
 use std::ops::RangeInclusive;
 
@@ -8,14 +8,15 @@ use raft::LogIndex;
 use super::{Report, SeenLog, Trace};
 
 impl Trace {
-    /// The most entries that a replay makes up for a log whose list doesn't show them.
+    /// The maximum number of placeholder entries that a replay creates for entries whose terms the trace doesn't list.
     pub const MAX_ENTRIES: u64 = 200_000;
 
-    /// The values of [`SeenLog::unlisted()`] that a replay of these reports can hold. Its servers begin with a snapshot
-    /// up to the first of them.
+    /// The range of [`SeenLog::unlisted()`] values that a replay of these reports can hold. The replay's servers begin with a
+    /// snapshot that covers all entries up to the start of this range.
     #[must_use]
     pub fn extent(reports: &[Report]) -> RangeInclusive<LogIndex> {
-        /// Late messages can name entries from before the first report.
+        /// How far the range extends below the lowest reported index, because late messages can refer to entries from before the
+        /// first report.
         const MARGIN: u64 = 1_000;
         let logs = reports.iter().filter_map(|report| report.after.log.as_ref());
         let lowest = logs.map(SeenLog::unlisted).min().unwrap_or_default();
@@ -24,7 +25,7 @@ impl Trace {
 }
 
 impl SeenLog {
-    /// The last entry whose term isn't listed.
+    /// The index of the last entry whose term the trace doesn't list, or 0 if all terms are listed.
     #[must_use]
     pub fn unlisted(&self) -> LogIndex {
         match self {

@@ -1,4 +1,5 @@
-//! Judges how a server installs a snapshot (Figure 13). Our own server keeps all entries, so it can't do that.
+//! Checks how a logged server installs a snapshot (Figure 13). The built-in server keeps all entries during a replay, so comparing
+//! with it can't reveal these mistakes.
 
 use raft::{LogIndex, Term};
 
@@ -8,20 +9,22 @@ use super::{Report, Says, Seen};
 use crate::Mistake;
 
 impl TraceEvidence {
-    /// The term of the entry with which a snapshot ends, if any line shows it.
+    /// The term of the last entry of a snapshot that ends at `index`, if the trace shows that term and no line contradicts it.
     pub(crate) fn snapshot_term(&self, index: LogIndex) -> Option<Term> {
         self.snapshots.terms.get(&index)?.filter(|_| !self.snapshots.contested.contains(&index))
     }
 
-    /// "Discard the entire log", unless it has the snapshot's last entry (Figure 13, rules 6 and 7).
+    /// Finds a server that kept entries that it should have discarded. A server that installs a snapshot must "discard the entire
+    /// log", unless its log contains the snapshot's last entry (Figure 13, rules 6 and 7).
     ///
-    /// Missing lines can't excuse this: an entry with the same index and term always follows the same entry (§5.3).
+    /// Missing lines can't excuse this mistake, because entries with the same index and term always have the same preceding entry
+    /// (§5.3).
     pub(crate) fn kept_after_snapshot(&self, position: usize) -> Option<Mistake> {
         let Report { server, after, .. } = &self.trace.reports()[position];
         let index = after.log_start();
         let &(term, received) = self.snapshots.received.get(&(*server, index))?;
         let next = LogIndex(index.0.checked_add(1)?);
-        // Term 0 is that of a placeholder.
+        // An entry with term 0 is only a placeholder, so it proves nothing.
         let first @ Slot::Entry(Term(1..)) = after.slot(next) else { return None };
         let before = self.state_before(*server, position);
         let is_new = received <= position && before.is_none_or(|before| before.log_start() < index);
@@ -32,8 +35,8 @@ impl TraceEvidence {
             .then_some(Mistake::KeptAfterSnapshot { index, term })
     }
 
-    /// Whether a server handles a snapshot whose last entry it had. Then it must "retain log entries following it"
-    /// (Figure 13, rule 6).
+    /// Whether the report at `position` handles a snapshot whose last entry the server already had. In that case, the server must
+    /// "retain log entries following it" (Figure 13, rule 6).
     pub(super) fn had_snapshot(&self, position: usize) -> bool {
         let report = &self.trace.reports()[position];
         let Some(&Says::InstallSnapshot { last_included_index: index, last_included_term: term }) =

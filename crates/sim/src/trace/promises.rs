@@ -1,5 +1,5 @@
-//! Finds out what a server must have saved. It may log a change first: Figure 2 only asks to save "before responding to
-//! RPCs". So a crash may undo a change until another server can rely on it.
+//! Finds out what a server must have saved to disk. A server may log a change before saving it, because Figure 2 only requires
+//! saving "before responding to RPCs". So a crash may undo a change until another server can rely on that change.
 
 use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 
@@ -8,13 +8,14 @@ use super::slots::{Slot, slot};
 use super::{Report, Says, SeenRole, Told};
 
 impl TraceEvidence {
-    /// The vote that others may rely on, if the server of this report has given one in this term.
+    /// The vote that the server of the report at `position` has cast in `term`, if other servers may already rely on that vote.
     pub(crate) fn promised_vote(&self, position: usize, term: Term) -> Option<ServerId> {
         let durable = self.durable(self.trace.reports()[position].server, position);
         durable.voted_for.filter(|_| durable.term == term)
     }
 
-    /// Whether a leader has needed the vote of this report's server by then. That shows even if no reply is logged.
+    /// Whether another server became the leader of `term` before the report at `position`, and couldn't have won without the
+    /// reporting server's vote. That proves the vote even if no reply is logged.
     pub(super) fn has_elected(&self, position: usize, term: Term) -> bool {
         let reports = self.trace.reports();
         let server = reports[position].server;
@@ -33,7 +34,8 @@ impl TraceEvidence {
             })
     }
 
-    /// Whether the leader that has made an entry has committed it by then, and needed the copy of this report's server.
+    /// Whether the leader of `term` committed the entry at `index` before the report at `position`, and needed the reporting
+    /// server's copy for a majority.
     fn has_helped_commit(&self, position: usize, index: LogIndex, term: Term) -> bool {
         let reports = self.trace.reports();
         let server = reports[position].server;
@@ -50,12 +52,13 @@ impl TraceEvidence {
             })
     }
 
-    /// Whether a server had to save this entry, which it had before this position.
+    /// Whether `server` was required to save the entry at `index`, which it held before `position`.
     pub(super) fn promised_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
         let (before, _) = self.states_around(server, position);
         let report = |(state, _): &ReportedState| &self.trace.reports()[*state as usize];
         if before.last().is_some_and(|last| index <= report(last).after.log_start()) {
-            // The snapshot hides its term, so only the lines in which it is committed are certainly about this entry.
+            // The entry is in the snapshot, so its term is unknown. Only the reports in which `index` is committed are certain to be
+            // about this entry, and not about an earlier entry at the same index.
             return before.iter().filter(|state| index <= report(state).after.committed()).any(|state| {
                 let position = state.0 as usize;
                 self.confirms(report(state), index) && !self.interrupted.contains(&position)
@@ -78,7 +81,7 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether a server has appended this entry as a leader, and no line shows that it has sent or saved it.
+    /// Whether `server` appended the entry at `index` as a leader, and no line shows that the server has sent or saved the entry.
     pub(super) fn is_unsent_own_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
         let Some(Slot::Entry(term)) = self.state_before(server, position).map(|before| before.slot(index))
         else {
@@ -91,10 +94,10 @@ impl TraceEvidence {
             && !self.promised_entry(server, position, index)
     }
 
-    /// Whether a server tells a leader that it has this entry.
+    /// Whether the reporting server's reply tells a leader that the server has the entry at `index`.
     fn confirms(&self, report: &Report, index: LogIndex) -> bool {
         self.message(report).filter(|letter| letter.reaches(index)).is_some_and(|letter| match letter.says {
-            // Its reply has only a term.
+            // The reply to InstallSnapshot has no success flag, so check the server's state instead.
             Says::InstallSnapshot { .. } => {
                 report.after.term == Some(letter.term) && index <= report.after.log_start()
             }
@@ -102,8 +105,8 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether a leader commits this entry or a later one here, and needs its own copy for that. With a majority of other
-    /// servers, it may commit before it has saved the entry (thesis 10.2.1).
+    /// Whether the report at `position` shows a leader committing up to `index` or beyond, and needing its own copy for the
+    /// majority. If the other servers alone are a majority, a leader may commit an entry before saving it (thesis 10.2.1).
     fn counts_itself(&self, position: usize, index: LogIndex) -> bool {
         let report = &self.trace.reports()[position];
         let Report { server, after, .. } = report;
@@ -112,7 +115,8 @@ impl TraceEvidence {
         if after.role != Some(SeenRole::Leader) || !self.commits_as_leader(report, position, commit) {
             return false;
         }
-        // Some programs log each step on the way to the entry that they commit.
+        // Some programs log each intermediate commit index on the way to the entry that they commit. An entry of an earlier term may
+        // be such an intermediate step.
         if after.term != Some(term) {
             return false;
         }
@@ -123,12 +127,13 @@ impl TraceEvidence {
         !after.members.unwrap_or(all).is_quorum(holders)
     }
 
-    /// The followers that have confirmed an entry to a leader, if the log has all their replies.
+    /// The followers that have acknowledged the entry at `index` to the leader that reports at `position`. `None` unless the trace
+    /// has all their replies.
     fn counted_copies(&self, position: usize, index: LogIndex) -> Option<ServerSet> {
         let reports = self.trace.reports();
         let Report { server, told, after, .. } = &reports[position];
         let states = &self.states[slot(*server)];
-        // Some programs log a reply after what it led to.
+        // Some programs log a reply after the state change that it caused, so include the next report too.
         let end = states.partition_point(|(state, _)| *state as usize <= position)
             + usize::from(*told == Told::Change);
         let heard = states.get(..end)?;

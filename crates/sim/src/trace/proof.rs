@@ -1,12 +1,12 @@
-//! Proves mistakes.
+//! Decides whether a trace proves a mistake.
 //!
-//! A log may lack anything: lines, fields, the files of some servers, or its beginning. So what it doesn't show is
-//! unknown, and a decision is a [`Mistake`] only if no correct Raft could have written these lines. This relies on what
-//! is true of every correct run:
+//! A log file may lack anything: lines, fields, the output of some servers, or its beginning. Whatever the file doesn't show is
+//! unknown, so a decision is a [`Mistake`] only if no correct Raft implementation could have written the same lines. The proofs rely
+//! on these facts about every correct run:
 //!
-//! - The reports of one server are in order. Those of different servers are only if their times differ.
-//! - Terms never decrease, and a vote counts for the whole term. A crash may undo both, but not once the server has sent
-//!   something: "Updated on stable storage before responding to RPCs" (Figure 2).
+//! - The reports of one server are in order. The order of reports from different servers is known only if their timestamps differ.
+//! - Terms never decrease, and a vote counts for the whole term. A crash may undo a new term or a vote, but not once the server
+//!   has sent a message: "Updated on stable storage before responding to RPCs" (Figure 2).
 //! - A leader only appends to its log (§5.3), and no server deletes a committed entry (§5.4).
 
 use std::cmp::Ordering;
@@ -19,18 +19,21 @@ use super::{Letter, Report, Says, Seen, SeenRole, Told};
 use crate::Mistake;
 
 impl TraceEvidence {
-    /// Whether no correct Raft could have written the report at this position. The mistake is what our own server found.
-    /// `is_guess` is whether its decision rests on something that even a complete log doesn't show.
+    /// Whether the trace proves `mistake`, because no correct Raft implementation could have written the report at `position`.
+    /// `mistake` is a difference from the built-in server's decision. `is_guess` says whether that decision depends on something
+    /// that even a complete log file doesn't show.
     pub(crate) fn proves(&self, position: usize, mistake: &Mistake, is_guess: bool) -> bool {
         let report = &self.trace.reports()[position];
         let is_message = matches!(report.told, Told::Handle { .. });
-        // A server that crashes may have saved what it could no longer log, or logged what it could no longer save.
+        // Mistakes about counting replies or losing state in a crash need their own proof below, unless this report handles a
+        // message. For example, a server that crashes may have saved a change without logging it, or logged a change without saving
+        // it.
         let has_logged_cause = is_message || !mistake.counts_replies() && !mistake.follows_crash();
         if matches!(mistake, Mistake::StayedCandidate { .. }) && self.follows_at_once(report, position) {
             return false;
         }
         if has_logged_cause && self.is_complete[position] && !is_guess {
-            // A server decides by what it has seen, so it should have decided as ours did.
+            // The trace shows everything that the logged server has seen, so it should have decided like the built-in server.
             return true;
         }
         let after = &report.after;
@@ -77,7 +80,7 @@ impl TraceEvidence {
                     && durable.term == term
                     && durable.voted_for == Some(old)
             }
-            // A server may ignore candidates for a while after it has heard from a leader, whatever that one's term.
+            // RequestVote is exempt: after hearing from a leader of any term, a server may ignore candidates for a while.
             Mistake::IgnoredTerm { own, .. } | Mistake::IgnoredReply { own, .. } => {
                 after.term == Some(own)
                     && message.is_some_and(|letter| {
@@ -114,7 +117,7 @@ impl TraceEvidence {
                 Says::AppendEntries { prev_log_index, prev_log_term, .. } => {
                     !letter.partial
                         && after.term == Some(letter.term)
-                        // It can't compare entries that a snapshot has replaced.
+                        // The server can't compare entries that a snapshot has replaced, so it may refuse them.
                         && !after.may_have_replaced(prev_log_index)
                         && after.slot(prev_log_index) == Slot::Entry(prev_log_term)
                 }
@@ -128,7 +131,7 @@ impl TraceEvidence {
             {
                 self.state_before(report.server, position).is_some_and(|before| before.loses(after, from))
             }
-            // Without a message, a crash may have undone what wasn't on disk yet.
+            // If no message caused the deletion, a crash may have lost entries that weren't on disk yet.
             Mistake::DeletedEntries { from, last } => {
                 is_message
                     && self.cannot_delete(report, position, from, last)
@@ -137,7 +140,7 @@ impl TraceEvidence {
             Mistake::ForgotEntries { from, last } => self.lost_promised_entry(report, position, from, last),
             Mistake::RewroteOwnLog { .. } => {
                 self.state_before(report.server, position).is_some_and(|before| {
-                    // A candidate that wins has taken no entries in its term.
+                    // A candidate that wins has accepted no entries in its term, so it must not have lost entries either.
                     let wins = before.role == Some(SeenRole::Candidate) && before.term.is_some();
                     (wins || before.role == Some(SeenRole::Leader))
                         && before.term == after.term
@@ -167,9 +170,9 @@ impl TraceEvidence {
                 });
                 obeys && after.role == Some(SeenRole::Candidate) && after.term == Some(term)
             }
-            // A line that is missing may have changed the log.
+            // This can't be proven here, because an event that is missing from the trace may have changed the server's log.
             Mistake::ChangedLogOnRefusal { .. } => false,
-            // The trace alone shows these.
+            // These mistakes are found in the trace itself, not by comparing with the built-in server, so they are already proven.
             Mistake::KeptTerm { .. }
             | Mistake::KeptVote { .. }
             | Mistake::KeptAfterSnapshot { .. }
@@ -177,27 +180,29 @@ impl TraceEvidence {
         }
     }
 
-    /// Whether a server's next line says that it is a follower now. Some handlers leave that to another thread.
+    /// Whether the server's next line shows it becoming a follower in the same term. Some implementations leave that role change to
+    /// another thread, so it is logged after the message.
     fn follows_at_once(&self, report: &Report, position: usize) -> bool {
         self.following(position).is_some_and(|Report { told, after, .. }| {
             *told == Told::Change && after.role == Some(SeenRole::Follower) && after.term == report.after.term
         })
     }
 
-    /// The next state of the server of this report.
+    /// The next state report of the server that reports at `position`.
     pub(super) fn following(&self, position: usize) -> Option<&Report> {
         let server = self.trace.reports()[position].server;
         let (next, _) = self.states[slot(server)].get(self.next_state(server, position))?;
         Some(&self.trace.reports()[*next as usize])
     }
 
-    /// The index of a server's first state after a position.
+    /// The index in `states` of the server's first state report after `position`.
     fn next_state(&self, server: ServerId, position: usize) -> usize {
         self.states[slot(server)].partition_point(|(state, _)| *state as usize <= position)
     }
 
-    /// A vote for a candidate whose log is behind (§5.4.1), where our own server doesn't compare the logs. It has no log yet
-    /// in a server's first report, and it ignores a pre-vote while it hears from a leader.
+    /// Finds a vote for a candidate whose log is behind the voter's log (§5.4.1), in the two cases where the built-in server doesn't
+    /// compare the logs. At a server's first report, the built-in server has no log yet. And the built-in server ignores a pre-vote
+    /// request while it hears from a leader.
     pub(crate) fn uncompared_vote(&self, position: usize) -> Option<Mistake> {
         let report = &self.trace.reports()[position];
         let grants = matches!(report.told, Told::Handle { grants: Some(true), .. });
@@ -219,7 +224,7 @@ impl TraceEvidence {
         self.last_entries(report, message).map(|[candidate, voter]| candidate.cmp(&voter))
     }
 
-    /// The last entries of a candidate and of the voter.
+    /// The term and index of the candidate's last entry and of the voter's last entry, in that order.
     fn last_entries(&self, report: &Report, message: Option<&Letter>) -> Option<[(Term, LogIndex); 2]> {
         let letter = message.filter(|letter| !letter.partial)?;
         let Says::RequestVote { last_log_index, last_log_term, pre_vote } = letter.says else {
@@ -238,7 +243,8 @@ impl TraceEvidence {
         Some([(last_log_term, last_log_index), (term, last)])
     }
 
-    /// The votes that a candidate has counted, if the log has them all. Some programs log a reply after what it led to.
+    /// The servers whose votes a candidate has counted, if the trace shows all of them. This includes the candidate's next report,
+    /// because some programs log a reply after the state change that it caused.
     fn counted_votes(&self, candidate: ServerId, term: Term, position: usize) -> Option<ServerSet> {
         let (states, reports) = (&self.states[slot(candidate)], self.trace.reports());
         let next = self.next_state(candidate, position);
@@ -258,7 +264,7 @@ impl TraceEvidence {
         shows_all.then(|| voters.filter_map(|report| self.sender(report)).chain([candidate]).collect())
     }
 
-    /// The servers that can have voted for a candidate by then.
+    /// The servers that may have voted for `candidate` in `term` by the time of the report at `position`.
     pub(super) fn possible_voters(&self, candidate: ServerId, term: Term, position: usize) -> ServerSet {
         let all = ServerSet::first(ServerId::MAX);
         all.iter().filter(|voter| self.may_have_voted(*voter, candidate, term, position)).collect()
@@ -267,8 +273,9 @@ impl TraceEvidence {
     fn may_have_voted(&self, voter: ServerId, candidate: ServerId, term: Term, position: usize) -> bool {
         let reports = self.trace.reports();
         if let Some((voted_for, shown)) = self.votes.get(&(term, voter)) {
-            // The vote was cast when it first shows, if the server then handles the request for it, and the log lacks no
-            // earlier one. Where clocks differ, a vote that was counted comes first.
+            // The time of the vote is known only if the first report that shows the vote handles the candidate's request, and no
+            // earlier request can be missing from the trace. The position is checked as well as the timestamp: the servers' clocks
+            // may differ, but a vote that was counted always comes first in the trace.
             let cast = &reports[*shown as usize];
             let is_cast = self.is_complete[*shown as usize]
                 && self.sender(cast) == Some(candidate)
@@ -286,7 +293,7 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether no server can have led this term by then.
+    /// Whether the trace rules out that `term` had a leader by the time of the report at `position`.
     fn had_no_leader(&self, term: Term, position: usize) -> bool {
         let server = self.trace.reports()[position].server;
         self.members(server, position).is_some_and(|members| {
@@ -298,7 +305,8 @@ impl TraceEvidence {
         })
     }
 
-    /// A leader stays one until its term ends.
+    /// Whether `server` may have led `term` by the time of the report at `position`. A leader stays the leader until its term ends,
+    /// so a later report as a candidate in `term` rules that out.
     fn may_have_led(&self, server: ServerId, term: Term, position: usize) -> bool {
         self.next(server, position).is_none_or(|Report { after, .. }| {
             after.term.is_none_or(|own| term <= own)
@@ -306,7 +314,7 @@ impl TraceEvidence {
         })
     }
 
-    /// The servers that can have stored an entry by then.
+    /// The servers that may have stored `entry` by the time of the report at `position`.
     pub(super) fn possible_holders(
         &self,
         leader: ServerId,
@@ -334,13 +342,15 @@ impl TraceEvidence {
         }
     }
 
-    /// Whether a server restarts without one of these entries, which it had to save, and which no leader can have replaced.
+    /// Whether a server restarts without one of the entries from `from` to `last`, although it was required to save that entry and
+    /// no leader can have replaced the entry.
     fn lost_promised_entry(&self, report: &Report, position: usize, from: LogIndex, last: LogIndex) -> bool {
         let (Some(before), Some(log)) = (self.state_before(report.server, position), &report.after.log)
         else {
             return false;
         };
-        // The lines may say too little about the first one, if it was in a snapshot.
+        // The trace may say too little about the first lost entry if that entry was in a snapshot. So also try the entry after the
+        // new end of the log, and the entry after the old snapshot.
         let indexes = [
             from,
             LogIndex(log.last_index().0.saturating_add(1)),
@@ -353,7 +363,7 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether a server lost these entries although no leader can have replaced them.
+    /// Whether a server lost the entries from `from` to `last`, although no leader can have replaced them.
     fn cannot_delete(&self, report: &Report, position: usize, from: LogIndex, last: LogIndex) -> bool {
         let (Some(before), Some(term)) = (self.state_before(report.server, position), report.after.term)
         else {
@@ -361,11 +371,13 @@ impl TraceEvidence {
         };
         let is_gone = before.loses_or_replaces(&report.after, from);
         let Slot::Entry(newest) = before.slot(last) else { return false };
-        // Within a term, its only leader doesn't replace its own entries.
+        // If the newest entry is from the current term, no leader can have replaced it: a term has only one leader, and that leader
+        // never replaces its own entries.
         is_gone && (newest == term || self.all_leaders_agree(before, term, last, position))
     }
 
-    /// Whether all leaders since then, up to this term, had nothing else in the place of these entries.
+    /// Whether no leader from the term of `before` through `term` had an entry that conflicts with the log of `before`, up to
+    /// `last_index`.
     fn all_leaders_agree(&self, before: &Seen, term: Term, last_index: LogIndex, position: usize) -> bool {
         const MAX_TERMS: u64 = 20;
         let Some(from) = before.term.filter(|from| term.0 - from.0.min(term.0) < MAX_TERMS) else {
@@ -375,11 +387,12 @@ impl TraceEvidence {
             let Some((leader, last)) = self.leaders.get(&term) else {
                 return self.had_no_leader(term, position);
             };
-            // What it has appended since then doesn't matter.
+            // Prefer the leader's first state after `position`, because entries that the leader appended later don't matter.
             let next = self.next(*leader, position).map(|next| &next.after);
             let then = next.filter(|next| next.term == Some(term) && next.role == Some(SeenRole::Leader));
             let log = then.unwrap_or(&self.trace.reports()[*last as usize].after);
-            // What the server's own snapshot has is committed. For the leader's, a later entry must agree (§5.3).
+            // Entries in the server's own snapshot are committed, so they need no comparison. Entries in the leader's snapshot can't
+            // be compared directly, but they match if a later entry matches (§5.3).
             let start = log.log_start().max(before.log_start());
             let is_comparable =
                 start == before.log_start() || start < last_index && log.slot(start.next()) != Slot::Empty;
@@ -390,7 +403,7 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether a server has led since its last report, and then committed this entry.
+    /// Whether the server was already the leader of this term in its previous report, and had not yet committed `index` there.
     pub(super) fn commits_as_leader(&self, report: &Report, position: usize, index: LogIndex) -> bool {
         self.state_before(report.server, position).is_some_and(|before| {
             before.role == Some(SeenRole::Leader)
@@ -400,7 +413,8 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether a leader may have committed an entry of its own term after this one, and logs each step on the way there.
+    /// Whether a leader may have committed an entry of its own term after `index`. If so, `index` may be only an intermediate value,
+    /// because some programs log each step as they advance the commit index.
     fn commits_in_steps(&self, report: &Report, position: usize, index: LogIndex, term: Term) -> bool {
         let Some(log) = &report.after.log else { return true };
         let mut own = (index.0 + 1..=log.last_index().0).map(LogIndex);
@@ -414,18 +428,18 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether a follower can't have heard from its leader that an entry is committed.
+    /// Whether the trace rules out that the follower's leader told it that the entry at `index` is committed.
     fn commits_too_much(&self, report: &Report, position: usize, index: LogIndex) -> bool {
         let Some(term) = report.after.term else { return false };
         let Some((leader, last)) = self.leaders.get(&term) else { return false };
         let log = &self.trace.reports()[*last as usize].after;
         let conflicts = matches!((report.after.slot(index), log.slot(index)), (Slot::Entry(own), Slot::Entry(other)) if own != other);
         let before = self.state_before(report.server, position);
-        // Since then, it can only have heard from this leader.
+        // If the follower was already in this term in its previous report, only this leader can have raised its commit index since.
         let is_from_this_leader = before.is_some_and(|before| {
             before.term == Some(term) && before.commit.is_some_and(|commit| commit < index)
         });
-        // If the request allows it, the leader's own lines are the ones in doubt.
+        // If the request allows the commit, the follower isn't at fault. Any contradiction is then in the leader's own lines.
         let is_allowed = self.message(report).is_some_and(|letter| match letter.says {
             Says::AppendEntries { leader_commit, .. } => index <= leader_commit && letter.reaches(index),
             _ => letter.reaches(index),
@@ -434,7 +448,7 @@ impl TraceEvidence {
             .next(*leader, position)
             .filter(|_| is_from_this_leader && !is_allowed)
             .map(|next| &next.after);
-        // In its first report, it may have committed the entry long ago.
+        // A conflict doesn't count in the follower's first report, because the follower may have committed the entry long ago.
         conflicts && before.is_some()
             || later.is_some_and(|after| {
                 after.term == Some(term)

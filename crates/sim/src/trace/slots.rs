@@ -8,13 +8,13 @@ use super::{Letter, Says, Seen, SeenLog, Sent};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Slot {
     Entry(Term),
-    /// The log ends before it.
+    /// The log ends before this index.
     Empty,
     Unknown,
 }
 
 impl Slot {
-    /// Whether it certainly isn't an entry of this term.
+    /// Whether the trace shows for certain that the log has no entry of `term` at this index.
     pub(super) fn differs_from(self, term: Term) -> bool {
         self != Slot::Unknown && self != Slot::Entry(term)
     }
@@ -26,7 +26,7 @@ impl Letter {
         matches!(self.says, Says::RequestVote { pre_vote: true, .. } | Says::Vote { pre_vote: true, .. })
     }
 
-    /// Whether this is a request that has the entry at this index, or follows it.
+    /// Whether this is an AppendEntries or InstallSnapshot request that covers the leader's log at least up to `index`.
     pub(super) fn reaches(&self, index: LogIndex) -> bool {
         let last = match &self.says {
             Says::AppendEntries { prev_log_index, entries, .. } => {
@@ -54,7 +54,7 @@ impl SeenLog {
         LogIndex(after.saturating_add(terms.len() as u64))
     }
 
-    /// The entries with known terms, and the index before them.
+    /// The index just before the first entry with a known term, and the known terms.
     fn entries(&self) -> (u64, &[Term]) {
         match self {
             SeenLog::Last(last) => (last.0, &[]),
@@ -82,12 +82,13 @@ impl Seen {
         if let Some(SeenLog::Rest { after, .. }) = self.log { after } else { LogIndex::ZERO }
     }
 
-    /// The last entry that it knows to be committed. After a restart, the commit index may lag behind the snapshot.
+    /// The last index that the server knows to be committed. This also considers the snapshot, because the commit index may lag
+    /// behind the snapshot after a restart.
     pub(super) fn committed(&self) -> LogIndex {
         self.commit.unwrap_or_default().max(self.log_start())
     }
 
-    /// Whether a later log is this one, except that a snapshot may have replaced more of it.
+    /// Whether `later` has the same log as this state, except that a snapshot may have replaced more of the entries.
     pub(super) fn has_same_entries(&self, later: &Seen) -> bool {
         let (Some(old), Some(new)) = (&self.log, &later.log) else { return false };
         let ((old_start, old_terms), (new_start, new_terms)) = (old.entries(), new.entries());
@@ -108,7 +109,7 @@ impl Seen {
         }
     }
 
-    /// Whether this log lacks entries that a request has brought.
+    /// Whether this state's log certainly lacks one of the entries that `request` carries.
     pub(super) fn contradicts(&self, request: &Letter) -> bool {
         let Says::AppendEntries { prev_log_index, entries, .. } = &request.says else { return false };
         let slot = |offset: u64| self.slot(LogIndex(prev_log_index.0.saturating_add(offset)));
@@ -120,18 +121,18 @@ impl Seen {
         }
     }
 
-    /// Whether this log has an entry at this index, and a later one ends before it.
+    /// Whether this state's log has an entry at `index`, and the log of `later` ends before `index`.
     pub(super) fn loses(&self, later: &Seen, index: LogIndex) -> bool {
         self.log.is_some() && self.slot(index) != Slot::Empty && later.slot(index) == Slot::Empty
     }
 
-    /// Whether this log has an entry at this index, and a later one has none or another.
+    /// Whether this state's log has an entry at `index`, and the log of `later` has no entry or a different entry there.
     pub(super) fn loses_or_replaces(&self, later: &Seen, index: LogIndex) -> bool {
         self.loses(later, index)
             || matches!(self.slot(index), Slot::Entry(term) if later.slot(index).differs_from(term))
     }
 
-    /// Whether a later log lacks an entry of this one.
+    /// Whether the log of `later` lacks any entry of this state's log.
     pub(super) fn lost_entries(&self, later: &Seen) -> bool {
         let (Some(old), Some(new)) = (&self.log, &later.log) else { return false };
         let is_other = |(index, term): (u64, &Term)| new.slot(LogIndex(index)).differs_from(*term);

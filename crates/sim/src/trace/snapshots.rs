@@ -11,11 +11,13 @@ use super::{Letter, Report, Says, Seen, SeenLog, SeenRole};
 /// An index of a trace's snapshots.
 #[derive(Debug, Default)]
 pub(super) struct TraceSnapshots {
-    /// The term of the last entry in a snapshot, by its index. The entry is committed, so it is the same everywhere.
+    /// The term of each snapshot's last entry, keyed by that entry's index, or `None` if no line shows the term. The entry is
+    /// committed, so its term is the same on all servers.
     pub(super) terms: BTreeMap<LogIndex, Option<Term>>,
-    /// The indexes at which a mistake has let servers commit different entries.
+    /// The indexes at which servers have committed different entries because of a mistake.
     pub(super) contested: BTreeSet<LogIndex>,
-    /// The snapshots that a server has got from its leader: the term of the last entry, and the first report.
+    /// The snapshots that servers have received from their leaders, keyed by server and last index. Each value holds the term of the
+    /// snapshot's last entry, and the position of the first report that handles the snapshot.
     pub(super) received: BTreeMap<(ServerId, LogIndex), (Term, usize)>,
 }
 
@@ -64,7 +66,8 @@ impl TraceSnapshots {
         snapshots
     }
 
-    /// Notes the entry that a request names, if its sender knows that this entry is committed.
+    /// Records the term of the entry that a RequestVote or AppendEntries refers to, if the sender knows that this entry is
+    /// committed.
     fn note_sent(&mut self, letter: &Letter, sender: &Seen) {
         let (Says::RequestVote { last_log_index: index, last_log_term: term, pre_vote: false }
         | Says::AppendEntries { prev_log_index: index, prev_log_term: term, .. }) = letter.says

@@ -1,7 +1,8 @@
-//! Decides whether a difference that isn't proven is suspicious.
+//! Decides whether a logged decision is suspicious when it differs from the built-in server's decision but isn't a proven mistake.
 //!
-//! Most such differences come from what our own server has guessed. One is suspicious only if the lines themselves have both
-//! sides of the rule, and nothing but an event that the log doesn't show would excuse it.
+//! Most such differences arise because the built-in server had to guess some state. A difference is suspicious only if the logged
+//! lines show both the condition of a rule and the decision that breaks it, so that only an unlogged event could excuse the
+//! decision.
 
 use raft::{LogIndex, Membership, Refusal, ServerId, ServerSet, Term};
 
@@ -12,8 +13,8 @@ use super::{Letter, Report, Says, Seen, SeenLog, SeenRole, Sent, Told};
 use crate::{Excuse, Gap, Mistake};
 
 impl TraceEvidence {
-    /// What would excuse a mistake that our own server found, if it is suspicious. `knows_log` is whether that server's log
-    /// before the event follows from the lines.
+    /// If an unproven `mistake` is suspicious, returns what would excuse it. `knows_log` says whether the built-in server's log
+    /// before the event follows from the trace, as opposed to being guessed.
     pub(crate) fn suspects(&self, position: usize, mistake: &Mistake, knows_log: bool) -> Option<Excuse> {
         let report = &self.trace.reports()[position];
         if let Mistake::LedWithoutMajority { term, .. } = *mistake
@@ -24,7 +25,7 @@ impl TraceEvidence {
         }
         let previous = self.states_around(report.server, position).0.last()?.0 as usize;
         let (before, after) = (&self.trace.reports()[previous].after, &report.after);
-        // The numbers show that lines are missing.
+        // If the sequence numbers show that lines are missing, those lines may explain the difference.
         if report.number.is_some() && report.told != Told::Start && !self.elections.is_gapless[position] {
             return None;
         }
@@ -43,7 +44,8 @@ impl TraceEvidence {
                 unsaved(has_voted(before, old) && after.voted_for.is_some() && after.term.is_some())
             }
             Mistake::ForgotEntries { from, .. } => {
-                // It may have saved a leader's snapshot, which replaces the log, and crashed before it could log that.
+                // The server may have saved a leader's snapshot, which replaces its entries, and crashed before it could log that
+                // event.
                 let has_installed = before.committed() < after.log_start();
                 unsaved(
                     before.loses(after, from)
@@ -63,7 +65,7 @@ impl TraceEvidence {
                 let grants = accepts || after.term == Some(term) && has_voted(after, candidate);
                 missing(knows_log && request.is_some() && grants && after.keeps_log(before))
             }
-            // It has just entered the term, so it knows no leader there.
+            // The server has only just entered the term, so it can't have refused because it knows a leader of that term.
             Mistake::RefusedVote { term, .. } => missing(
                 knows_log
                     && request.is_some()
@@ -96,7 +98,8 @@ impl TraceEvidence {
                     is_new && accepts && request.is_some_and(|letter| exceeds(letter) && may_commit(letter)),
                 )
             }
-            // Some programs log each step on the way to an entry of their own term.
+            // Some programs log each intermediate commit index on the way to an entry of the leader's own term. So the commit is
+            // suspicious only if the next report doesn't advance the commit index further.
             Mistake::CommittedOldTerm { index, .. } => missing(
                 knows_log
                     && self.commits_as_leader(report, position, index)
@@ -118,7 +121,8 @@ impl TraceEvidence {
         }
     }
 
-    /// Whether the log has this server's messages in full, so that our own server can follow its log.
+    /// Whether the trace shows all entries of the message that `report` handles, so that the built-in server can keep its log in
+    /// step with the logged server.
     pub(crate) fn shows_entries(&self, report: &Report) -> bool {
         self.message(report).is_none_or(|letter| match &letter.says {
             Says::AppendEntries { entries, .. } => !letter.partial && !matches!(entries, Sent::Count(1..)),
@@ -127,7 +131,8 @@ impl TraceEvidence {
         })
     }
 
-    /// The excuse that a crash has undone the event at `previous`. If all logs are complete, no server relied on it.
+    /// The excuse that a crash undid the event at `previous`. Returns `None` if the trace is complete for all servers, because it
+    /// then shows that no server relied on the event.
     fn unsaved(&self, previous: usize, position: usize) -> Option<Excuse> {
         let is_complete = |server| {
             let (before, later) = self.states_around(server, position);
@@ -143,7 +148,8 @@ impl TraceEvidence {
         (self.begins_midway || !ServerSet::first(self.servers).iter().all(is_complete)).then_some(excuse)
     }
 
-    /// The excuse for a decision that needs a majority, if the `known` servers and those that `may_help` are none.
+    /// The excuse for a decision that needs a majority but seems to lack one. Returns `None` if the deciding server, the `known`
+    /// servers and the servers for which `may_help` is true together form a majority.
     fn short_of_majority(
         &self,
         position: usize,
@@ -161,7 +167,8 @@ impl TraceEvidence {
         if members.is_quorum(helpers) { None } else { self.incomplete(position, None) }
     }
 
-    /// The excuse that an event is missing after the line `since`, or else that replies are, with what leaves room for that.
+    /// The excuse that an event is missing after the line `since` or, if `since` is `None`, that replies are missing. The excuse
+    /// includes the gaps in the trace that make this possible.
     fn incomplete(&self, position: usize, since: Option<u32>) -> Option<Excuse> {
         let Report { server, line, ref told, .. } = self.trace.reports()[position];
         let is_without_cause = since.is_none() && !matches!(told, Told::Handle { .. });
@@ -181,7 +188,8 @@ impl TraceEvidence {
         })
     }
 
-    /// The last report of a server before this position, those that may be simultaneous, and the first one after it.
+    /// A server's last state report before `position`, its reports that may be simultaneous with `position`, and its first report
+    /// that is certainly later.
     fn around(&self, server: ServerId, position: usize) -> impl Iterator<Item = &Report> {
         let (states, (before, later)) = (&self.states[slot(server)], self.states_around(server, position));
         let end = (states.len() - later.len() + 1).min(states.len());
@@ -190,13 +198,13 @@ impl TraceEvidence {
             .map(|(state, _)| &self.trace.reports()[*state as usize])
     }
 
-    /// Whether the log has been following a server by this position. Otherwise, a request that the server handles later may
-    /// repeat one from before the log begins.
+    /// Whether the trace already covers `server` at `position`. If not, a request that the server handles later may be a repeat of a
+    /// request from before the trace begins.
     fn is_followed(&self, server: ServerId, position: usize) -> bool {
         !self.begins_midway || self.state_before(server, position).is_some()
     }
 
-    /// Whether a server's own lines leave open that it had this entry by then.
+    /// Whether a server's own lines allow that it already had the entry at `index` at the time of the report at `position`.
     fn may_store_unseen(&self, server: ServerId, index: LogIndex, position: usize) -> bool {
         let (term, settled) = (self.trace.reports()[position].after.term, self.settled(position));
         let is_followed = self.is_followed(server, position);
@@ -209,12 +217,12 @@ impl TraceEvidence {
             Slot::Unknown => !is_got_later(report),
             Slot::Empty => false,
         };
-        // Silence only means something if the program logs what brings entries.
+        // The absence of later lines only proves something if the program logs the AppendEntries requests that it handles.
         let is_silent = self.next(server, position).is_none() && !self.elections.logs_requests[1];
         is_silent || self.states[slot(server)].is_empty() || self.around(server, position).any(may_hold)
     }
 
-    /// Whether a server's own lines leave open that it had voted for the server of this report by then.
+    /// Whether the lines of `voter` allow that it had already voted for the server that reports at `position`.
     fn may_vote_unseen(&self, voter: ServerId, term: Term, position: usize) -> bool {
         let candidate = self.trace.reports()[position].server;
         let Some((vote, shown)) = self.votes.get(&(term, voter)) else {
@@ -228,7 +236,7 @@ impl TraceEvidence {
 }
 
 impl Seen {
-    /// Whether nothing shows that the log has changed.
+    /// Whether the server's log is the same as in `earlier`, or one of the two states doesn't show the log.
     fn keeps_log(&self, earlier: &Seen) -> bool {
         self.log.is_none() || earlier.log.is_none() || self.log == earlier.log
     }

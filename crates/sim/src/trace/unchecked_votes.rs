@@ -1,5 +1,5 @@
-//! Finds the votes that a replay can't check against the voter's log (§5.4.1). That takes the term of the voter's last
-//! entry, which its list doesn't have if all entries are in its snapshot.
+//! Finds the votes that a replay can't check against the voter's log (§5.4.1). The check needs the term of the voter's last entry,
+//! and the voter's logged list of terms lacks it if all entries are in a snapshot.
 
 use raft::{LogIndex, ServerId, Term};
 
@@ -9,13 +9,13 @@ use super::snapshots::TraceSnapshots;
 use super::{Letter, Report, Says, SeenLog, Sent, Told, Trace};
 
 impl Trace {
-    /// The voter and the term of each vote that isn't checked against the voter's log, because that log is all in a
-    /// snapshot whose term nothing shows. This reads the whole trace.
+    /// The voter and the term of each vote that can't be checked against the voter's log. That happens if the voter's entries are
+    /// all in a snapshot, and no line shows the term of the snapshot's last entry. This reads the whole trace.
     #[must_use]
     pub fn unchecked_votes(&self) -> Vec<(ServerId, Term)> {
         let reports = self.reports();
         let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
-        // For each server, its last entry, if its own events show the term of that entry.
+        // For each server, the index of its last entry, if the server's own events show the term of that entry.
         let mut known_ends = vec![None; usize::from(ServerId::MAX)];
         let mut snapshots = None;
         let mut votes = Vec::new();
@@ -43,14 +43,14 @@ impl Trace {
     }
 }
 
-/// Whether the server of this report accepts the entry at this index, and the request has its term.
+/// Whether the reporting server accepts an AppendEntries that reaches `index` and lists the terms of its entries.
 fn brings(letter: &Letter, report: &Report, index: LogIndex) -> bool {
     matches!(letter.says, Says::AppendEntries { entries: Sent::Terms(_), .. })
         && matches!(report.told, Told::Handle { grants: Some(true), .. })
         && letter.reaches(index)
 }
 
-/// Whether this is a request for a vote, and the answer in this report is right only for some logs.
+/// Whether `letter` is a RequestVote, and the correctness of the answer in `report` depends on the voter's log.
 fn depends_on_log(letter: &Letter, report: &Report) -> bool {
     let (Says::RequestVote { pre_vote, .. }, Told::Handle { grants: Some(grants), .. }) =
         (&letter.says, &report.told)

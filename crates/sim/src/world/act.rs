@@ -32,7 +32,7 @@ impl World {
     ///
     /// # Errors
     ///
-    /// If it is not.
+    /// If the action is not possible now. The error says why.
     pub fn check(&self, action: &Action) -> Result<(), Refused> {
         match action {
             Action::Server(server, action) => self.check_server(*server, action),
@@ -80,7 +80,7 @@ impl World {
         }
     }
 
-    /// Whether all other voters are witnesses, in its own configuration or in the leader's.
+    /// Whether `server` is the only voter that is not a witness, in either its own configuration or the leader's.
     fn is_last_with_data(&self, server: ServerId) -> bool {
         let others = self.witnesses();
         let hosts = [Some(server), self.leader()].into_iter().flatten().filter_map(|id| self.host(id));
@@ -113,7 +113,7 @@ impl World {
                 self.setup.set_own(server, setting);
                 self.reconfigure(server);
             }
-            // What has changed on the host may move what it waits for.
+            // The action may have changed when the server's timers fire, for example by changing its clock.
             _ => self.schedule_work(server),
         }
     }
@@ -205,7 +205,7 @@ impl World {
             }
             ClusterAction::FollowRaft => require_change(self.is_replaying()),
             ClusterAction::ForceNewCluster(voters) => {
-                // A witness gets its data from the others, so it only needs room.
+                // A witness gets its data from the other voters, so it only needs room on its disk.
                 let with_data = voters.difference(self.witnesses());
                 let sources = if with_data.is_empty() { voters } else { with_data };
                 self.check_each(sources, &ServerAction::ForceNewCluster)?;
@@ -222,7 +222,7 @@ impl World {
         servers.iter().try_for_each(|server| self.check_server(server, action))
     }
 
-    /// Stops the voters of a new cluster. Returns the servers that were witnesses until then.
+    /// Stops the servers that are to become the voters of a new cluster. Returns all servers that were witnesses before the call.
     fn prepare_each(&mut self, servers: ServerSet, action: &ServerAction) -> ServerSet {
         let (now, has_new_cluster, witnesses) = (self.now, self.has_new_cluster(), self.witnesses());
         servers.iter().for_each(|server| self.host_mut(server).apply(action, now, has_new_cluster));
@@ -269,7 +269,7 @@ impl World {
                 let witnesses = self.prepare_each(voters, &ServerAction::Restore);
                 self.restore_backup(voters, witnesses, out);
             }
-            // Every action ends the replay.
+            // Nothing is left to do: `act` ends the replay before it carries out any action.
             ClusterAction::FollowRaft => {}
         }
     }
@@ -284,7 +284,7 @@ impl World {
         self.existing(server)?.awake()
     }
 
-    /// The server that receives a request for the leader.
+    /// The server that receives a request meant for the leader: `via` if it is given, and otherwise the current leader.
     fn asked(&self, via: Option<ServerId>) -> Result<ServerId, Refused> {
         let server = via.or_else(|| self.leader()).ok_or(Refused::NoLeader)?;
         self.awake(server).map(|_| server)
@@ -321,7 +321,8 @@ impl World {
         require_change(links.iter().any(|(from, to)| differs(self.network.link(from, to))))
     }
 
-    /// Servers that may be added later have links already.
+    /// Checks that `server` can be an end of a link. The server need not exist yet, because links also exist for servers that may be
+    /// added later.
     fn check_end(server: ServerId) -> Result<(), Refused> {
         if Links::ALL.from.contains(server) { Ok(()) } else { Err(Refused::NoSuchServer(server)) }
     }
@@ -427,8 +428,9 @@ impl World {
         self.hosts.iter().filter(move |host| host.server().is_some_and(ticks)).map(Host::id)
     }
 
-    /// Sets the election timers of all servers. `steps` maps a server's position to its timeout, counted in
-    /// equal steps from the shortest timeout to the longest, which the last position reaches.
+    /// Sets the election timers of all servers that have one. The range from the shortest to the longest timeout is divided into
+    /// equal steps, one fewer than there are such servers. `steps` maps a server's position in the list to the number of steps that
+    /// are added to the shortest timeout.
     fn set_timers(&mut self, steps: impl Fn(u64) -> u64) {
         let servers: Vec<ServerId> = self.timers().collect();
         let (min, max) = (self.setup.config.election_timeout_min, self.setup.config.election_timeout_max);
@@ -520,7 +522,7 @@ impl Flight {
         self.arrives = self.arrives + length;
     }
 
-    /// Resumes the flight from where the message was held.
+    /// Releases a held message, which then travels for the time that it had left when it was held.
     fn release(&mut self, now: Time) {
         if let Some(since) = self.held.take() {
             let stood = now.since(since);
@@ -540,7 +542,7 @@ fn added(change: Change) -> ServerSet {
     }
 }
 
-/// Whether two servers are in the same group. Servers in no group form one of their own.
+/// Whether two servers are in the same group. All servers that are in none of the `groups` count as one more group.
 fn together(groups: &[ServerSet], one: ServerId, other: ServerId) -> bool {
     let group = |server| groups.iter().position(|group| group.contains(server));
     group(one) == group(other)

@@ -59,7 +59,8 @@ impl World {
         let was_refused = std::mem::take(&mut self.client_mut(client).was_refused);
         let gives_up =
             !was_refused && self.setup.client_attempts.is_some_and(|max_attempts| max_attempts <= attempts);
-        // The next operation begins where this one ended. With a single attempt, the client would never leave.
+        // A client that gives up sends its next operation to the same server. With only one attempt per operation, the client would
+        // never leave that server. So the timeout counts as a redirect to the same server, and loop detection moves the client on.
         if !gives_up || attempts == 1 && !self.follow(client, asks, asks) {
             let servers = self.hosts.len();
             self.client_mut(client).try_another(servers);
@@ -67,7 +68,7 @@ impl World {
         if gives_up { self.give_up(client, out) } else { self.ask(client, out) }
     }
 
-    /// Whether the client follows a redirect.
+    /// Passes a redirect from `from` to the client. Returns whether the client follows it to `leader`.
     fn follow(&mut self, client: ClientId, from: ServerId, leader: ServerId) -> bool {
         let longest = self.setup.config.election_timeout_max.as_micros();
         let (now, election) = (self.now, Duration::from_micros(3 * longest));
@@ -107,7 +108,7 @@ impl World {
         answer: Answer,
         out: &mut Vec<Event>,
     ) {
-        // A guest can answer a client that hasn't asked.
+        // A guest (a server of another implementation) can answer a client that hasn't asked.
         if !self.find_client(client).is_some_and(|client| client.asked(serial)) {
             return;
         }
@@ -135,7 +136,8 @@ impl World {
                 self.on_one_shot_refusal(from, client, leader, out);
             }
             Answer::NotLeader { leader } => {
-                // Without sessions, a guest may carry out a repeated command twice. A refused one has had no effect.
+                // A guest (a server of another implementation) has no sessions, so it may execute a repeated command twice. A
+                // refused command had no effect, so repeating that command is safe.
                 self.client_mut(client).was_refused = self.guests.is_some();
                 let leader = leader.filter(|leader| *leader != from);
                 if leader.is_some_and(|leader| self.follow(client, from, leader)) {
@@ -148,7 +150,8 @@ impl World {
         }
     }
 
-    /// A one-shot client follows one redirect. Any other refusal ends its operation, unless an earlier request may still run.
+    /// Handles a `NotLeader` answer to a one-shot client. The client follows the first redirect. Any other refusal ends the
+    /// operation, unless the request was sent more than once, in which case another copy may still take effect.
     fn on_one_shot_refusal(
         &mut self,
         from: ServerId,

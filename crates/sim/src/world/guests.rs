@@ -1,10 +1,11 @@
 //! Guests: servers of another implementation in this world, with the same network, disks, clocks, clients and faults.
 //!
-//! The world decides when something happens to them, and records it as for its own servers: a message arrives, a disk write
-//! completes, a server crashes. The program that runs them reads these events, and says what the servers do.
+//! The world decides when something happens to a guest, such as a message arriving, a disk write completing or a crash. It records
+//! these events as it does for its built-in servers. The external program that runs the guests reads the events, and tells the world
+//! what the guests do in response.
 //!
-//! That program is `crates/guests` (see `docs/own-raft.md`), which judges their log as a trace. `swarm::Plan::for_guests`
-//! has the faults for them.
+//! That program is `crates/guests` (see `docs/own-raft.md`), which also checks the guests' log output as a trace.
+//! `swarm::Plan::for_guests` has the faults that are injected into guests.
 
 use raft::{Duration, Mark, Server, ServerId, Time};
 
@@ -18,9 +19,9 @@ pub(super) struct Guests {
     deadlines: Vec<Option<Time>>,
     /// The server that was just woken.
     woken: Option<ServerId>,
-    /// The last disk write.
+    /// The mark (sequence number) of the latest disk write by any guest.
     mark: u64,
-    /// The server that has carried out a client's request last.
+    /// The server that most recently carried out a client's request, which is assumed to be the leader.
     pub(super) leader: Option<ServerId>,
 }
 
@@ -38,20 +39,20 @@ impl World {
         Ok(world)
     }
 
-    /// Whether an external program runs its servers.
+    /// Whether an external program runs the world's servers.
     #[must_use]
     pub fn has_guests(&self) -> bool {
         self.guests.is_some()
     }
 
-    /// Takes the guest whose timer fired in the last step.
+    /// Returns the guest whose timer fired in the last step. Each firing is returned only once.
     pub fn woken_guest(&mut self) -> Option<ServerId> {
         self.guests.as_mut()?.woken.take()
     }
 
-    /// Wakes a guest after this time by its own clock, and not earlier.
+    /// Sets a guest's timer to fire after `wait`, measured by the guest's own clock. This replaces any earlier timer.
     pub fn wake_guest_in(&mut self, server: ServerId, wait: Duration) {
-        /// A year. Programs write the highest number for never, and a clock can't count that far.
+        /// One year. Guest programs pass the largest possible number to mean "never", which would overflow a clock.
         const MAX_DELAY: Duration = Duration::from_millis(365 * 24 * 3_600_000);
         let now = self.now;
         let deadline = self.host_mut(server).local_time(now) + wait.min(MAX_DELAY);
@@ -63,13 +64,13 @@ impl World {
         self.skip_void_events();
     }
 
-    /// A guest sends a message, or answers a client.
+    /// Sends a guest's message to another server, or its answer to a client.
     pub fn send_as_guest(&mut self, packet: Packet, out: &mut Vec<Event>) {
         self.send(packet, out);
         self.skip_void_events();
     }
 
-    /// A guest writes to its disk. The event [`Synced`](crate::EventKind::Synced) signals completion.
+    /// Starts a write to a guest's disk. The event [`Synced`](crate::EventKind::Synced) signals completion.
     pub fn write_as_guest(&mut self, server: ServerId) {
         if let Some(guests) = &mut self.guests {
             guests.mark += 1;
@@ -91,7 +92,7 @@ impl World {
 }
 
 impl Guests {
-    /// Clears a guest's timer, when it starts or the timer fires.
+    /// Clears a guest's timer. Called when the guest starts and when the timer fires.
     pub(super) fn forget_deadline(&mut self, server: ServerId) {
         self.deadlines[usize::from(server.number()) - 1] = None;
     }

@@ -16,7 +16,8 @@ impl World {
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else {
             let ((Endpoint::Server(server), _) | (_, Endpoint::Server(server))) = (from, to) else { return };
             let latency = self.setup.client_latency_of(server).unwrap_or(usual);
-            // Quick taps must not overtake each other.
+            // One-shot clients get a fixed latency, so that requests that the visitor sends in quick succession don't overtake each
+            // other.
             let is_fixed = packet.client().is_some_and(Client::is_one_shot);
             let arrives = now
                 + if is_fixed { latency.min } else { self.network.roll_client_latency(from, to, latency) };
@@ -115,7 +116,7 @@ impl World {
         }
     }
 
-    /// Delivers the message, regardless of its link.
+    /// Delivers the message, even if its link is cut or would have lost it.
     pub(super) fn deliver(&mut self, id: MessageId, out: &mut Vec<Event>) {
         let Some(Flight { packet, cluster, .. }) = self.network.take(id) else {
             return;

@@ -1,4 +1,4 @@
-//! Building the disk of a server from a given state.
+//! Builds a server's disk contents from a `PlacedState`, a state that is set by hand.
 
 use std::sync::Arc;
 
@@ -9,22 +9,22 @@ use raft::{
 
 use crate::{Key, KeyValue, Operation, PlacedState};
 
-/// The maximum number of entries in a given log.
+/// The maximum number of entries in a log that is set by hand.
 pub(super) const MAX_PLACED: usize = 1_000;
 
-/// The client named in the entries of a given log. It has no session.
+/// The dummy client that the entries of a log set by hand belong to. This client has no session.
 const PLACER: ClientId = ClientId(0);
 
 impl crate::World {
-    /// Whether a command only fills an entry of a given log, so that nobody has asked for it.
+    /// Whether a command is a placeholder in a log that was set by hand, and not a request from a real client.
     #[must_use]
     pub fn is_filler(command: &Command) -> bool {
         matches!(command, Command::Client(command) if command.client == PLACER && command.session.is_none())
     }
 }
 
-/// A disk that contains a given state. `usual` is the configuration if the state has none. With sessions,
-/// commands without one have no effect, so the snapshot leaves them out.
+/// Builds the disk contents for `state`. `usual` is the configuration to use if the state has none. The placeholder commands have no
+/// session, so they have no effect if `sessions` is on, and the snapshot then leaves them out.
 pub(super) fn placed(state: &PlacedState, usual: Membership, sessions: bool) -> Recovered {
     let membership = state.membership.unwrap_or(usual);
     let covered = state.snapshot.0 as usize;
@@ -51,7 +51,8 @@ pub(super) fn placed(state: &PlacedState, usual: Membership, sessions: bool) -> 
     }
 }
 
-/// An entry of a given log. Its content depends only on index and term, so that the same entry is the same on all servers.
+/// A placeholder entry for a log that is set by hand. Its content depends only on the index and term, so that entries with the same
+/// index and term are identical on all servers.
 fn entry(index: LogIndex, term: Term) -> Entry {
     let bytes = operation(index, term).to_bytes();
     let command = ClientCommand { client: PLACER, session: None, serial: index.0, bytes };

@@ -6,7 +6,7 @@ use raft::{ClientId, Mark, ServerId, Time};
 
 use crate::MessageId;
 
-/// An event in the queue. It becomes void if its cause goes away, and is then skipped.
+/// An event in the queue. An event that has become obsolete, such as the arrival of a dropped message, is skipped.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Scheduled {
     Arrival(MessageId),
@@ -18,7 +18,8 @@ pub(super) enum Scheduled {
     Apply { server: ServerId },
 }
 
-/// An event with its place in the queue. The earliest is the greatest, because a `BinaryHeap` yields that first.
+/// An event with its position in the queue. Earlier events compare as greater, because a `BinaryHeap` yields its greatest element
+/// first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Queued {
     pub(super) at: Time,
@@ -28,7 +29,7 @@ pub(super) struct Queued {
 }
 
 impl Queued {
-    /// One number, which compares without a branch.
+    /// Packs `at` and `order` into one number, so that comparing two events needs no branch.
     fn key(&self) -> u128 {
         u128::from(self.at.as_micros()) << 64 | u128::from(self.order)
     }
@@ -45,7 +46,7 @@ impl PartialOrd for Queued {
         Some(self.cmp(other))
     }
 
-    /// `BinaryHeap` calls this most, and it is slower by way of an `Ordering`.
+    /// Overridden for speed: `BinaryHeap` calls `le` most often, and the default implementation goes through an `Ordering`.
     fn le(&self, other: &Queued) -> bool {
         other.key() <= self.key()
     }

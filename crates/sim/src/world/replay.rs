@@ -1,9 +1,10 @@
 //! Replaying a trace: a run of another implementation.
 //!
-//! Our own server stands in for each server of the trace. It gets the same messages in the same state and decides for
-//! itself, which gives the run its reasons. Then it adopts the state that the trace reports. If that differs in a way
-//! that Raft doesn't allow, the other implementation made a [`Mistake`], provided that the trace proves it (see the module
-//! `trace`). The first action that isn't part of the trace ends the replay.
+//! A built-in Raft server stands in for each logged server. The built-in server gets the same messages in the same state and makes
+//! its own decisions, which provides the explanations shown for the run. It then adopts the state that the trace reports.
+//!
+//! If the reported state differs in a way that Raft doesn't allow, and the trace proves it (see the module `trace`), the other
+//! implementation has made a [`Mistake`]. The first action that isn't part of the trace ends the replay.
 
 mod guesses;
 mod mistakes;
@@ -52,19 +53,19 @@ pub(super) struct TraceReplay {
     stepped_down: ServerSet,
     /// Whether the trace shows which replies were handled. Otherwise, a reply may have been handled at any time.
     logs_replies: bool,
-    /// For each server, how our own one decided on the last message.
+    /// For each logged server, how its built-in stand-in decided on the last message.
     decided: Vec<Option<OwnDecision>>,
     /// The first harmless mistake of each kind.
     harmless: Vec<HarmlessMistake>,
     /// The first suspicion of each kind.
     suspicions: Vec<Suspicion>,
-    /// The servers whose log follows from the lines. For the others, our own server has guessed.
+    /// The servers whose Raft log follows from the trace. For all other servers, the built-in stand-in has a guessed log.
     known_logs: ServerSet,
     /// See [`World::logged_flight()`].
     logged_flights: Vec<(MessageId, Flight)>,
 }
 
-/// How our own server decided on a request.
+/// How the built-in server that stands in for a logged server decided on a request.
 #[derive(Clone, Debug)]
 struct OwnDecision {
     reason: Reason,
@@ -93,27 +94,28 @@ impl TraceReplay {
 }
 
 impl World {
-    /// Whether the world replays a trace. An action that isn't part of the trace ends that: from then on, the servers
-    /// follow Raft.
+    /// Whether the world is replaying a trace. The replay ends with the first action that isn't part of the trace, and the servers
+    /// run the built-in Raft from then on.
     #[must_use]
     pub fn is_replaying(&self) -> bool {
         self.replay.is_some()
     }
 
-    /// The first harmless mistake of each kind that the replay has come to.
+    /// The first harmless mistake of each kind that the replay has found so far.
     #[must_use]
     pub fn harmless_mistakes(&self) -> &[HarmlessMistake] {
         self.replay.as_ref().map_or(&[], |replay| &replay.harmless)
     }
 
-    /// The commit index in a server's latest report, during a replay. Our server in its place may have committed more, because
-    /// no rule says how soon a server must.
+    /// During a replay, the commit index in a server's latest report. The built-in server that stands in for it may have committed
+    /// more, because no rule says how soon a server must commit.
     #[must_use]
     pub fn logged_commit(&self, server: ServerId) -> Option<LogIndex> {
         self.latest_seen(server).next()?.commit
     }
 
-    /// The last entry in a server's snapshot. In a replay, our server in its place keeps all entries, and this is the logged one.
+    /// The last index that a server's snapshot covers. During a replay, the built-in server keeps all entries, so this returns the
+    /// index that the trace reports.
     #[must_use]
     pub fn snapshot_index(&self, host: &Host) -> LogIndex {
         match self.latest_seen(host.id()).find_map(|seen| seen.log.as_ref()) {
@@ -122,17 +124,17 @@ impl World {
         }
     }
 
-    /// An `InstallSnapshot` or its reply as the trace has it. In [`World::flights()`], it is an `AppendEntries` or its reply,
-    /// because our servers in a replay keep all entries.
+    /// An `InstallSnapshot` or its reply, as the trace reports it. [`World::flights()`] shows the same message as an `AppendEntries`
+    /// or its reply, because the built-in servers keep all entries during a replay.
     #[must_use]
     pub fn logged_flight(&self, id: MessageId) -> Option<&Flight> {
         let flights = &self.replay.as_ref()?.logged_flights;
         flights.iter().find(|(other, _)| *other == id).map(|(_, flight)| flight)
     }
 
-    /// What a server has logged so far, from the latest line back.
+    /// The states that a server has logged so far, newest first.
     fn latest_seen(&self, server: ServerId) -> impl Iterator<Item = &Seen> {
-        /// A server that has been silent for longer isn't worth the search.
+        /// How many reports to search backwards. A server that has been silent for longer isn't worth a longer search.
         const MAX_SEARCHED: usize = 1_000;
         let reports = self.replay.as_ref().map_or(&[][..], |replay| &replay.trace.reports()[..replay.next]);
         let latest = reports.iter().rev().take(MAX_SEARCHED);
@@ -163,7 +165,8 @@ impl World {
         self.schedule_report();
     }
 
-    /// Gives each server a snapshot of the entries that no report shows. Their term is unknown.
+    /// Gives each server a snapshot that covers the entries that no report shows. The term of those entries is unknown, so the
+    /// snapshot has term 0.
     fn place_snapshots(&mut self, last_included_index: LogIndex) {
         for host in &mut self.hosts {
             let held = host.disk().held().clone();
@@ -178,7 +181,8 @@ impl World {
         }
     }
 
-    /// The setup that applies to a server now. Its options are for our Raft: a trace has only the paper's rules.
+    /// The setup that applies to a server now. During a replay this is the default setup, because the options are meant for the
+    /// built-in Raft, and a trace is checked only against the paper's rules.
     pub(super) fn setup_of(&self, server: ServerId) -> Setup {
         if self.is_replaying() { Setup::default() } else { self.setup.of(server) }
     }
@@ -220,7 +224,7 @@ impl World {
         };
         let trace = replay.trace.clone();
         let next = trace.reports().get(replay.next);
-        // A server that starts was restarted before.
+        // At equal times, the outside event goes first, because a restart action must come before the server's report of its start.
         if let Some((at, kind)) = replay.peek_surrounding()
             && next.is_none_or(|report| *at <= report.at)
         {
@@ -240,7 +244,7 @@ impl World {
             Told::Start => self.start_again(report, out),
             Told::Handle { message, .. } => self.handle(report, message, before.as_ref(), out),
         }
-        // A server that was down is as it was before.
+        // A server that was down had no state in memory before the event, so its state after the restart is used instead.
         if let Some(before) = before.or_else(|| self.before(report)) {
             self.adopt_state(&before, report, begun, out);
         }
@@ -250,7 +254,7 @@ impl World {
         }
     }
 
-    /// A running server before an event.
+    /// Captures a server's state before the event in `report`. Returns `None` if the server isn't running.
     fn before(&self, report: &Report) -> Option<BeforeEvent> {
         let request = match report.told {
             Told::Handle { message, .. } => self.flight(message).map(|flight| &flight.packet),
@@ -262,7 +266,7 @@ impl World {
         Some(BeforeEvent::new(server, request, may_hear_leader || server.is_leader()))
     }
 
-    /// Delivers a message, and notes how our own server decided.
+    /// Delivers a message, and records how the built-in server decided on it.
     fn handle(&mut self, report: &Report, id: MessageId, before: Option<&BeforeEvent>, out: &mut Vec<Event>) {
         let server = report.server;
         let Some(Packet::Raft(message)) = self.flight(id).map(|flight| flight.packet.clone()) else {
@@ -270,7 +274,8 @@ impl World {
         };
         let may_stay = is_reply(&message.body) || is_pre_vote(&message.body);
         let reason = if let Some(own) = report.after.term.filter(|own| may_stay && *own < message.term) {
-            // Our own server would step down, and then judge all that follows by a state that the other one never had.
+            // Don't deliver the message. The built-in server would adopt the higher term and step down, and all later events would
+            // be judged against a state that the logged server never had.
             self.network.take(id);
             self.record(EventKind::Arrived { id, packet: Packet::Raft(message.clone()) }, out);
             if !is_pre_vote(&message.body) {
@@ -307,8 +312,8 @@ impl World {
         }
     }
 
-    /// Whether this vote would elect our own server, although the logged one stays a candidate and no line shows a leader
-    /// of its term.
+    /// Whether this vote would make the built-in server the leader, although the logged server stays a candidate and no line shows a
+    /// leader of that term.
     fn misses_win(&self, report: &Report, Message { from, term, body, .. }: &Message) -> bool {
         let (Some(raft), Some(replay)) = (self.server(report.server), &self.replay) else { return false };
         let Role::Candidate(candidate) = raft.role() else { return false };
@@ -320,7 +325,7 @@ impl World {
             && !replay.evidence.leaders.contains_key(term)
     }
 
-    /// Notes a harmless mistake, if it is the first of its kind.
+    /// Records a harmless mistake, if the trace proves it and it is the first of its kind.
     fn note(&mut self, report: &Report, mistake: Mistake, is_guess: bool) {
         if let Some(replay) = &mut self.replay
             && replay.harmless.iter().all(|known| discriminant(&known.mistake) != discriminant(&mistake))
@@ -331,7 +336,8 @@ impl World {
         }
     }
 
-    /// The reason if a server stays in its term because it hears from a leader (thesis 4.2.3).
+    /// If the logged server ignores a RequestVote and stays in its term because it hears from a leader (thesis 4.2.3), returns the
+    /// `Reason` that explains this.
     fn ignored(&self, before: &BeforeEvent, report: &Report, message: &Message) -> Option<Reason> {
         let &Message { from: candidate, term, ref body, .. } = message;
         let grants = matches!(report.told, Told::Handle { grants: Some(true), .. });
@@ -344,7 +350,7 @@ impl World {
         (is_election && stays).then_some(Reason::IgnoredCandidate { candidate, term, leader })
     }
 
-    /// The server's state changed without a message: after a timeout, an election or a command.
+    /// Replays a state change that no message caused, such as a timeout, a won election or a new command.
     fn change(&mut self, server: ServerId, after: &Seen, out: &mut Vec<Event>) {
         let Seen { role: Some(role @ (SeenRole::Candidate | SeenRole::Leader)), term, .. } = after else {
             return;
@@ -372,7 +378,8 @@ impl World {
         }
     }
 
-    /// A server starts with what it wrote to its disk. The first start of each server is that of the world.
+    /// Replays a reported start by restarting the server from its disk. A server's first start needs no restart, because the world
+    /// has already started every server.
     fn start_again(&mut self, report: &Report, out: &mut Vec<Event>) {
         if let Some(replay) = self.replay.as_mut().filter(|replay| replay.restarted.contains(report.server)) {
             replay.restarted = replay.restarted.difference([report.server].into_iter().collect());
@@ -387,8 +394,8 @@ impl World {
         self.restart(report.server, out);
     }
 
-    /// Lets a server adopt the reported state, and records the mistake if Raft doesn't allow it. The event began at
-    /// `out[begun]`.
+    /// Makes the built-in server adopt the reported state, and records a mistake if Raft doesn't allow that state. The events for
+    /// this report start at `out[begun]`.
     fn adopt_state(&mut self, before: &BeforeEvent, report: &Report, begun: usize, out: &mut Vec<Event>) {
         let server = report.server;
         let (Some(raft), Some(replay)) = (self.server(server), &self.replay) else {
@@ -399,7 +406,7 @@ impl World {
         let mut observed = observed(replay, before, raft, self.decided(server), &report.after);
         if report.after.voted_for.is_none() && matches!(report.told, Told::Handle { grants: Some(false), .. })
         {
-            // A refusal is no vote, whatever our own server has decided.
+            // The logged server refused, so it cast no new vote, even if the built-in server granted one.
             observed.voted_for = before.voted_for.filter(|_| before.term == observed.term);
         }
         let knows_log = self.knows_log_after(raft, report, &observed);
@@ -407,7 +414,7 @@ impl World {
             observed.voted_for.or_else(|| self.unrecorded_vote(before, report, observed.term));
         let mut mistakes = self.mistakes(before, raft, report, &observed);
         if !mistakes.is_empty() {
-            // The server did not decide as ours did.
+            // The logged server decided differently from the built-in server, so drop the built-in server's explanations.
             let is_guess = self.is_guess(before, raft, report);
             let contradicts = |event: &Event| {
                 let withheld =
@@ -428,7 +435,8 @@ impl World {
                 Some(&mistake) => self.record(EventKind::Mistook { server, line: report.line, mistake }, out),
                 None => {
                     self.suspect(report, &mistakes);
-                    // Our own server has started with what this one has lost.
+                    // The built-in server restarted with state that the logged server has lost, so make the `Started` event show the
+                    // logged state.
                     for event in &mut out[begun..] {
                         if let EventKind::Explained {
                             reason: Reason::Started { term, voted_for, last_index },
@@ -458,7 +466,7 @@ impl World {
             if (report.told == Told::Start || is_first && observed.role == ObservedRole::Follower)
                 && Term::ZERO < observed.term
             {
-                // It may have replied to a leader just before it crashed (thesis 6.4.1), or before the log begins.
+                // The server may have replied to a leader just before it crashed (thesis 6.4.1), or before the trace begins.
                 replay.may_hear_leader.insert(server);
             } else if observed.role != ObservedRole::Follower {
                 replay.may_hear_leader = replay.may_hear_leader.without(server);
@@ -467,10 +475,12 @@ impl World {
         self.step_server(server, out, |server, now, out| server.imitate(now, observed, out));
     }
 
-    /// The vote that a server has given in this term, although its state doesn't say so. The reply counts (§5.2).
+    /// The vote that a server has granted in `term` although its logged state doesn't show it. The reply is what counts as the vote
+    /// (§5.2).
     fn unrecorded_vote(&self, before: &BeforeEvent, report: &Report, term: Term) -> Option<ServerId> {
         let evidence = &self.replay.as_ref()?.evidence;
-        // From the next line on, the vote counts as forgotten, unless the log never shows such a vote.
+        // If the next line doesn't show the vote either, the vote counts as forgotten. The exception is a vote that no logged state
+        // ever shows, which is carried forward.
         let earlier =
             before.voted_for.filter(|vote| before.term == term && !evidence.records_vote(term, *vote));
         earlier.or_else(|| evidence.granted(report).filter(|(granted, _)| *granted == term).map(|(_, to)| to))
@@ -507,7 +517,8 @@ impl World {
         self.record(EventKind::Sent { id, packet, copy_of: None }, out);
     }
 
-    /// A message about a snapshot, without the data, which no trace has.
+    /// Builds an InstallSnapshot or its reply, or returns `None` for any other message. The snapshot's data is empty, because traces
+    /// don't contain it.
     fn snapshot_body(&self, from: ServerId, says: &Says) -> Option<Body> {
         let round = Round::default();
         match *says {
@@ -524,7 +535,7 @@ impl World {
                 }))
             }
             Says::Installed { last_included_index: match_index } => {
-                // The reply has only a term.
+                // The logged reply doesn't say whether the snapshot was accepted, so use the built-in server's decision.
                 let outcome = match self.decided(from).map(|own| own.reason) {
                     Some(Reason::RefusedStaleLeader { .. }) => InstallOutcome::StaleTerm,
                     _ => InstallOutcome::Covers { match_index },
@@ -538,7 +549,7 @@ impl World {
     fn body(&self, from: ServerId, letter: &Letter) -> Body {
         let round = Round::default();
         let append = |prev_log_index: LogIndex, prev_log_term, sent, leader_commit| {
-            // No log is that long, and the entries after it still need indexes.
+            // Cap the index so that the indexes of the following entries can't overflow. No real log is that long.
             let prev_log_index = prev_log_index.min(LogIndex(u64::MAX / 2));
             let entries = self.entries(from, prev_log_index, sent);
             Body::AppendEntries(AppendEntries {
@@ -563,7 +574,8 @@ impl World {
             Says::AppendEntries { prev_log_index, prev_log_term, ref entries, leader_commit } => {
                 append(prev_log_index, prev_log_term, entries, leader_commit)
             }
-            // A snapshot brings the receiver's log up to date, like the entries that it stands for.
+            // Replay a snapshot as an AppendEntries with the entries that the snapshot covers, which updates the receiver's log in
+            // the same way.
             Says::InstallSnapshot { last_included_index: last, .. } => {
                 let base = self.host(from).map_or(LogIndex::ZERO, |host| host.log().base_index());
                 let count = u32::try_from(last.0.saturating_sub(base.0)).unwrap_or(u32::MAX);
@@ -595,7 +607,7 @@ impl World {
 
     // ── Taking over ──
 
-    /// Ends the replay. From now on, the servers follow Raft, with the same state and the same messages in flight.
+    /// Ends the replay. The servers keep their state and the messages in flight, and run the built-in Raft from then on.
     pub(super) fn take_over(&mut self) {
         if self.replay.take().is_none() {
             return;
@@ -622,8 +634,8 @@ impl World {
     }
 }
 
-/// Whether a message is about a pre-vote. Most programs give it the term that would begin, so no server enters that term
-/// (thesis 9.6).
+/// Whether a message is a pre-vote request or reply. Most programs put the term of the proposed election in such a message, and the
+/// receiver doesn't enter that term (thesis 9.6).
 fn is_pre_vote(body: &Body) -> bool {
     matches!(
         body,
@@ -636,7 +648,7 @@ fn is_reply(body: &Body) -> bool {
     matches!(body, Body::RequestVoteReply(_) | Body::AppendEntriesReply(_))
 }
 
-/// Whether this is a reply to the leader of the server's term.
+/// Whether `reason` shows that the server handled an AppendEntries from the leader of its current term.
 fn hears_leader(reason: Reason) -> bool {
     matches!(
         reason,
@@ -644,7 +656,7 @@ fn hears_leader(reason: Reason) -> bool {
     )
 }
 
-/// The reason with which our own server decided on a request.
+/// The reason in `event`, if the event explains how the built-in `server` decided on a RequestVote or an AppendEntries.
 fn decision(event: &Event, server: ServerId) -> Option<Reason> {
     let EventKind::Explained { server: whose, reason } = event.kind else {
         return None;

@@ -1,5 +1,5 @@
-//! Finds the decisions of our own server that rest on a guess, even if the log has every event. No line has the entries in
-//! a snapshot, or the reason for a step-down.
+//! Finds the decisions of the built-in server that depend on a guess, even if the trace has every event. Guesses are needed because
+//! no line shows the entries in a snapshot, or why a server stepped down.
 
 use std::iter::once;
 
@@ -10,7 +10,8 @@ use super::seen::BeforeEvent;
 use crate::{Report, Says, Seen, Sent, Told};
 
 impl World {
-    /// Whether a correct server may have decided otherwise than `raft`, which is our own one after the event.
+    /// Whether the built-in server's decision depends on a guess, so that a correct server could have decided differently. `raft` is
+    /// the built-in server after the event.
     pub(super) fn is_guess(&self, before: &BeforeEvent, raft: &Server, report: &Report) -> bool {
         let (Some(replay), Told::Handle { grants, .. }) = (&self.replay, &report.told) else { return false };
         let (evidence, server, accepts) = (&replay.evidence, report.server, *grants == Some(true));
@@ -23,13 +24,14 @@ impl World {
             (Says::AppendEntries { prev_log_index, prev_log_term, entries, .. }, _) => {
                 let terms = if let Sent::Terms(terms) = entries { &terms[..] } else { &[] };
                 let mut covered = (prev_log_index.0..=start.0).zip(once(prev_log_term).chain(terms));
-                // A server can't compare what its snapshot has replaced, so it may refuse.
+                // A server can't compare entries that its snapshot has replaced, so it may refuse the request.
                 !accepts && *prev_log_index < report.after.log_start()
                     || LogIndex::ZERO < start
                         && covered.any(|(index, term)| own_term(LogIndex(index)) != Some(*term))
             }
             (Says::RequestVote { .. }, reason) => {
-                // It may have heard from a leader (thesis 4.2.3).
+                // The server may have stepped down because it heard from a leader, in which case it may ignore candidates
+                // (thesis 4.2.3).
                 let may_stick = replay.stepped_down.contains(server)
                     && !accepts
                     && report.after.term == Some(before.term);

@@ -1,7 +1,8 @@
 //! Finding the decisions of a trace that Raft doesn't allow.
 //!
-//! Where Raft leaves a choice, nothing is a mistake: when a server campaigns, how a leader probes, when committed entries
-//! are applied, or that a server ignores candidates while it hears from a leader (thesis 4.2.3).
+//! Where Raft leaves a choice, no decision is a mistake. Such choices include when a server starts an election, how a leader probes
+//! a follower's log, when committed entries are applied, and whether a server ignores candidates while it hears from a leader
+//! (thesis 4.2.3).
 
 use raft::{Observed, ObservedRole, Reason, Role, Server, ServerId, ServerSet, majority};
 
@@ -10,20 +11,21 @@ use super::{OwnDecision, TraceReplay, World};
 use crate::trace::slot;
 use crate::{Mistake, Report, SeenRole, Told};
 
-/// A report, together with how our own server handled the same event.
+/// A report, together with how the built-in server handled the same event.
 struct Case<'a> {
     /// The server before the event.
     before: &'a BeforeEvent,
-    /// Our own server after it.
+    /// The built-in server after the event.
     raft: &'a Server,
-    /// How our own server decided, if the event is a request.
+    /// How the built-in server decided, if the event is a request.
     decided: Option<Reason>,
     report: &'a Report,
     observed: &'a Observed,
 }
 
 impl World {
-    /// What differs from the decisions of our own server. It is only a mistake if the trace proves it.
+    /// The ways in which the report differs from the built-in server's decisions. Each is only a candidate, and counts as a mistake
+    /// only if the trace proves it.
     pub(super) fn mistakes(
         &self,
         before: &BeforeEvent,
@@ -50,7 +52,7 @@ impl World {
             });
             return case.forgotten(promised).into_iter().flatten().chain(command).collect();
         }
-        // Causes come before what follows from them.
+        // Only the first proven mistake is recorded, so causes are listed before their consequences.
         let mistakes = [
             election,
             case.reply().or(vote),
@@ -65,16 +67,16 @@ impl World {
         mistakes.into_iter().flatten().collect()
     }
 
-    /// How our own server decided on the last request.
+    /// How the built-in server decided on the last request.
     pub(super) fn decided(&self, server: ServerId) -> Option<&OwnDecision> {
         self.replay.as_ref()?.decided[slot(server)].as_ref()
     }
 
-    /// A commit index that is higher than our own server's.
+    /// The mistake, if any, when the logged commit index is higher than the built-in server's commit index.
     fn commit(&self, case: &Case<'_>) -> Option<Mistake> {
         let Case { raft, observed, .. } = *case;
         let index = observed.commit_index;
-        // What its snapshot has is committed (§7).
+        // The entries in the server's snapshot are committed (§7).
         if index <= raft.state().commit_index() || index <= self.log_start_before(case.report.server) {
             return None;
         }
@@ -95,8 +97,8 @@ impl World {
         }
         let term = observed.term;
         let membership = raft.state().membership();
-        // That is wrong with and without a majority, which may only show in a later line. It is safe if the leader knows
-        // that the entry is "stored on every server" (§5.4.2).
+        // Committing an entry of an earlier term is wrong with or without a majority, so check that first: the majority may only
+        // show in a later line. Such a commit is safe if the leader knows that the entry is "stored on every server" (§5.4.2).
         let is_everywhere = logs_replies && membership.all().difference(holders).is_empty();
         if entry_term < term && !is_everywhere {
             return Some(Mistake::CommittedOldTerm { index, entry_term, term });
@@ -110,9 +112,10 @@ impl World {
 }
 
 impl Case<'_> {
-    /// A server that restarts without its persistent state (Figure 2).
+    /// The mistakes of a server that restarts without some of its persistent state (Figure 2).
     ///
-    /// It may lose a term that it hasn't sent yet, but not the vote that it has `promised` in the term before.
+    /// The server may lose a new term that it hasn't sent in any message yet. It must then still have the vote that it `promised` in
+    /// the earlier term.
     fn forgotten(&self, promised: Option<ServerId>) -> [Option<Mistake>; 3] {
         let Case { before, observed, .. } = *self;
         let (old, new, last) = (before.term, observed.term, before.last_index);
@@ -125,7 +128,7 @@ impl Case<'_> {
         ]
     }
 
-    /// The mistake if the reported reply differs from our own server's.
+    /// The mistake, if the reported reply differs from the built-in server's reply.
     fn reply(&self) -> Option<Mistake> {
         let Told::Handle { grants: Some(grants), .. } = self.report.told else {
             return None;
@@ -186,14 +189,14 @@ impl Case<'_> {
         }
     }
 
-    /// Whether the reported reply is a no.
+    /// Whether the logged server refused the request.
     fn refuses(&self) -> bool {
         matches!(self.report.told, Told::Handle { grants: Some(false), .. })
     }
 
     /// "If votes received from majority of servers: become leader" (§5.2).
     fn role(&self) -> Option<Mistake> {
-        // Not every log has the reply.
+        // Not every trace shows the reply, so new entries in the server's log also count as acceptance.
         let accepts = matches!(self.report.told, Told::Handle { grants: Some(true), .. })
             || self.report.after.log.is_some() && self.before.last_index < self.observed.keeps;
         if let Some(Reason::MatchedLeader { leader, .. } | Reason::AppendedEntries { leader, .. }) =
@@ -224,7 +227,7 @@ impl Case<'_> {
             return (*keeps < last).then_some(Mistake::RewroteOwnLog { from, last });
         }
         match (self.decided?, raft.term_at(from)) {
-            // The request shows that this entry conflicts, so it may go with all that follow (§5.3).
+            // The request shows that this entry conflicts, so the server may delete the entry and all that follow it (§5.3).
             (Reason::RefusedMismatch { prev_log_index, .. }, _)
                 if prev_log_index <= from && own_term.is_none() =>
             {
@@ -258,7 +261,7 @@ impl Case<'_> {
     }
 }
 
-/// The mistake of accepting entries that our own server refused.
+/// The mistake of a logged server that accepted entries which the built-in server refused.
 fn accepted(refusal: Reason) -> Option<Mistake> {
     match refusal {
         Reason::RefusedStaleLeader { leader, leader_term, term, .. } => {

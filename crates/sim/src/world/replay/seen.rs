@@ -1,4 +1,4 @@
-//! Merges a reported state with that of our own server.
+//! Merges a state that the trace reports with the state of the built-in server.
 
 use raft::{
     Body, Command, Entries, Entry, Log, LogIndex, Observed, ObservedRole, Reason, Role, Server, ServerId,
@@ -8,21 +8,22 @@ use raft::{
 use super::{OwnDecision, TraceReplay};
 use crate::{Packet, Seen, SeenLog, SeenRole};
 
-/// What the comparison needs to know about a server before an event. Copying a long log each time would take too long.
+/// The parts of a server's state before an event that are needed to find mistakes. The full log is left out, because copying a long
+/// log for every event would be too slow.
 pub(super) struct BeforeEvent {
     pub(super) term: Term,
     pub(super) voted_for: Option<ServerId>,
-    /// Whether it may have heard from a leader since it last started an election.
+    /// Whether the server may have heard from a leader since it last started an election.
     pub(super) hears_leader: bool,
     pub(super) leads: bool,
     pub(super) follows: bool,
     pub(super) last_index: LogIndex,
-    /// The terms of the entries that the event may remove, and the index before them.
+    /// The index just before the entries that the event may remove, and the terms of those entries.
     tail: (LogIndex, Vec<Term>),
 }
 
 impl BeforeEvent {
-    /// A server that is about to receive this message, if it is one.
+    /// Captures the state of `server` before an event. `message` is the message that the server is about to receive, if any.
     pub(super) fn new(server: &Server, message: Option<&Packet>, hears_leader: bool) -> BeforeEvent {
         let (state, log) = (server.state(), server.state().log());
         let from = match message {
@@ -43,7 +44,8 @@ impl BeforeEvent {
         }
     }
 
-    /// The term of an entry, if there was one. `raft` is our own log after the event.
+    /// The term that the entry at `index` had before the event, if the entry existed. `raft` is the built-in server's log after the
+    /// event.
     pub(super) fn term_at(&self, index: LogIndex, raft: &Log) -> Option<Term> {
         match index.0.checked_sub(self.tail.0.0 + 1) {
             Some(offset) => self.tail.1.get(offset as usize).copied(),
@@ -52,7 +54,7 @@ impl BeforeEvent {
     }
 }
 
-/// The state that a report describes. Missing fields come from our own server.
+/// The state that a report describes. Fields that the report lacks are taken from the built-in server.
 pub(super) fn observed(
     replay: &TraceReplay,
     before: &BeforeEvent,
@@ -65,13 +67,13 @@ pub(super) fn observed(
     let known_vote = state.voted_for().filter(|_| term == state.current_term());
     let (keeps, entries) = seen_log(replay, before, state.log(), decided, seen, term);
     let role = match (seen.role, raft.role()) {
-        // The log may show a bit later that an election is won.
+        // The trace may show a won election slightly later than the built-in server wins it.
         (Some(SeenRole::Candidate), Role::Leader(_)) if term == state.current_term() => voters(raft),
         (Some(SeenRole::Leader), _) | (None, Role::Leader(_)) => voters(raft),
         (Some(SeenRole::Candidate), _) | (None, Role::Candidate(_)) => ObservedRole::Candidate,
         (Some(SeenRole::Follower), _) | (None, Role::Follower(_)) => ObservedRole::Follower,
     };
-    // A server may apply what it knows to be committed later than ours.
+    // The logged server may advance its commit index later than the built-in server, so keep the higher index.
     let commit_index = seen.commit.map_or(state.commit_index(), |index| index.max(state.commit_index()));
     Observed { role, term, voted_for: seen.voted_for.unwrap_or(known_vote), keeps, entries, commit_index }
 }
@@ -83,7 +85,8 @@ fn voters(server: &Server) -> ObservedRole {
     })
 }
 
-/// The last entry that the reported log shares with `raft`, and the entries after it.
+/// The index of the last entry that the reported log shares with the built-in server's log `raft`, and the reported entries after
+/// that index.
 fn seen_log(
     replay: &TraceReplay,
     before: &BeforeEvent,
@@ -102,7 +105,7 @@ fn seen_log(
         && index.0 == request.prev_log_index.0 + request.entries.len() as u64
         && request.prev_log_index <= last
     {
-        // It accepted the entries that our own server refused.
+        // The logged server accepted the entries that the built-in server refused.
         return (request.prev_log_index, request.entries.clone());
     }
     match &seen.log {
@@ -129,7 +132,7 @@ fn seen_log(
                 let keeps = LogIndex(after.0 + same as u64);
                 return (keeps, entries(keeps, &terms[same..]));
             }
-            // The log doesn't show the terms of the entries in the snapshot.
+            // The trace doesn't show the terms of the entries in the snapshot, so guess them.
             let guess = replay.evidence.snapshot_term(after).or(terms.first().copied()).unwrap_or(term);
             let missing = vec![guess; (after.0 - last.0) as usize];
             (last, entries(last, &[&missing, &terms[..]].concat()))
@@ -137,7 +140,7 @@ fn seen_log(
     }
 }
 
-/// Entries with these terms. The content of commands isn't part of a trace.
+/// Builds entries with these terms, starting at index `after + 1`. Their commands are unknown, because a trace doesn't include them.
 pub(super) fn entries(after: LogIndex, terms: &[Term]) -> Entries {
     let entry = |(index, term): (u64, &Term)| Entry {
         index: LogIndex(index),

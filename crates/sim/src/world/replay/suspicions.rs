@@ -1,4 +1,4 @@
-//! Keeps the suspicions of a replay, and knows whose logs aren't guessed.
+//! Records the suspicious decisions in a replay, and tracks which servers' logs are known from the trace instead of guessed.
 
 use std::mem::discriminant;
 
@@ -9,13 +9,13 @@ use super::seen::BeforeEvent;
 use crate::{Excuse, Mistake, Report, SeenLog, Suspicion, Told};
 
 impl World {
-    /// The first suspicion of each kind that the replay has come to.
+    /// The first suspicion of each kind that the replay has found so far.
     #[must_use]
     pub fn suspicions(&self) -> &[Suspicion] {
         self.replay.as_ref().map_or(&[], |replay| &replay.suspicions)
     }
 
-    /// Notes the first of these unproven mistakes that is suspicious.
+    /// Records the first of these unproven mistakes that is suspicious and whose kind hasn't been recorded yet.
     pub(super) fn suspect(&mut self, report: &Report, mistakes: &[Mistake]) {
         let Some(replay) = &mut self.replay else { return };
         let (at, events, server, line) = (self.now, self.events, report.server, report.line);
@@ -29,7 +29,8 @@ impl World {
         replay.suspicions.extend(suspicion);
     }
 
-    /// Notes the restart of [`Trace::with_short_restart()`](crate::Trace::with_short_restart), if this is it.
+    /// Records a suspicion if `report` is the restart that [`Trace::with_short_restart()`](crate::Trace::with_short_restart) marked,
+    /// and the server had more entries before it.
     pub(super) fn suspect_short_restart(&mut self, before: &BeforeEvent, report: &Report) {
         if let Some(replay) = &mut self.replay
             && let Some((position, kept)) = replay.trace.short_restart
@@ -42,7 +43,7 @@ impl World {
         }
     }
 
-    /// Whether the terms in a server's log follow from the lines up to this report. `raft` is our own server after the event.
+    /// Whether the trace up to this report determines the terms in the server's log. `raft` is the built-in server after the event.
     pub(super) fn knows_log_after(&self, raft: &Server, report: &Report, observed: &Observed) -> bool {
         let Some(replay) = &self.replay else { return false };
         if let Told::Send(_) = report.told {
@@ -60,7 +61,7 @@ impl World {
                         && last_term.is_some()
                         && last_term == replay.evidence.snapshot_term(*last)
             }
-            // A leader appends without a message.
+            // A leader appends entries without receiving a message, so its log is unknown unless the report shows it.
             None if leads => return false,
             None => report.after.term == Some(Term::ZERO),
         };
