@@ -13,11 +13,11 @@ use std::task::{Context, Poll, Waker};
 use std::thread;
 
 use language::translated;
-use player::LibraryPage;
 use serde::Serialize;
 use yew::prelude::*;
 
 use crate::features::shared::draw::translation;
+use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::notes;
 use crate::features::shared::route::{PAGES, Route, page_href};
 pub use lists::glossary;

@@ -40,7 +40,7 @@ impl Player {
         self.stop();
         self.release();
         let server = self.selected_server().filter(|server| run.world().host(*server).is_some());
-        (self.selection, self.changed) = (server.map(Selected::Server), Changed::default());
+        (self.inspection.selection, self.changed) = (server.map(Selected::Server), Changed::default());
         self.replace_run(run, reading);
     }
 
@@ -57,7 +57,8 @@ impl Player {
         self.caption.chosen_episode = None;
         self.origin = Origin::Playground;
         (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
-        (self.undo, self.branches, self.spotlight, self.cell, self.asked) = Default::default();
+        (self.undo, self.branches, self.inspection.spotlight, self.inspection.cell, self.inspection.asked) =
+            Default::default();
         (self.playback.remainder, self.playback.quiet_us) = (0, 0);
         self.playback.recording_end = None;
         self.playback.reset_reading_time();

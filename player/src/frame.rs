@@ -112,7 +112,7 @@ impl Player {
         self.events.append(&mut self.host_requests.replies);
         self.opening.sync(self.runs);
         self.caption.sync(self.run.feed());
-        self.spotlight.sync(&self.run);
+        self.inspection.spotlight.sync(&self.run);
         self.sync_comparison();
         self.sync_answer();
         self.sync_task();

@@ -40,7 +40,7 @@
 //! | `editions`, `known` | line numbers and stored runs after a lesson's text has changed; what a lesson's reader can know |
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
-//! | `host_requests`, `undo`, `explain::caption`, `notices`, `origin`, `progress`, `request`, `run`, `things_to_try` | state that the other modules change |
+//! | `host_requests`, `undo`, `explain::caption`, `notices`, `origin`, `progress`, `request`, `run` | state that the other modules change |
 //! | [`account`], the rest of `explain` | values that are read from a run, and need no player |
 //!
 //! # Invariants
@@ -63,7 +63,6 @@ mod frame;
 mod host_requests;
 mod known;
 mod lesson;
-mod library_page;
 mod linked;
 mod named;
 pub mod names;
@@ -85,11 +84,8 @@ pub mod servers;
 mod session;
 mod taps;
 pub mod text;
-mod things_to_try;
 pub mod traffic;
 mod undo;
-
-use std::rc::Rc;
 
 use experiment::Experiment;
 use sim::{Moment, Setup};
@@ -110,7 +106,6 @@ pub use explain::{belief, decision, harm, knowledge, marks, sight, variables};
 pub use frame::OwnWrites;
 pub use host_requests::{HostRequest, StatementError, read_statement};
 pub use lesson::parse_lesson_or_text;
-pub use library_page::LibraryPage;
 pub use named::pointers::Pointer;
 pub use named::step::link_steps;
 pub use named::{Callout, Named, Target, argument};
@@ -127,10 +122,9 @@ pub use request::NextRequest;
 pub use run::{fresh, is_by_page};
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
-pub use selection::{LogCell, Selected};
+pub use selection::{Inspection, LogCell, Selected};
 pub use session::{MAX_NOTE_LENGTH, comments_for_view, printed_with};
 pub use taps::Tap;
-pub use things_to_try::ThingsToTry;
 
 /// Lets players find the reason for an answer, and the turning point of a replay. Only a program with the feature `split` has to
 /// call this.
@@ -146,39 +140,23 @@ pub struct Player {
     runs: u64,
     /// Where the visitor started.
     start: Moment,
-    /// The tool that has made the run, if one has.
-    pub origin: Origin,
+    origin: Origin,
     changed: Changed,
     /// What the visitor sees.
     pub scene: Scene,
-    /// The page of the library that is open, or was open last.
-    pub library_page: LibraryPage,
-    /// Whether a class watches.
-    pub is_presenting: bool,
-    /// What is visible of a lesson.
+    /// What is visible of a lesson, and to whom.
     pub shows: LessonParts,
-    selection: Option<Selected>,
-    /// The entry that the visitor looks at.
-    pub cell: Option<LogCell>,
-    /// What the visitor asks under *Why not?*; `None` asks about the selection.
-    pub asked: Option<scenario::Question>,
+    /// What the visitor has selected or asked about.
+    pub inspection: Inspection,
     /// The visitor's next request.
     pub request: NextRequest,
     /// The notices for the visitor.
     pub notices: Notices,
     /// What has just happened, in words.
     pub caption: Caption,
-    /// The event or the broken guarantee that is explained.
-    pub spotlight: Spotlight,
-    /// The cluster as one server knows it, while the picture shows only that.
-    pub sight: Option<Rc<sight::Sight>>,
     reading: Reading,
     /// What the visitor has learned.
     pub progress: LearningProgress,
-    /// What the visitor has tried in free play.
-    pub things_to_try: ThingsToTry,
-    /// What the visitor has edited in *Make a figure*, as lines of a session. A reload keeps them, also if the editor stays closed.
-    pub figure_draft: Vec<String>,
     /// The setup of free play, which the visitor returns to after a lesson.
     free_setup: Option<Setup>,
     branches: Option<Box<BranchComparison>>,
@@ -191,7 +169,7 @@ pub struct Player {
     events: Vec<PlayerEvent>,
 }
 
-/// The parts of a lesson that a page shows.
+/// The parts of a lesson that a page shows, and to whom.
 #[derive(Clone, Copy)]
 pub struct LessonParts {
     /// Its steps. Without them, it asks no questions.
@@ -201,6 +179,8 @@ pub struct LessonParts {
     pub host_panels: bool,
     /// What is wrong with the servers. It is hidden from a visitor who wants to find that out.
     pub flaws: bool,
+    /// Whether a lecturer presents the lesson to a class.
+    pub to_class: bool,
 }
 
 impl Player {
@@ -212,27 +192,19 @@ impl Player {
             start: run.moment(),
             run,
             runs: 0,
-            shows: LessonParts { steps: true, host_panels: false, flaws: true },
-            is_presenting: false,
-            selection: None,
-            cell: None,
-            asked: None,
+            shows: LessonParts { steps: true, host_panels: false, flaws: true, to_class: false },
+            inspection: Default::default(),
             branches: None,
             seek: None,
             events: Vec::new(),
             changed: Default::default(),
             origin: Default::default(),
             scene: Default::default(),
-            library_page: Default::default(),
             request: Default::default(),
             notices: Default::default(),
             caption: Default::default(),
-            spotlight: Default::default(),
-            sight: None,
             reading: Default::default(),
             progress: Default::default(),
-            things_to_try: Default::default(),
-            figure_draft: Vec::new(),
             free_setup: None,
             lesson: Default::default(),
             opening: Default::default(),
@@ -247,6 +219,16 @@ impl Player {
         self.runs
     }
 
+    /// The tool that has made the run, if one has.
+    pub fn origin(&self) -> &Origin {
+        &self.origin
+    }
+
+    /// Records which tool has made the run. The next run forgets it.
+    pub fn set_origin(&mut self, origin: Origin) {
+        self.origin = origin;
+    }
+
     /// The changes of the latest step.
     pub fn changed(&self) -> &Changed {
         &self.changed
@@ -254,7 +236,7 @@ impl Player {
 
     /// The server or message that the visitor looks at.
     pub fn selection(&self) -> Option<Selected> {
-        self.selection
+        self.inspection.selection
     }
 
     /// The names that the open scenario gives to clients and values.

@@ -1,10 +1,28 @@
 //! What the visitor looks at: a server, a message or an entry.
 
+use std::rc::Rc;
+
 use raft::{LogIndex, ServerId};
 use sim::MessageId;
 
 use crate::Player;
 use crate::event::PlayerEvent;
+use crate::explain::sight::Sight;
+use crate::explain::spotlight::Spotlight;
+
+/// What the visitor has selected or asked about in the run.
+#[derive(Default)]
+pub struct Inspection {
+    pub(crate) selection: Option<Selected>,
+    /// The selected cell in the table of logs.
+    pub cell: Option<LogCell>,
+    /// The visitor's question under *Why not?*. Without one, the panel asks about the selection.
+    pub asked: Option<scenario::Question>,
+    /// The event or the broken guarantee that is being explained.
+    pub spotlight: Spotlight,
+    /// What the selected server knows about the cluster, while the picture shows only that.
+    pub sight: Option<Rc<Sight>>,
+}
 
 /// The server or message that the visitor looks at.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,13 +45,13 @@ pub struct LogCell {
 impl Player {
     /// The selected message, while it is in flight.
     pub fn selected_flight(&self) -> Option<(MessageId, &sim::Flight)> {
-        let Some(Selected::Message(id)) = self.selection else { return None };
+        let Some(Selected::Message(id)) = self.inspection.selection else { return None };
         Some((id, self.world().flight(id)?))
     }
 
     /// The selected server, if any.
     pub fn selected_server(&self) -> Option<ServerId> {
-        match self.selection {
+        match self.inspection.selection {
             Some(Selected::Server(server)) => Some(server),
             _ => None,
         }
@@ -48,7 +66,7 @@ impl Player {
     pub fn select(&mut self, selection: Selected, holds_time: bool) {
         if self.is_there(selection) {
             self.deselect();
-            self.selection = Some(selection);
+            self.inspection.selection = Some(selection);
             self.select_cell(None);
             if holds_time {
                 self.hold();
@@ -58,14 +76,14 @@ impl Player {
 
     /// Selects no server and no message.
     pub fn deselect(&mut self) {
-        self.selection = None;
+        self.inspection.selection = None;
         self.playback.decision = None;
         self.release();
     }
 
     /// Selects an entry, or none. The question follows the selection again.
     pub fn select_cell(&mut self, cell: Option<LogCell>) {
-        (self.cell, self.asked) = (cell, None);
+        (self.inspection.cell, self.inspection.asked) = (cell, None);
         self.events.push(PlayerEvent::Selected);
     }
 
@@ -75,13 +93,14 @@ impl Player {
             && !self.is_under_way()
         {
             if decision == self.here() && !self.is_playing() {
-                self.selection = self.run.last_decision().map(|(_, server)| Selected::Server(server));
-                self.cell = None;
+                self.inspection.selection =
+                    self.run.last_decision().map(|(_, server)| Selected::Server(server));
+                self.inspection.cell = None;
             } else {
                 self.deselect();
             }
         }
-        if self.selection.is_some_and(|selection| !self.is_there(selection)) {
+        if self.inspection.selection.is_some_and(|selection| !self.is_there(selection)) {
             self.deselect();
         }
     }

@@ -30,20 +30,20 @@ impl Player {
     ///
     /// If the beginning of the run is no longer in memory.
     pub fn session_with(&self, mut view: Vec<String>) -> Result<String, SessionError> {
-        view.extend(self.selection.map(|selection| match selection {
+        view.extend(self.inspection.selection.map(|selection| match selection {
             Selected::Server(server) => format!("select {}", server.number()),
             Selected::Message(id) => format!("message {}", id.0),
         }));
-        view.extend(self.cell.map(|LogCell { server, index }| match index {
+        view.extend(self.inspection.cell.map(|LogCell { server, index }| match index {
             Some(index) => format!("cell {} {index}", server.number()),
             None => format!("cell {}", server.number()),
         }));
-        view.extend(self.asked.map(line_of));
+        view.extend(self.inspection.asked.map(line_of));
         view.extend(self.is_playing().then(|| "plays".to_owned()));
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
         view.extend(self.reading.opened.as_ref().and_then(|opened| opened.recipe.clone()));
         view.extend(self.current_stop().map(|step| format!("step {step}")));
-        view.extend(self.is_presenting.then(|| "presents".to_owned()));
+        view.extend(self.shows.to_class.then(|| "presents".to_owned()));
         view.extend((self.scene != Scene::Frame).then(|| format!("scene {}", self.scene.name())));
         let run = self.run_aside().unwrap_or(self.lesson_run());
         view.extend(
@@ -84,16 +84,18 @@ impl Player {
     pub fn restore_view(&mut self, lines: Vec<String>, source: SessionSource) {
         let has_scene = restores_scene(&lines, source);
         // A shared moment opens paused, so that the reader can see it.
-        (self.selection, self.playback.motion) = (None, Motion::Paused);
+        (self.inspection.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = Scene::Frame;
-        self.is_presenting &= !source.is_restore();
+        self.shows.to_class &= !source.is_restore();
         self.restore_comments(&lines);
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("speed", speed) => self.set_speed(Speed::parse(speed).unwrap_or(self.speed())),
-                ("select", number) => self.selection = self.server_numbered(number).map(Selected::Server),
+                ("select", number) => {
+                    self.inspection.selection = self.server_numbered(number).map(Selected::Server)
+                }
                 ("message", id) => {
-                    self.selection = id.parse().ok().map(|id| Selected::Message(MessageId(id)))
+                    self.inspection.selection = id.parse().ok().map(|id| Selected::Message(MessageId(id)))
                 }
                 ("cell", cell) => {
                     let (number, index) = cell.split_once(' ').unwrap_or((cell, ""));
@@ -102,9 +104,10 @@ impl Player {
                         .ok()
                         .filter(|index| 0 < *index)
                         .map(|index: u32| LogIndex(index.into()));
-                    self.cell = self.server_numbered(number).map(|server| LogCell { server, index });
+                    self.inspection.cell =
+                        self.server_numbered(number).map(|server| LogCell { server, index });
                 }
-                ("why-not", words) => self.asked = question_in(words, self),
+                ("why-not", words) => self.inspection.asked = question_in(words, self),
                 ("note", note) if !source.is_restore() => {
                     let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
                     self.show_sender_note(format!("The sender writes: “{note}”"));
@@ -119,7 +122,7 @@ impl Player {
                 ("step", step) => self.select_stop(step.parse().unwrap_or_default()),
                 ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
                 _ if !source.is_restore() => {}
-                ("presents", _) => self.is_presenting = true,
+                ("presents", _) => self.shows.to_class = true,
                 ("plays", _) => self.playback.motion = Motion::Playing,
                 _ => {}
             }

@@ -16,14 +16,20 @@ use super::shared::allowed::locked;
 use super::shared::options::Options;
 use super::{Features, Page, exam, files, look, scenarios, time};
 use crate::features::shared::availability::CheckedCommand;
-use crate::features::shared::screen::Redraw;
+use crate::features::shared::screen::{FIGURE_LINE, Redraw};
 use sequel::Sequel;
 
 impl Page {
     /// A new playground.
     pub fn new(options: &Options, seed: u64, notices: Vec<String>) -> Page {
         let (player, is_open) = options.player(seed, notices);
-        let mut page = Page { player, screen: Screen::default(), features: Features::default() };
+        let mut page = Page {
+            player,
+            screen: Screen::default(),
+            features: Features::default(),
+            ticks: Default::default(),
+            unclaimed_draft: Vec::new(),
+        };
         let screen = &mut page.screen;
         (screen.panels, screen.tab, screen.allowed) =
             (options.panels, options.panels.first_tab(), options.controls.clone());
@@ -150,7 +156,7 @@ impl Page {
 
     fn tick(&mut self, elapsed_us: u64) {
         let (was_under_way, wanted_frames) = (self.player.is_under_way(), self.wants_frames());
-        let Page { player, screen, features } = self;
+        let Page { player, screen, features, .. } = self;
         player.frame(elapsed_us, &mut |run| features.on_step(run));
         features.each_mut().for_each(|feature| feature.tick(elapsed_us, player, screen));
         self.settle();
@@ -167,11 +173,18 @@ impl Page {
     fn settle(&mut self) {
         self.instantiate_parts();
         loop {
-            let Page { player, screen, features } = self;
+            let Page { player, screen, features, unclaimed_draft, .. } = self;
             player.settle();
             let events = player.take_events();
             for event in &events {
                 screen.on_event(event, player);
+                // The browser's *Back* must not replace a draft with an older one.
+                if let PlayerEvent::Reopened(source, view) = event
+                    && source.is_restore()
+                    && unclaimed_draft.is_empty()
+                {
+                    unclaimed_draft.extend(view.iter().filter(|line| line.starts_with(FIGURE_LINE)).cloned());
+                }
                 for feature in features.each_mut() {
                     if let PlayerEvent::RunBegan = event {
                         feature.begin_run();
@@ -185,11 +198,12 @@ impl Page {
                 None => {}
             }
         }
-        let Page { player, screen, features } = self;
+        let Page { player, screen, features, ticks, unclaimed_draft } = self;
+        features.each_mut().for_each(|feature| feature.claim_draft(unclaimed_draft));
         player.attach_account();
         plan::sync(player, screen);
         features.each_mut().for_each(|feature| feature.sync(player, screen));
-        screen.tick_off(player);
+        ticks.update(player, screen);
         let is_decorative =
             player.scene == Scene::Welcome && screen.motion.is_reduced && !player.has_changed_run();
         player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_decorative);
@@ -204,7 +218,7 @@ impl Page {
 
     /// Restores the preferences of an earlier visit. Unknown lines are kept, because they may belong to a part that hasn't arrived.
     pub fn restore_preferences(&mut self, preferences: &str) {
-        let Page { player, screen, features } = self;
+        let Page { player, screen, features, .. } = self;
         for line in preferences.lines() {
             if !features.each_mut().any(|feature| feature.restore_preference(line, player, screen)) {
                 screen.preferences.unclaimed.push(line.to_owned());
@@ -237,10 +251,16 @@ impl Page {
         self.screen.session(&self.player)
     }
 
+    /// The session for a reload. Unlike a link, it has the captions that the visitor is still working on.
+    pub(crate) fn own_session(&self) -> Result<String, SessionError> {
+        let draft = self.features.each().find_map(Feature::draft).unwrap_or(&self.unclaimed_draft);
+        self.screen.session_with_draft(draft, &self.player)
+    }
+
     /// The step whose question or task waits for the reader, if one does.
     pub fn open_turn(&self) -> Option<usize> {
         let player = &self.player;
-        let is_task = self.screen.mode(player) == Mode::Lesson(Phase::Task) && !player.is_presenting;
+        let is_task = self.screen.mode(player) == Mode::Lesson(Phase::Task) && !player.shows.to_class;
         (player.waits_for_answer() || is_task).then(|| player.sentence().unwrap_or_default())
     }
 
@@ -263,7 +283,7 @@ impl Page {
     pub fn availability(&self, command: &Command) -> Availability {
         let control = command.control();
         let is_hidden =
-            control.panel.is_some_and(|panel| self.player.is_presenting || !self.screen.panels.has(panel));
+            control.panel.is_some_and(|panel| self.player.shows.to_class || !self.screen.panels.has(panel));
         if is_hidden || self.screen.allowed.missing(control).is_some() {
             Availability::Hidden
         } else {

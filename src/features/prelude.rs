@@ -4,7 +4,7 @@ pub(crate) use std::rc::Rc;
 
 pub(crate) use experiment::Experiment;
 pub(crate) use language::{lesson_line, tr, translatable, translated};
-pub(crate) use player::{LibraryPage, Player, PlayerEvent, Scene, Selected, Unavailable};
+pub(crate) use player::{Player, PlayerEvent, Scene, Selected, Unavailable};
 pub(crate) use raft::{Duration, ServerId, ServerSet, Time};
 pub(crate) use sim::{Host, Moment, World};
 pub(crate) use yew::prelude::*;
@@ -15,6 +15,7 @@ pub(in crate::features) use super::shared::command::commands;
 pub(crate) use super::shared::context::{FeatureContext, ViewContext};
 pub(crate) use super::shared::draw::{button, click};
 pub(crate) use super::shared::feature::Feature;
+pub(crate) use super::shared::library_page::LibraryPage;
 pub(crate) use super::shared::mode::{Mode, Phase};
 pub(crate) use super::shared::need::Need;
 pub(crate) use super::shared::pane::{Follows, Pane, PanelEntry};

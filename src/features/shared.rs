@@ -30,6 +30,7 @@ pub(crate) mod feature;
 pub mod filter;
 pub(crate) mod frame_request;
 pub mod keys;
+pub(crate) mod library_page;
 mod lists;
 pub(crate) mod local;
 pub mod mode;

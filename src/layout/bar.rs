@@ -15,7 +15,7 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let has_more = cx.screen.has_more(player);
     let by_hand = screens::of_playing().filter(|_| cx.screen.plays_by_hand(player));
     let is_figure =
-        player.lacks_description() && player.practice().is_none() && !cx.player.origin.is_drawn_logs();
+        player.lacks_description() && player.practice().is_none() && !cx.player.origin().is_drawn_logs();
     let playing = if has_tools || !player.has_scenario() { screens::of_playing() } else { None };
     html! {
         <div class="top">
@@ -85,10 +85,10 @@ fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
             Some(html! { <>{ list(page)? }<span data-chapter={chapter}>{ count }</span></> })
         }
         (_, Some(_)) => list(LibraryPage::Practice),
-        _ if cx.player.origin.is_drawn_logs() => {
+        _ if cx.player.origin().is_drawn_logs() => {
             Some(cx.link(Route::Scene(Scene::Exam), translated("Your logs"), on))
         }
-        _ if !cx.player.origin.regions().is_empty() => {
+        _ if !cx.player.origin().regions().is_empty() => {
             Some(cx.link(Route::Scene(Scene::Plan), translated("Your plan"), on))
         }
         _ => requests::has_incident(cx)

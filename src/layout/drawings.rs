@@ -113,7 +113,7 @@ const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
 pub(super) fn has_account(cx: &ViewContext) -> bool {
     let panels = cx.screen.panels;
     cx.screen.plays_by_hand(cx.player)
-        && !cx.player.is_presenting
+        && !cx.player.shows.to_class
         && panels.shows(Panel::Tab(Tab::Why))
         && panels.shows(Panel::Header)
 }

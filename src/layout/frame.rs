@@ -61,7 +61,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     let wrong = player.mistaken_guest().map(|(server, _)| server.number().to_string());
     html! {
         <div {class} ~style={style(size)} data-style={prerendered} data-mode={mode.name()} data-wrong={wrong}>
-            if player.is_presenting {
+            if player.shows.to_class {
                 <div class="end-presenting">{ button(look::Command::EndPresenting, None, on) }</div>
             } else {
                 { drawings.show(PaneSlot::Header, cx) }
@@ -126,7 +126,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     let desk = plan.and_then(|plan| plan.desk);
     let has_logs = plan.is_some_and(Plan::has_logs) && shows_logs(cx);
     let states = [
-        (player.is_presenting, "present"),
+        (player.shows.to_class, "present"),
         (player.has_guests(), "guests"),
         (has_desk || desk.is_some() || shows_logs(cx), "with-board"),
         (has_desk, "with-desk"),
@@ -153,7 +153,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (requests::lists_things_to_try(cx), "with-tries"),
         (cx.screen.plays_by_hand(player), "by-hand"),
         (player.has_solution() && !player.has_own_buttons(), "with-taps"),
-        (player.spotlight.evidence().is_some(), "with-evidence"),
+        (player.inspection.spotlight.evidence().is_some(), "with-evidence"),
     ];
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }

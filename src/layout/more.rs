@@ -19,7 +19,7 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
     let panels = cx.screen.panels;
     let item = |is_offered: bool, command: Command, label: &'static str| {
         let id = command.id();
-        let item = (is_offered && !player.is_presenting).then(|| cx.menu_item(command, label, on));
+        let item = (is_offered && !player.shows.to_class).then(|| cx.menu_item(command, label, on));
         Some((id, item??))
     };
     let has_transport = panels.shows(Panel::Transport);
@@ -31,7 +31,7 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
     let is_site = has_header && cx.screen.location.site.is_some();
     let is_embed = has_header && cx.screen.location.site.is_none();
     let has_scenario = has_header && player.has_scenario();
-    let is_free = has_header && player.is_free_play() && !player.is_presenting;
+    let is_free = has_header && player.is_free_play() && !player.shows.to_class;
     let logs = if panels.shows(Panel::Tab(Tab::Logs)) {
         translated("Hide the logs")
     } else {
@@ -57,7 +57,7 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
         vec![
             has_header.then(|| start_again(cx, on)).flatten(),
             item(has_header, cluster::Command::NewSeed.into(), translatable("Random run")),
-            (has_header && !player.is_presenting).then(|| labeled_sizes(cx, on)).flatten(),
+            (has_header && !player.shows.to_class).then(|| labeled_sizes(cx, on)).flatten(),
             item(
                 has_scenario,
                 scenarios::Command::Show(ScenarioTab::Text).into(),
@@ -104,7 +104,7 @@ fn for_picture(name: &'static str, label: &'static str) -> Item {
 fn open_tools(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
     let command = look::Command::ShowTools;
     let has_tools =
-        !cx.player.is_presenting && cx.screen.open_panel() != Tab::Logs && !cx.is_locked(command.clone());
+        !cx.player.shows.to_class && cx.screen.open_panel() != Tab::Logs && !cx.is_locked(command.clone());
     has_tools.then(|| {
         ("", html! { <button type="button" onclick={click(command, on)}>{ translated("Details and tools") }</button> })
     })
@@ -142,7 +142,7 @@ fn labeled_sizes(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
 fn things_to_try(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
     let command = Command::from(tries::Command::Toggle);
     let id = command.id();
-    let count = tr!("{} of {}", cx.screen.ticks(cx.player).iter().count(), Feat::ALL.len());
+    let count = tr!("{} of {}", cx.ticks().iter().count(), Feat::ALL.len());
     (!cx.is_locked(&command)).then(|| {
         let button = html! {
             <button type="button" data-control={id} aria-expanded={requests::lists_things_to_try(cx).to_string()} onclick={click(command, on)}>
@@ -176,7 +176,7 @@ pub(super) fn more(cx: &ViewContext, heading: Html, on: &Callback<Command>) -> H
             { heading }
             { for groups }
             // On a phone, this menu replaces the site's menu, so it needs a button that opens the site's menu (`www/site/navigation.js`).
-            if cx.screen.location.site.is_some() && !cx.player.is_presenting {
+            if cx.screen.location.site.is_some() && !cx.player.shows.to_class {
                 <button type="button" class="site-menu">{ translated("Sharing, help and other pages") }{ draw::icon(icon::FORWARD) }</button>
             }
         </>

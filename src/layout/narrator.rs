@@ -5,6 +5,7 @@ use player::account::{Author, Deed, Episode, Kind};
 use player::sight::Sight;
 use player::{Remark, Situation, Speed, Verbosity};
 
+use super::requests::chosen_try;
 use super::spoken::{hears_single_events, single_event};
 use crate::features::prelude::*;
 use crate::features::shared::things_to_try::{next_try, title};
@@ -32,7 +33,7 @@ pub(super) fn words(cx: &ViewContext) -> (String, String) {
 /// Returns the rendered headline with its line of detail, and the announcements for screen readers.
 pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let player = cx.player;
-    if let Some(sight) = &cx.player.sight {
+    if let Some(sight) = &cx.player.inspection.sight {
         return of_server(sight, player);
     }
     if let Some(words) = of_others(cx) {
@@ -182,7 +183,7 @@ fn suggestion(cx: &ViewContext) -> Option<&'static str> {
     if !is_due || !is_offered || !matches!(Situation::of(player.world()), Situation::Led(.., Remark::None)) {
         return None;
     }
-    next_try(cx).map(|feat| translated(title(feat)))
+    next_try(chosen_try(cx), cx).map(|feat| translated(title(feat)))
 }
 
 fn draw((headline, detail): &(String, String)) -> Html {

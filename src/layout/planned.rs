@@ -10,8 +10,11 @@ use crate::features::shared::plan::Plan;
 pub(super) fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
     let player = cx.player;
     // When the logs are shown from one server's point of view, they have a different footer, which the plan doesn't cover.
-    let foot_lines =
-        if player.sight.is_some() { logs::foot_lines(cx) } else { logs.foot_lines + logs.mark_lines };
+    let foot_lines = if player.inspection.sight.is_some() {
+        logs::foot_lines(cx)
+    } else {
+        logs.foot_lines + logs.mark_lines
+    };
     format!(
         "--rows:{};--foot-lines:{};--mark-lines:{};--pointer-rows:{};--below-rows:{}px;--needed-lines:{};--wanted-lines:{}",
         stage.servers.union(all_servers(player.world())).len(),

@@ -8,7 +8,13 @@ use crate::features::shared::frame_request::{FrameRequest, frame_request};
 
 /// Whether the list of things to try is open.
 pub(super) fn lists_things_to_try(cx: &ViewContext) -> bool {
-    matches!(frame_request(LazyFeature::Tries, cx), Some(FrameRequest::Room))
+    matches!(frame_request(LazyFeature::Tries, cx), Some(FrameRequest::Tries { is_list_open: true, .. }))
+}
+
+/// The thing to try whose hint the visitor has opened.
+pub(super) fn chosen_try(cx: &ViewContext) -> Option<experiment::Feat> {
+    let FrameRequest::Tries { chosen, .. } = frame_request(LazyFeature::Tries, cx)? else { return None };
+    chosen
 }
 
 /// Whether *Catch the bug* shows a test running on both broken and correct servers.

@@ -2,7 +2,6 @@
 
 use language::{gap, lesson_line, tr, translated};
 use lessons::{LESSONS, Lesson};
-use player::LibraryPage;
 use player::{Quiz, QuizStage};
 use yew::prelude::*;
 
@@ -10,6 +9,7 @@ use super::{Site, picture};
 use crate::features::lesson::{question, step};
 use crate::features::prelude::{Mode, Phase};
 use crate::features::shared::draw::translation;
+use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::route::Route;
 use crate::features::{Page, lesson, stage, time};
 

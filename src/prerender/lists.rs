@@ -2,12 +2,12 @@
 
 use language::{gap, lesson_line, tr, translated};
 use lessons::{ASKED, Chapter, Lesson, chapters};
-use player::LibraryPage;
 use yew::prelude::*;
 
 use super::Site;
 use super::lesson::{Pictures, Transcript};
 use crate::features::shared::draw::translation;
+use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::notes;
 use crate::features::shared::route::Route;
 use crate::text::capitalize;

@@ -96,7 +96,7 @@ impl Player {
     /// later, so this comes before going there.
     pub fn explain(&mut self, moment: Moment, number: Option<u64>) {
         let story = Box::new(Story::new(&self.run, moment, number));
-        self.spotlight = Spotlight::Story(story, Collector(Spotlight::collect));
+        self.inspection.spotlight = Spotlight::Story(story, Collector(Spotlight::collect));
     }
 
     /// Goes to an event, and shows its causes and effects.
@@ -108,7 +108,7 @@ impl Player {
     /// The event above the cluster. If the visitor has gone to one in the list, it is that one, because others may have
     /// happened at the same moment.
     pub fn headline(&self) -> Option<&Sentence> {
-        let chosen = self.spotlight.story().filter(|story| story.moment == self.run.moment());
+        let chosen = self.inspection.spotlight.story().filter(|story| story.moment == self.run.moment());
         chosen.and_then(|story| story.sentence.as_ref()).or_else(|| self.caption.shown())
     }
 }

@@ -97,8 +97,8 @@ impl Player {
 
     /// Shows the scenario that was just opened, at its first step if `skips_description`. A class always starts there.
     pub(crate) fn enter_frame(&mut self, skips_description: bool) {
-        (self.scene, self.selection) = (Scene::Frame, None);
-        if skips_description || self.is_presenting {
+        (self.scene, self.inspection.selection) = (Scene::Frame, None);
+        if skips_description || self.shows.to_class {
             self.skip_description();
         }
     }
@@ -183,7 +183,7 @@ impl Player {
             if !self.is_under_way() {
                 self.next_step();
                 // A lecturer steps with the remote.
-                self.set_auto_play(!self.is_presenting);
+                self.set_auto_play(!self.shows.to_class);
             }
         }
     }

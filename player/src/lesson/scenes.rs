@@ -12,7 +12,7 @@ impl Player {
         self.begin(with_value(setup));
         // So that it differs from the value that all servers have.
         self.request.text = "set x 8".to_owned();
-        (self.scene, self.selection) = (Scene::Welcome, None);
+        (self.scene, self.inspection.selection) = (Scene::Welcome, None);
         self.set_playing(true);
     }
 

@@ -80,7 +80,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Switch(flaw, is_on) => player.act(sim::Action::Set(Setting::Flaw(flaw, is_on))),
             Command::Close => {
-                player.spotlight = Spotlight::Off;
+                player.inspection.spotlight = Spotlight::Off;
                 screen.focus(Focus::Root);
             }
         }

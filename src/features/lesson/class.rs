@@ -176,9 +176,9 @@ mod tests {
         let mut page = open("scenario=basics-1-crash&present&speeed=1");
         assert_eq!(notices(&page).len(), 1);
         press(&mut page, "Escape");
-        assert_eq!((notices(&page).len(), page.player.is_presenting), (0, true));
+        assert_eq!((notices(&page).len(), page.player.shows.to_class), (0, true));
         press(&mut page, "Escape");
-        assert!(!page.player.is_presenting);
+        assert!(!page.player.shows.to_class);
     }
 
     #[test]
@@ -197,7 +197,7 @@ mod tests {
         );
         let shown = |page: &Page| {
             (
-                page.player.is_presenting,
+                page.player.shows.to_class,
                 page.player.lesson(),
                 page.player.is_for_beginners(),
                 page.player.sentence(),
@@ -207,7 +207,7 @@ mod tests {
         assert_eq!(shown(&again), shown(&first));
         let mut other = open("");
         update(&mut other, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session))));
-        assert!(!other.player.is_presenting, "a link is for readers");
+        assert!(!other.player.shows.to_class, "a link is for readers");
     }
 
     #[test]

@@ -76,7 +76,7 @@ impl CommandHandler<State> for Command {
             Command::Leave => Availability::visible_if(cx.player.has_scenario()),
             Command::CopyCode => Availability::visible_if(cx.player.completion_code().is_some()),
             Command::Next | Command::Back if !cx.player.has_scenario() => Availability::Hidden,
-            Command::Next if cx.player.is_presenting || cx.screen.hands_over(cx.player) => {
+            Command::Next if cx.player.shows.to_class || cx.screen.hands_over(cx.player) => {
                 Availability::Enabled
             }
             Command::StartAutoPlay if !cx.player.has_scenario() || cx.player.reading().is_auto_playing() => {
@@ -152,7 +152,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Open(name) => player.open_named(name),
             Command::OpenText(text) => player.open_host_text(&text),
-            Command::Next if player.is_presenting => state.next_for_class(player, screen),
+            Command::Next if player.shows.to_class => state.next_for_class(player, screen),
             Command::Next if screen.hands_over(player) => state.gone_on += 1,
             Command::Next => player.next_step(),
             Command::Back => player.previous_step(),

@@ -86,7 +86,7 @@ pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {
 fn intro(player: &Player) -> String {
     match player.reading().about() {
         // The description gives answers away.
-        _ if player.is_presenting || player.current_lesson().is_some() && !player.shows.host_panels => {
+        _ if player.shows.to_class || player.current_lesson().is_some() && !player.shows.host_panels => {
             lesson_line(player.scenario_title().unwrap_or_default())
         }
         "" if player.is_over() => tr!("The scenario has ended."),
@@ -229,7 +229,7 @@ pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
         conclusions.truncate(usize::from(cx.screen.detail(cx.player) == Detail::Tools));
     }
     // The `expect` lines of such a run check our own answer. The visitor has predicted nothing.
-    if cx.player.origin.is_drawn_logs() {
+    if cx.player.origin().is_drawn_logs() {
         conclusions.retain(|(symbol, ..)| *symbol != '✓');
     }
     conclusions.iter().map(|conclusion| draw_conclusion(cx, conclusion, on)).collect()

@@ -92,7 +92,7 @@ pub(crate) enum Related {
 /// What is related to the open lesson, for a reader on the site.
 pub(crate) fn related(cx: &ViewContext) -> Option<Related> {
     let (player, lesson) = (cx.player, cx.player.current_lesson()?);
-    if cx.screen.location.site.is_none() || player.student().is_some() || player.is_presenting {
+    if cx.screen.location.site.is_none() || player.student().is_some() || player.shows.to_class {
         return None;
     }
     match lesson.flaw() {

@@ -55,7 +55,7 @@ pub(crate) fn deleted_lines(player: &Player) -> usize {
 impl Counts {
     fn of(cx: &ViewContext) -> Counts {
         let player = cx.player;
-        let sight = player.sight.as_deref();
+        let sight = player.inspection.sight.as_deref();
         let has_counts = sight.is_none() && cx.screen.detail(player) != Detail::Values;
         let copies = copies(player, cx.screen).filter(|_| has_counts);
         Counts {

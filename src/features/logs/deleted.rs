@@ -27,6 +27,7 @@ pub(crate) struct Deletion {
 pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
     let is_known = |host: &&Host| {
         player
+            .inspection
             .sight
             .as_ref()
             .is_none_or(|sight| sight.knowledge.server == host.id() && player.shows_decision())

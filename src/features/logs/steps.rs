@@ -36,7 +36,7 @@ player::linked! {
 
 /// The pointers of the current step. A server's view of the logs has the leader's indexes in its margin instead.
 pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
-    let parts = parts().filter(|_| cx.player.sight.is_none());
+    let parts = parts().filter(|_| cx.player.inspection.sight.is_none());
     parts.map(|parts| (parts.pointers)(cx.player)).unwrap_or_default()
 }
 

@@ -157,7 +157,7 @@ impl Table {
     pub(crate) fn new(cx: &FeatureContext<State>) -> Table {
         let (player, world, detail) = (cx.player, cx.player.world(), cx.screen.detail(cx.player));
         let (is_plain, has_tools) = (detail == Detail::Values, detail == Detail::Tools);
-        let sight = cx.player.sight.as_deref();
+        let sight = cx.player.inspection.sight.as_deref();
         let named = if sight.is_some() { player::Named::default() } else { player.named() };
         let plan = cx.screen.plan_of_frame(player);
         // A lesson has marks instead of the counts and the deleted entries below the logs, unless the tools are open.
@@ -226,7 +226,7 @@ impl Table {
                 shown,
                 framed: framed.clone(),
                 is_selected: player.selected_server() == Some(host.id()),
-                chosen: player.cell.filter(|cell| cell.server == host.id()),
+                chosen: player.inspection.cell.filter(|cell| cell.server == host.id()),
                 ..Row::empty(host, base)
             };
             Rc::new(match sight.zip(seen_through()) {
@@ -246,7 +246,7 @@ impl Table {
             pointers,
             view: *cx.state,
             key: key.or_else(|| player.names().key().map(key_name)),
-            chosen: player.cell,
+            chosen: player.inspection.cell,
             counts,
             reason,
             explains_commits: !hides_commits(player) && !is_plain && cx.screen.draws(Symbol::Commits, player),
@@ -441,8 +441,8 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     let filled = longest.max(least);
     let last = filled.max(reach.unwrap_or(0));
     // Empty columns give way first. Beside a card, one that has only the mark of nextIndex stays narrow.
-    let empty = longest + 1..=if cx.player.sight.is_some() { filled } else { last };
-    let chosen = cx.player.cell.and_then(|cell| cell.index).map(|index| index.0);
+    let empty = longest + 1..=if cx.player.inspection.sight.is_some() { filled } else { last };
+    let chosen = cx.player.inspection.cell.and_then(|cell| cell.index).map(|index| index.0);
     let newest = |count: u64| (start..=longest).rev().take(count as usize);
     let is_told = cx.player.has_scenario() || cx.player.has_guests();
     if is_told && last < start + MAX_UNFOLDED {

@@ -106,8 +106,8 @@ impl CommandHandler<State> for Command {
             Command::ChooseServer(server) => cx.player.world().host(*server).is_some(),
             Command::Close => has_something_to_close(&cx.view),
 
-            Command::Present => !cx.player.is_presenting,
-            Command::EndPresenting => cx.player.is_presenting,
+            Command::Present => !cx.player.shows.to_class,
+            Command::EndPresenting => cx.player.shows.to_class,
             // Enter separates the selected servers, even while a card is open.
             Command::EnterCard => {
                 cx.player.selection().is_some()
@@ -194,7 +194,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Deselect => {
                 player.deselect();
-                player.cell = None;
+                player.inspection.cell = None;
             }
             Command::EnterCard => screen.focus(Focus::Card),
             Command::Close => close(player, screen),
@@ -207,8 +207,8 @@ impl CommandHandler<State> for Command {
                 screen.focus(Focus::Panel);
             }
             Command::Present | Command::EndPresenting => {
-                (player.is_presenting, screen.has_tried_full_screen) = (self == Command::Present, true);
-                screen.effects.push(SideEffect::FullScreen(player.is_presenting));
+                (player.shows.to_class, screen.has_tried_full_screen) = (self == Command::Present, true);
+                screen.effects.push(SideEffect::FullScreen(player.shows.to_class));
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
@@ -221,7 +221,7 @@ impl CommandHandler<State> for Command {
                 }
             }
             Command::Browse(page) => {
-                player.library_page = page;
+                screen.location.library_page = page;
                 screen.then(Command::Show(Scene::Lessons));
             }
             Command::Play => {
@@ -241,7 +241,7 @@ impl CommandHandler<State> for Command {
             Command::HideTools => {
                 screen.shows_tools = false;
                 player.deselect();
-                player.cell = None;
+                player.inspection.cell = None;
             }
             Command::Adapt(name, settings) => apply_setting(&name, *settings, player, screen),
             Command::ReduceMotion(reduce) => screen.motion.is_reduced = reduce,
@@ -308,11 +308,11 @@ fn is_covered(cx: &ViewContext) -> bool {
     let ViewContext { player, screen, .. } = cx;
     let is_loading =
         player.is_under_way() || player.is_opening() || player.percent_of_cluster_log().is_some();
-    screen.has_any_dialog() || player.is_presenting || is_loading
+    screen.has_any_dialog() || player.shows.to_class || is_loading
 }
 
 fn is_explaining(player: &Player) -> bool {
-    player.spotlight.story().is_some() || player.spotlight.evidence().is_some()
+    player.inspection.spotlight.story().is_some() || player.inspection.spotlight.evidence().is_some()
 }
 
 fn has_something_to_close(cx: &ViewContext) -> bool {
@@ -321,14 +321,15 @@ fn has_something_to_close(cx: &ViewContext) -> bool {
     is_covered(cx)
         || on_stage
         || cx.availability(loading::Command::Cancel) == Availability::Enabled
-        || cx.player.cell.is_some()
+        || cx.player.inspection.cell.is_some()
         || is_explaining(cx.player)
         || !cx.player.notices.list().is_empty()
 }
 
 /// Closes what is in front.
 fn close(player: &mut Player, screen: &mut Screen) {
-    let ends_presenting = player.is_presenting && player.selection().is_none() && player.cell.is_none();
+    let ends_presenting =
+        player.shows.to_class && player.selection().is_none() && player.inspection.cell.is_none();
     match () {
         () if screen.has_any_dialog() => screen.close_dialog(player),
         () if ends_presenting && player.notices.list().is_empty() => screen.then(Command::EndPresenting),
@@ -342,8 +343,8 @@ fn close(player: &mut Player, screen: &mut Screen) {
             player.deselect();
             screen.focus(Focus::Back);
         }
-        () if player.cell.is_some() => player.cell = None,
-        () if is_explaining(player) => player.spotlight = Spotlight::Off,
+        () if player.inspection.cell.is_some() => player.inspection.cell = None,
+        () if is_explaining(player) => player.inspection.spotlight = Spotlight::Off,
         () => {
             player.notices.clear();
             screen.focus(Focus::Back);

@@ -16,11 +16,11 @@ impl Page {
             return (key == "Ctrl+z").then(|| figure::Command::Undo.into());
         }
         let (player, is_digit) = (&self.player, key.parse::<u8>().is_ok());
-        if is_digit && player.is_presenting && player.waits_for_answer() {
+        if is_digit && player.shows.to_class && player.waits_for_answer() {
             return Some(lesson::Command::CountHands(key.to_owned()).into());
         }
         // Some presentation remotes press the arrows. A host page may have told its readers that they go by events.
-        let has_remote = player.is_presenting && player.has_scenario();
+        let has_remote = player.shows.to_class && player.has_scenario();
         let is_our_lesson = self.screen.location.site.is_some()
             && self.screen.detail(player) != Detail::Tools
             && matches!(self.screen.mode(player), Mode::Lesson(_));

@@ -139,7 +139,7 @@ impl Page {
 
     /// Creates the features whose parts have arrived, also through another playground on the page.
     pub(super) fn instantiate_parts(&mut self) {
-        let Page { player, screen, features } = self;
+        let Page { player, screen, features, .. } = self;
         for (feature, slot) in
             LazyFeature::ALL.iter().zip(&mut features.lazy).filter(|(_, slot)| slot.is_none())
         {

@@ -37,6 +37,8 @@ use command::Paper;
 pub struct State {
     /// The editor, or the reason why it can't be opened. `None` while *Make a figure* isn't shown.
     editor: Option<Result<Editor, &'static str>>,
+    /// The visitor's edits as lines of a session. They outlast the editor.
+    draft: Vec<String>,
     outputs: outputs::Outputs,
     /// The message diagram, while the author has chosen that kind of picture. It is cached because building it replays the run.
     messages: Option<Rc<messages::Diagram>>,
@@ -64,14 +66,25 @@ impl Feature for State {
         self.outputs.chosen = outputs::Chosen::All;
     }
 
+    fn draft(&self) -> Option<&[String]> {
+        Some(&self.draft)
+    }
+
+    fn claim_draft(&mut self, lines: &mut Vec<String>) {
+        let restored = std::mem::take(lines);
+        // The browser's *Back* must not replace a draft with an older one.
+        if self.draft.is_empty() {
+            self.draft = restored;
+        }
+    }
+
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if player.scene != Scene::Figure {
             self.begin_run();
         } else if !screen.offers_figure(player) {
             self.editor = Some(Err(translatable("This run can't be turned into a figure.")));
         } else if self.editor.is_none() {
-            self.editor =
-                Some(Editor::open(player, &player.figure_draft, std::mem::take(&mut self.has_frozen)));
+            self.editor = Some(Editor::open(player, &self.draft, std::mem::take(&mut self.has_frozen)));
         }
         if let (Some(Ok(editor)), None) = (&mut self.editor, &self.messages) {
             self.messages = self.outputs.messages(editor);

@@ -48,8 +48,8 @@ impl Feature for State {
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(host) = player.selected_host().filter(|_| screen.looks_inside(player)) else {
             *self = State::default();
-            let earlier = player.sight.take();
-            player.sight = Sight::of_figure(player, earlier);
+            let earlier = player.inspection.sight.take();
+            player.inspection.sight = Sight::of_figure(player, earlier);
             return;
         };
         // While seeking to the next decision, don't update the card for the moments in between.
@@ -67,8 +67,8 @@ impl Feature for State {
             screen.has_inspector(player) || self.decision.is_some() || opened == now && !player.is_playing();
         let is_known = !player.waits_for_answer() && !player.has_guests() && player.has_taught_entries();
         let sight = (is_wanted && is_known).then(|| Sight::of(host, self.decision.as_ref(), opened, player));
-        if sight.as_ref() != player.sight.as_deref() {
-            player.sight = sight.map(Rc::new);
+        if sight.as_ref() != player.inspection.sight.as_deref() {
+            player.inspection.sight = sight.map(Rc::new);
         }
     }
 
@@ -97,7 +97,8 @@ fn in_panel(cx: &ViewContext, host: &Host, decision: Option<&Decision>, on: &Cal
 
 /// Draws a card's heading. On a phone, the card covers the page's headline, so the heading shows that headline instead of `title`.
 fn heading(title: String, cx: &ViewContext) -> Html {
-    let headline = cx.player.sight.as_ref().map_or_else(|| title.clone(), |sight| sight.headline.clone());
+    let headline =
+        cx.player.inspection.sight.as_ref().map_or_else(|| title.clone(), |sight| sight.headline.clone());
     html! { <h2><span class="in-short">{ title }</span><span class="in-full">{ headline }</span></h2> }
 }
 

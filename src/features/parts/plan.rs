@@ -69,10 +69,10 @@ impl Feature for State {
     }
 
     fn sync(&mut self, player: &mut Player, _: &mut Screen) {
-        let is_new = player.origin.regions().is_empty() && player.scenario_title() == Some(planner::TITLE);
+        let is_new = player.origin().regions().is_empty() && player.scenario_title() == Some(planner::TITLE);
         if let Some(plan) = self.forecast.as_ref().filter(|_| is_new).map(Forecast::blueprint) {
             let regions = plan.members.iter().map(|site| plan.sites[*site].clone()).collect();
-            player.origin = player::Origin::Plan { regions };
+            player.set_origin(player::Origin::Plan { regions });
         }
         self.is_shown = player.scene == Scene::Plan;
         if self.is_shown && self.forecast.is_none() && self.error.is_none() && !self.is_without_times {

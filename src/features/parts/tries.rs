@@ -29,6 +29,8 @@ commands! {
 #[derive(Default)]
 pub struct State {
     is_list_open: bool,
+    /// The thing to try whose hint the visitor has opened.
+    chosen: Option<Feat>,
     /// The *Show me* demonstration that is running.
     demonstration: Option<Demonstration>,
 }
@@ -47,12 +49,12 @@ impl CommandHandler<State> for Command {
                 state.is_list_open ^= true;
                 screen.focus(Focus::Control(if state.is_list_open { "open-try" } else { "things-to-try" }));
             }
-            Command::Choose(feat) => player.things_to_try.chosen = Some(feat),
+            Command::Choose(feat) => state.chosen = Some(feat),
             Command::Show(feat) => {
                 player.begin_demonstration();
                 state.demonstration = Some(Demonstration::new(recipes::recipe(feat), player));
                 state.is_list_open = false;
-                player.things_to_try.chosen = Some(feat);
+                state.chosen = Some(feat);
                 screen.focus(Focus::Control("end-try"));
             }
             Command::Return => {
@@ -72,11 +74,11 @@ impl Feature for State {
 
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         self.demonstration.take_if(|_| !player.is_demonstrating());
-        self.is_list_open &= screen.plays_by_hand(player) && !player.is_presenting;
+        self.is_list_open &= screen.plays_by_hand(player) && !player.shows.to_class;
     }
 
     fn frame_request(&self, _: &ViewContext) -> Option<FrameRequest<'_>> {
-        self.is_list_open.then_some(FrameRequest::Room)
+        Some(FrameRequest::Tries { is_list_open: self.is_list_open, chosen: self.chosen })
     }
 
     fn is_busy(&self) -> bool {
@@ -91,7 +93,7 @@ impl Feature for State {
                     { button(Command::Return, None, on) }
                 </div>
             },
-            None if self.is_list_open => list::list(cx, on),
+            None if self.is_list_open => list::list(self.chosen, cx, on),
             None => Html::default(),
         }
     }

@@ -72,6 +72,11 @@ impl<'a> ViewContext<'a> {
         FeatureContext { state: S::of(self.page), player: self.player, screen: self.screen, view: *self }
     }
 
+    /// The things to try that are ticked off.
+    pub(crate) fn ticks(&self) -> experiment::Feats {
+        self.page.ticks.all(self.player, self.screen)
+    }
+
     /// Renders another feature's view.
     #[inline(always)]
     pub(crate) fn slot(&self, slot: Slot, on: &Callback<Command>) -> Html {

@@ -46,7 +46,7 @@ impl ViewContext<'_> {
     /// Whether a control stands outside its menu, because the host page has named it, and its text may refer to the button. Write
     /// Raft names all controls that it allows, and a presentation has no room for them.
     pub(crate) fn keeps_button(&self, id: &str) -> bool {
-        self.screen.allowed.names(id) && !self.player.is_presenting && !self.player.has_guests()
+        self.screen.allowed.names(id) && !self.player.shows.to_class && !self.player.has_guests()
     }
 
     /// The buttons of several commands, except the locked ones.

@@ -41,6 +41,14 @@ pub(crate) trait Feature {
         false
     }
 
+    /// The visitor's unfinished edits as lines of a session, so that a reload keeps them.
+    fn draft(&self) -> Option<&[String]> {
+        None
+    }
+
+    /// Takes the lines of its draft from a restored session.
+    fn claim_draft(&mut self, lines: &mut Vec<String>) {}
+
     /// What a feature in a part wants to have drawn outside its own view.
     fn frame_request(&self, cx: &ViewContext) -> Option<FrameRequest<'_>> {
         None

@@ -1,5 +1,6 @@
 //! What a feature in a part wants to have drawn outside its own view.
 
+use experiment::Feat;
 use raft::Time;
 use trials::Chance;
 
@@ -13,8 +14,10 @@ pub(crate) enum FrameRequest<'a> {
     Chances(&'a [Chance]),
     /// A mark on the timeline for the time that a panel shows.
     TimeWindow([Time; 2]),
-    /// More room, for a list or for a second run.
+    /// More room, for a second run.
     Room,
+    /// Room for the list of things to try while it is open, and a suggestion of the thing that the visitor has chosen.
+    Tries { is_list_open: bool, chosen: Option<Feat> },
     /// A link back to the feature's own page.
     LinkBack,
 }

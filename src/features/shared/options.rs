@@ -294,7 +294,7 @@ impl Options {
         });
         player.set_speed(self.speed);
         player.set_playing(self.autoplay.unwrap_or(true));
-        player.is_presenting = self.present;
+        player.shows.to_class = self.present;
         player.enroll(self.student.clone(), self.answers.clone());
         self.adapt(&mut player);
         let is_open = self.text.as_ref().is_none_or(|text| player.open_name_or_text(text));

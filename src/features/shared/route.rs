@@ -8,9 +8,9 @@
 
 use language::{lesson_line, translatable, translated};
 use lessons::{Lesson, Practice, Stop};
-use player::LibraryPage;
 use player::{Audience, Scene};
 
+use super::library_page::LibraryPage;
 use crate::features::Tab;
 
 /// A place of the site.

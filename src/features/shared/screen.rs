@@ -3,12 +3,13 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use experiment::{Feats, SessionError};
+use experiment::SessionError;
 use player::{Notice, Origin, Player, PlayerEvent, Scene};
 use scenario::Symbol;
 
 use super::allowed::Allowed;
 use super::filter::Filter;
+use super::library_page::LibraryPage;
 use super::need::Need;
 use super::pace::SteadyPace;
 use super::panels::{Panel, Panels, ScenarioTab};
@@ -77,6 +78,8 @@ pub struct Location {
     pub has_address: bool,
     /// What comes before the path of a [`Route`] in a link, if the playground is the site itself, below the site's header.
     pub site: Option<String>,
+    /// The page of the library that is open, or was open last.
+    pub(crate) library_page: LibraryPage,
 }
 
 /// How much the frame shows.
@@ -93,7 +96,7 @@ pub enum Detail {
 /// The line of a session whose drawer is closed. Other scenes have no drawer, and lines of their own.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
-/// Begins each line of [`Player::figure_draft`].
+/// Begins each line of a figure's draft in a session.
 pub(crate) const FIGURE_LINE: &str = "figure ";
 
 /// The visitor's preferences, apart from those that a feature keeps.
@@ -171,28 +174,6 @@ impl Screen {
         self.effects.push(SideEffect::SaveProgress);
     }
 
-    /// The things to try that are ticked off.
-    pub(crate) fn ticks(&self, player: &Player) -> Feats {
-        if self.location.site.is_some() { player.progress.tried } else { player.things_to_try.ticked }
-    }
-
-    /// Ticks off what has just succeeded in the visitor's own run. Only the site stores that.
-    pub(in crate::features) fn tick_off(&mut self, player: &mut Player) {
-        let feats = player.feats();
-        if !player.is_free_play()
-            || player.is_demonstrating()
-            || std::mem::replace(&mut player.things_to_try.seen, feats) == feats
-        {
-            return;
-        }
-        let ticks = self.ticks(player).union(feats);
-        if self.location.site.is_none() {
-            player.things_to_try.ticked = ticks;
-        } else if std::mem::replace(&mut player.progress.tried, ticks) != ticks {
-            self.save_progress();
-        }
-    }
-
     /// Whether the visitor plays freely with the picture and its four buttons, and without the tools.
     pub(crate) fn plays_by_hand(&self, player: &Player) -> bool {
         player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
@@ -241,7 +222,7 @@ impl Screen {
 
     /// How much the frame shows. A class sees no tools.
     pub fn detail(&self, player: &Player) -> Detail {
-        if self.shows_tools && player.scene == Scene::Frame && !player.is_presenting {
+        if self.shows_tools && player.scene == Scene::Frame && !player.shows.to_class {
             Detail::Tools
         } else if player.is_for_beginners() {
             Detail::Values
@@ -294,7 +275,7 @@ impl Screen {
     pub fn route(&self, player: &Player) -> Route {
         let tool = (self.detail(player) == Detail::Tools).then(|| self.open_panel());
         match (player.scene, player.practice(), player.current_lesson(), tool) {
-            (Scene::Lessons, ..) => Route::Library(player.library_page),
+            (Scene::Lessons, ..) => Route::Library(self.location.library_page),
             (scene, ..) if !matches!(scene, Scene::Frame | Scene::Figure) => Route::Scene(scene),
             (_, Some(practice), ..) => Route::Practice(practice),
             (_, _, Some(lesson), _) => Route::Lesson(lesson),
@@ -404,10 +385,14 @@ impl Screen {
         self.session_with(self.view(player), player)
     }
 
-    /// The session for a reload. Unlike a link, it has the captions that the visitor is still working on.
-    pub(crate) fn own_session(&self, player: &Player) -> Result<String, SessionError> {
+    /// The session as text, with the lines of a figure's draft.
+    pub(crate) fn session_with_draft(
+        &self,
+        draft: &[String],
+        player: &Player,
+    ) -> Result<String, SessionError> {
         let mut view = self.view(player);
-        view.extend_from_slice(&player.figure_draft);
+        view.extend_from_slice(draft);
         self.session_with(view, player)
     }
 
@@ -419,7 +404,7 @@ impl Screen {
             _ if player.scene == Scene::Frame && !self.shows_tools => view.push(WITHOUT_TOOLS.to_owned()),
             _ => {}
         }
-        view.extend(player.origin.regions().iter().map(|site| format!("site {site}")));
+        view.extend(player.origin().regions().iter().map(|site| format!("site {site}")));
         view
     }
 
@@ -441,18 +426,14 @@ impl Screen {
             let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
             self.open_tab(tab.unwrap_or(self.panels.first_tab()));
         }
-        // The browser's *Back* must not bring an older draft.
-        if is_restore && player.figure_draft.is_empty() {
-            player.figure_draft = view.iter().filter(|line| line.starts_with(FIGURE_LINE)).cloned().collect();
-        }
         let regions: Vec<String> =
             view.iter().filter_map(|line| line.strip_prefix("site ")).map(short).collect();
         if !regions.is_empty() {
-            player.origin = Origin::Plan { regions };
+            player.set_origin(Origin::Plan { regions });
         }
         self.shows_tools = !view.iter().any(|line| line.starts_with("scene "));
         match view.iter().find_map(|line| Route::parse(line.strip_prefix("at ")?)) {
-            Some(Route::Library(page)) => player.library_page = page,
+            Some(Route::Library(page)) => self.location.library_page = page,
             Some(Route::Catch) => self.scenario_tab = ScenarioTab::Catch,
             _ => {}
         }

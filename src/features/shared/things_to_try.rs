@@ -1,8 +1,39 @@
-//! What the narrator needs of the things to try. Their list is the part `tries`.
+//! Which things to try the visitor has ticked off. The narrator suggests the next one, and the part `tries` lists them.
 
-use experiment::Feat;
+use experiment::{Feat, Feats};
 
 use crate::features::prelude::*;
+
+/// Remembers the things to try that have succeeded, because a new run forgets them.
+#[derive(Default)]
+pub(crate) struct Ticks {
+    /// What has succeeded in an embedded playground. The site keeps that in the stored progress instead.
+    in_embed: Feats,
+    /// What had succeeded in the run at the previous update.
+    seen: Feats,
+}
+
+impl Ticks {
+    /// The things to try that are ticked off.
+    pub(crate) fn all(&self, player: &Player, screen: &Screen) -> Feats {
+        if screen.location.site.is_some() { player.progress.tried } else { self.in_embed }
+    }
+
+    /// Ticks off what has just succeeded in the visitor's own run.
+    pub(in crate::features) fn update(&mut self, player: &mut Player, screen: &mut Screen) {
+        let feats = player.feats();
+        let is_own_run = player.is_free_play() && !player.is_demonstrating();
+        if !is_own_run || std::mem::replace(&mut self.seen, feats) == feats {
+            return;
+        }
+        let ticks = self.all(player, screen).union(feats);
+        if screen.location.site.is_none() {
+            self.in_embed = ticks;
+        } else if std::mem::replace(&mut player.progress.tried, ticks) != ticks {
+            screen.save_progress();
+        }
+    }
+}
 
 pub(crate) fn title(feat: Feat) -> &'static str {
     translatable(match feat {
@@ -21,13 +52,7 @@ pub(crate) fn title(feat: Feat) -> &'static str {
     })
 }
 
-/// The one whose hint the visitor has opened, or else the first, unless it is ticked off.
-pub(crate) fn next_try(cx: &ViewContext) -> Option<Feat> {
-    let ticks = cx.screen.ticks(cx.player);
-    cx.player
-        .things_to_try
-        .chosen
-        .into_iter()
-        .chain(Feat::ALL.iter().copied())
-        .find(|feat| !ticks.contains(*feat))
+/// The first thing to try that isn't ticked off. The `chosen` one, whose hint the visitor has opened, comes before the others.
+pub(crate) fn next_try(chosen: Option<Feat>, cx: &ViewContext) -> Option<Feat> {
+    chosen.into_iter().chain(Feat::ALL.iter().copied()).find(|feat| !cx.ticks().contains(*feat))
 }

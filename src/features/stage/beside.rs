@@ -3,7 +3,7 @@
 use player::Highlight;
 use sim::BranchId;
 
-use super::inputs::StageInputs;
+use super::inputs::{MotionStyle, StageInputs};
 use super::picture::{PictureView, background, picture, view};
 use crate::features::look;
 use crate::features::prelude::*;
@@ -19,16 +19,13 @@ pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
         return Html::default();
     };
     let (highlight, now) = (Highlight::NOTHING, compare.second.world().now());
-    let inputs = StageInputs {
-        run: &compare.second,
-        selection: cx.player.selected_server().map(Selected::Server),
-        highlight: &highlight,
-        // The other branch may have ended earlier.
-        pace: cx.screen.motion.pace.filter(|_| now == cx.player.world().now()),
-        reduced_motion: cx.screen.motion.is_reduced,
-        size: cx.for_feature::<super::State>().state.size,
-        ..StageInputs::at(cx.player)
-    };
+    let mut inputs = StageInputs { run: &compare.second, ..StageInputs::at(cx.player) };
+    inputs.marked.selection = cx.player.selected_server().map(Selected::Server);
+    inputs.marked.highlight = &highlight;
+    inputs.motion.style = MotionStyle::of(cx.screen, false);
+    // The other branch may have ended earlier.
+    inputs.motion.pace = cx.screen.motion.pace.filter(|_| now == cx.player.world().now());
+    inputs.room.size = cx.for_feature::<super::State>().state.size;
     let end = (now < cx.player.world().now()).then(|| tr!(" at its end ({} s)", text::seconds(now)));
     let name = name(cx.player, compare.branches[1]) + &end.unwrap_or_default();
     html! { <Beside view={view(background(inputs), inputs)} {name} {on} /> }

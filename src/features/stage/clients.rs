@@ -12,10 +12,9 @@ use raft::ClientId;
 use scenario::Subject;
 use sim::{Answer, Endpoint, Operation};
 
-use super::focus::StageFocus;
 use super::geometry::{ClientStyle, Layout, Plate, TICKET, Trajectory, figure_of, fitted_line, usual_width};
 use super::inputs::StageInputs;
-use super::label::Anchor;
+use super::label::{Anchor, Label};
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -182,7 +181,7 @@ fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (Outcome, 
 fn name(client: ClientId, inputs: StageInputs<'_>) -> String {
     if let Some(name) = inputs.player.names().client(client) {
         name
-    } else if inputs.visitor == Some(client)
+    } else if inputs.controls.visitor == Some(client)
         && inputs.player.scene == Scene::Frame
         && !inputs.player.shows_solution()
     {
@@ -198,7 +197,7 @@ fn name(client: ClientId, inputs: StageInputs<'_>) -> String {
 
 /// The wires of the open requests. One takes the color of a term when its server has stored the request.
 pub(super) fn wires(
-    focus: &StageFocus,
+    labels: &[Label],
     layout: Layout,
     inputs: StageInputs<'_>,
 ) -> (Vec<Trajectory>, Vec<Html>) {
@@ -212,9 +211,9 @@ pub(super) fn wires(
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
         // Beside a figure's decision, it would look like a message. The client says where the request waits.
-        let is_aside = inputs.sends_taps && inputs.decider().is_some();
+        let is_aside = inputs.controls.sends_taps && inputs.decider().is_some();
         // It would cross the arrow of the answer to another request.
-        let has_answer = focus.labels.iter().any(|label| matches!(label.anchor, Anchor::Arrow { to: Endpoint::Client(to), .. } if to != client && figure_of(to) == figure_of(client)));
+        let has_answer = labels.iter().any(|label| matches!(label.anchor, Anchor::Arrow { to: Endpoint::Client(to), .. } if to != client && figure_of(to) == figure_of(client)));
         if !waits
             || has_answer
             || is_aside
@@ -281,7 +280,7 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
             .and_then(|account| account.request(receipt.number))
             .is_some_and(|episode| episode.is_by_page())
     };
-    if inputs.sends_taps && latest.is_some_and(is_by_page) {
+    if inputs.controls.sends_taps && latest.is_some_and(is_by_page) {
         return (Outcome::Idle, String::new());
     }
     let asked = inputs.run.operations().latest(client);
@@ -301,7 +300,7 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
         return (Outcome::Idle, String::new());
     }
     let (outcome, words) = status(asked, inputs.player.names(), has_room);
-    if inputs.alone.is_some() && outcome != Outcome::Waiting {
+    if inputs.viewpoint.alone.is_some() && outcome != Outcome::Waiting {
         return (Outcome::Idle, String::new());
     }
     let is_harmed = harm::of(client, inputs.run).is_some();
@@ -355,7 +354,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
         Some(_) => shown_status(client, true, inputs),
         None => status(inputs.run.operations().latest(client), names, true),
     };
-    let is_button = inputs.sends_taps && client == World::VISITOR;
+    let is_button = inputs.controls.sends_taps && client == World::VISITOR;
     let label = (names.client(client).is_none() && !is_button)
         .then(|| tr!("{name}: {}", spoken) + &harm::in_words(client, inputs.run));
     let (role, hidden) = if label.is_some() { (Some("img"), None) } else { (None, Some("true")) };

@@ -158,7 +158,7 @@ impl CommandHandler<State> for Command {
                 state.measured = Some((width, height));
                 state.glides = false;
                 // Such a tap may also have led to another screen, which has nothing of the prerendered picture.
-                let is_same_screen = state.prerendered.take() == Some((player.scene, player.is_presenting));
+                let is_same_screen = state.prerendered.take() == Some((player.scene, player.shows.to_class));
                 // The rows of the logs leave no choice of height.
                 let is_aligned = was_in_rows == state.is_in_rows
                     && (!was_in_rows || state.size.is_some_and(|kept| kept.1 == height));
@@ -169,7 +169,7 @@ impl CommandHandler<State> for Command {
             Command::KeepShape(width, height, is_in_rows) => {
                 state.is_in_rows = is_in_rows;
                 state.size = Some((width, height));
-                state.prerendered = Some((player.scene, player.is_presenting));
+                state.prerendered = Some((player.scene, player.shows.to_class));
             }
             Command::Cover(width) => state.covered = width,
             Command::CancelTool => state.tool = None,

@@ -59,13 +59,13 @@ player::linked! {
 
 impl StageFocus {
     pub(super) fn of(inputs: StageInputs<'_>) -> StageFocus {
-        let mut focus = match inputs.sight {
+        let mut focus = match inputs.viewpoint.sight {
             Some(sight) => of_sight().map(|focus| focus(sight, inputs)).unwrap_or_default(),
             None if follows_account(inputs) => of_episode().map(|focus| focus(inputs)).unwrap_or_default(),
             None => step::focus(inputs),
         };
         // A tap or a key reveals any message.
-        if let Some(Selected::Message(selected)) = inputs.selection
+        if let Some(Selected::Message(selected)) = inputs.marked.selection
             && let Some((_, flight)) = visible(inputs).into_iter().find(|(id, _)| *id == selected)
         {
             focus.labels.retain(|label| !matches!(label.anchor, Anchor::Flight { id, .. } if id == selected));
@@ -79,7 +79,7 @@ impl StageFocus {
 fn follows_account(inputs: StageInputs<'_>) -> bool {
     let player = inputs.player;
     let is_own_run = player.is_free() || player.has_changed_run() && !player.is_at_step();
-    let knows_words = !inputs.is_plain && !player.names().are_given();
+    let knows_words = !inputs.is_plain() && !player.names().are_given();
     is_own_run
         && knows_words
         && player.account().is_some()

@@ -34,7 +34,7 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> DrawnMarks {
     let terms = argument.comparison.as_ref().and_then(|comparison| terms::draw(comparison, space));
     let (lines, terms) = terms.unwrap_or_default();
     // Beginners see the values at the servers anyway, and in rows they stand at the end of each log.
-    let has_room_for_values = inputs.contents == Contents::Term && inputs.rows.is_none();
+    let has_room_for_values = inputs.symbols.contents == Contents::Term && inputs.room.rows.is_none();
     let values = argument.values.as_ref().filter(|_| has_room_for_values);
     let (cables, values) =
         values.map(|values| values::draw(values, space, inputs.player)).unwrap_or_default();

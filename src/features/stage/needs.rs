@@ -9,21 +9,22 @@ use crate::features::prelude::*;
 use crate::ui::point::Vector;
 
 pub(super) fn needs(inputs: StageInputs<'_>) -> Needs {
-    let has_values = inputs.plan.is_none_or(|plan| plan.has_values);
-    let planned = inputs.plan.map_or(ServerSet::EMPTY, |plan| plan.servers);
+    let has_values = inputs.room.plan.is_none_or(|plan| plan.has_values);
+    let planned = inputs.room.plan.map_or(ServerSet::EMPTY, |plan| plan.servers);
     let needs = Needs {
         // Other labels come and go, and the servers must not move each time.
-        has_labels: inputs.contents == Contents::Cells && has_values || !inputs.sites.is_empty(),
-        min_zoom: inputs.min_zoom,
+        has_labels: inputs.symbols.contents == Contents::Cells && has_values
+            || !inputs.symbols.sites.is_empty(),
+        min_zoom: inputs.room.min_zoom,
         ..Needs::of(all_servers(inputs.run.world()).union(planned))
     };
-    if inputs.has_clients { clients::with_clients(needs, inputs) } else { needs }
+    if inputs.symbols.has_clients { clients::with_clients(needs, inputs) } else { needs }
 }
 
 /// The layout that fits a picture of this many pixels, beside the inspector if that is open.
 pub(super) fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
     let needs = needs(inputs);
-    let Some(covered @ 1..) = inputs.inspector else { return needs.fit(pixels) };
+    let Some(covered @ 1..) = inputs.room.inspector else { return needs.fit(pixels) };
     let keeps_clients =
         inputs.player.selected_flight().is_some_and(|(_, flight)| flight.packet.client().is_some());
     Needs { keeps_clients, ..needs }.fit_beside(covered.into(), pixels)

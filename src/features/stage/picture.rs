@@ -6,7 +6,7 @@ use player::sight::Sight;
 use super::clients;
 use super::focus::StageFocus;
 use super::geometry::{Layout, Shape, Space, rectangle};
-use super::inputs::StageInputs;
+use super::inputs::{MotionStyle, StageInputs};
 use super::label::{self, Placed, Reliance};
 use super::marks::{self, DrawnMarks};
 use super::messages::arrow::arrow;
@@ -100,13 +100,15 @@ const LEASE_INSET: f64 = 3.0;
 
 /// The layout for the size of the picture. A scenario has one for all its steps. In free play, it follows the sides of a split.
 pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
-    let (width, height) = inputs.size.unwrap_or(UNMEASURED);
+    let (width, height) = inputs.room.size.unwrap_or(UNMEASURED);
     let pixels = vector(width.into(), height.into());
-    if let Some((plan, code)) = inputs.plan.zip(planned_code()) {
+    if let Some((plan, code)) = inputs.room.plan.zip(planned_code()) {
         return (code.layout)(plan, inputs, pixels);
     }
-    let sides =
-        inputs.seated_by.map_or_else(|| player::servers::sides(inputs.run.world()), <[ServerSet]>::to_vec);
+    let sides = inputs
+        .room
+        .seated_by
+        .map_or_else(|| player::servers::sides(inputs.run.world()), <[ServerSet]>::to_vec);
     fitted(inputs, pixels).seated_by(&sides)
 }
 
@@ -134,7 +136,7 @@ player::linked! {
 
 /// The part of the picture that is under the inspector.
 fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
-    let share = f64::from(inputs.inspector.filter(|width| *width > 0)?) / f64::from(inputs.size?.0);
+    let share = f64::from(inputs.room.inspector.filter(|width| *width > 0)?) / f64::from(inputs.room.size?.0);
     let size = vector(share * layout.view.size.x, layout.view.size.y);
     Some(Rect::new(layout.view.min() + size / 2.0, size))
 }
@@ -146,17 +148,20 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
 
 /// The background in a given layout, and with a given focus.
 pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInputs<'_>) -> Rc<Background> {
-    let sides = if inputs.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
+    let sides = if inputs.viewpoint.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
     if let Some(area) = covered(layout, inputs) {
         space.reserve(area);
     }
-    let scenery = inputs.plan.and(planned_code()).map(|code| (code.scenery)(&mut space, inputs));
+    let scenery = inputs.room.plan.and(planned_code()).map(|code| (code.scenery)(&mut space, inputs));
     // What is placed last is the first to be left out.
     let servers = server::views(&mut space, focus.named, inputs);
     let partition = islands::view(&sides, &mut space, inputs);
-    let (ways, wires) =
-        if inputs.sight.is_some() { Default::default() } else { clients::wires(&focus, layout, inputs) };
+    let (ways, wires) = if inputs.viewpoint.sight.is_some() {
+        Default::default()
+    } else {
+        clients::wires(&focus.labels, layout, inputs)
+    };
     space
         .set_lines(ways.iter().flat_map(|way| way.points()).chain(partition.tears.iter().copied()).collect());
     let mut offers = offers::place(&mut space, inputs);
@@ -169,7 +174,7 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
         space.reserve(Rect::new(corner, vector(1.0, 1.0)));
     }
     let marks =
-        inputs.plan.and(planned_code()).map(|code| (code.marks)(&mut space, inputs)).unwrap_or_default();
+        inputs.room.plan.and(planned_code()).map(|code| (code.marks)(&mut space, inputs)).unwrap_or_default();
     let placed = label::place(&focus.labels, focus.reliance, marks.labels, &mut space);
     let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs));
     Rc::new(Background {
@@ -186,16 +191,16 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
         you,
         space,
         cuts: inputs.cuts(),
-        glides: inputs.glides,
-        has_inspector: inputs.inspector.is_some(),
-        seen_by: inputs.sight.map(|sight| sight.knowledge.server),
+        glides: inputs.motion.style == MotionStyle::ServersGlide,
+        has_inspector: inputs.room.inspector.is_some(),
+        seen_by: inputs.viewpoint.sight.map(|sight| sight.knowledge.server),
     })
 }
 
 /// The moving parts, on a known background.
 pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> PictureView {
     let (world, layout, mut space) = (inputs.run.world(), background.layout, background.space.clone());
-    let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.pace));
+    let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.motion.pace));
     let leases = world.hosts().iter().filter_map(|host| Some((host, lease(world, host)?)));
     let mut messages =
         flights::place(&mut space, &background.placed.flights, &background.focus.messages, inputs);
@@ -212,11 +217,11 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
         messages,
         losses: losses::losses(inputs, &mut space),
         is_moving: inputs.player.is_playing(),
-        flows: match inputs.traffic {
-            Some(traffic) if !inputs.is_plain => traffic.flows(layout),
+        flows: match inputs.motion.traffic {
+            Some(traffic) if !inputs.is_plain() => traffic.flows(layout),
             _ => String::new(),
         },
-        chain: causes::draw_chain(&inputs.highlight.arrows, layout),
+        chain: causes::draw_chain(&inputs.marked.highlight.arrows, layout),
         background,
     }
 }
@@ -380,7 +385,7 @@ pub(crate) const PANE: Pane = Pane::new(Follows::Events, |cx, _| {
     Drawing::Moving(Box::new(StageBackdrop {
         background,
         of: depends_on(cx.player),
-        sight: cx.player.sight.clone(),
+        sight: cx.player.inspection.sight.clone(),
     }))
 });
 
@@ -400,7 +405,7 @@ fn depends_on(player: &Player) -> (u64, ServerSet, Named) {
 impl Backdrop for StageBackdrop {
     fn fits(&self, cx: &ViewContext) -> bool {
         self.of == depends_on(cx.player)
-            && self.sight.as_ref().map(Rc::as_ptr) == cx.player.sight.as_ref().map(Rc::as_ptr)
+            && self.sight.as_ref().map(Rc::as_ptr) == cx.player.inspection.sight.as_ref().map(Rc::as_ptr)
     }
 
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {

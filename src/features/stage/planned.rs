@@ -55,19 +55,20 @@ pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) 
     let with_facts = |facts_px: f64, fit: &dyn Fn(Vector) -> Layout| {
         fit(pixels - vector(0.0, facts_px)).with_room_below(facts_px / pixels.x)
     };
-    if inputs.rows.is_some() {
+    if inputs.room.rows.is_some() {
         let (gap_px, strip_px) = (plan.below_logs_px.into(), plan.clients_px().into());
         let rows = with_facts(plan.facts_px().into(), &|pixels| needs.rows(pixels, gap_px, strip_px));
         return if plan.has_shop { rows.with_shop_in_strip() } else { rows };
     }
     let ring = |pixels| {
-        let has_shop = plan.has_shop && inputs.inspector.is_none_or(|covered| covered == 0);
-        let shop = has_shop.then(|| needs.with_shop(pixels, inputs.contents == Contents::Cells));
+        let has_shop = plan.has_shop && inputs.room.inspector.is_none_or(|covered| covered == 0);
+        let shop = has_shop.then(|| needs.with_shop(pixels, inputs.symbols.contents == Contents::Cells));
         shop.flatten().unwrap_or_else(|| fitted(inputs, pixels))
     };
     let alone = ring(pixels);
     let facts_px = facts::height(plan.facts) * alone.font_size * pixels.x / alone.view.size.x;
-    let has_facts = plan.facts > 0 && pixels.y - facts_px >= MIN_CLUSTER_PX && inputs.inspector.is_none();
+    let has_facts =
+        plan.facts > 0 && pixels.y - facts_px >= MIN_CLUSTER_PX && inputs.room.inspector.is_none();
     if has_facts { with_facts(facts_px, &ring) } else { alone }.grouped_by(&groups(plan, needs))
 }
 
@@ -99,7 +100,7 @@ fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
 
 /// Draws the shop and the facts, and keeps labels off them and off the logs.
 pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
-    if let Some(logs) = inputs.rows.filter(|_| space.layout.shape == Shape::Column) {
+    if let Some(logs) = inputs.room.rows.filter(|_| space.layout.shape == Shape::Column) {
         reserve_logs(logs, space, inputs);
     }
     let facts = focus::facts::of_step(inputs);

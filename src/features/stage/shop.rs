@@ -37,7 +37,7 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
         parts.push(ticket(name, at, seat_area, is_held, &shop));
     }
     // Where two buyers compete and no logs tell who has sold to whom, an arrow does.
-    if inputs.is_plain && layout.clients.len() == 2 && !inputs.player.shows_logs() {
+    if inputs.is_plain() && layout.clients.len() == 2 && !inputs.player.shows_logs() {
         let sale = |client| {
             Some(layout.arrow(Endpoint::Server(seller(client, inputs.run)?), Endpoint::Client(client)))
         };

@@ -8,7 +8,9 @@ use sim::Status;
 
 use super::focus::{self, StageFocus};
 use super::geometry::figure_of;
-use super::inputs::{Contents, Routine, StageInputs};
+use super::inputs::{
+    Contents, Controls, Marked, Reader, Room, Routine, StageInputs, Symbols, Timers, Viewpoint,
+};
 use super::network::tears;
 use super::picture::{background_in, layout, picture, view};
 use super::planned;
@@ -72,21 +74,24 @@ fn inputs<'a>(player: &'a Player, step: Option<&'a StillStep>, highlight: &'a Hi
     let has_one_client =
         player.world().clients().iter().all(|client| figure_of(client.id()) == World::VISITOR);
     let usual = StageInputs::at(player);
+    let has_timers = player.shows(Symbol::Timers) || step.is_some() && waits_for_timer(player.world());
+    let sends_taps = has_clients && has_one_client && !is_told && (player.is_free() || player.replays_taps());
     StageInputs {
-        sight: step.and_then(|step| step.sight.as_deref()),
+        reader: if is_plain { Reader::Beginner } else { Reader::Usual },
         is_figure_step: step.is_some() || usual.is_figure_step,
         step_before: step.map(|step| step.since),
-        sends_taps: has_clients && has_one_client && !is_told && (player.is_free() || player.replays_taps()),
-        selection: None,
-        highlight,
-        visitor: None,
-        is_plain,
-        contents: if is_plain { Contents::Cells } else { Contents::Term },
-        routine: Routine::WithoutReplies,
-        has_clients,
-        has_timers: player.shows(Symbol::Timers) || step.is_some() && waits_for_timer(player.world()),
-        has_delays: player.shows(Symbol::Delays),
-        min_zoom: 1.0,
+        viewpoint: Viewpoint { sight: step.and_then(|step| step.sight.as_deref()), ..usual.viewpoint },
+        marked: Marked { selection: None, highlight, ..usual.marked },
+        controls: Controls { sends_taps, ..Controls::default() },
+        symbols: Symbols {
+            contents: if is_plain { Contents::Cells } else { Contents::Term },
+            routine: Routine::WithoutReplies,
+            timers: if has_timers { Timers::Usual } else { Timers::None },
+            has_clients,
+            has_delays: player.shows(Symbol::Delays),
+            ..usual.symbols
+        },
+        room: Room { min_zoom: 1.0, ..usual.room },
         ..usual
     }
 }
@@ -99,8 +104,9 @@ pub(crate) fn still_cluster(
 ) -> (Html, (u32, u32), bool) {
     let highlight = Highlight::NOTHING;
     let size = (WIDTH, places.height);
-    let plan = Some(&places.plan);
-    let inputs = StageInputs { size: Some(size), plan, ..inputs(player, step, &highlight) };
+    let mut inputs = inputs(player, step, &highlight);
+    inputs.room.size = Some(size);
+    inputs.room.plan = Some(&places.plan);
     let layout = layout(inputs);
     let is_of_run = step.is_some_and(|step| step.sight.is_none());
     let of_key_moment = if is_of_run { focus::still::of_key_moment(inputs) } else { None };

@@ -369,7 +369,7 @@ fn a_link_keeps_the_question_the_selection_and_a_line_for_the_reader() {
         update(&mut sent, why_not::Command::Ask(question));
         let got = shared(&mut sent, " Look at\n[S3] ", SessionSource::Link);
         assert_eq!(
-            (got.player.asked, got.player.selection(), got.player.cell),
+            (got.player.inspection.asked, got.player.selection(), got.player.inspection.cell),
             (Some(question), sent.player.selection(), Some(cell))
         );
         let notices: Vec<&str> = got.player.notices.list().iter().map(|notice| &*notice.text).collect();
@@ -393,7 +393,11 @@ fn a_question_about_what_does_not_exist_is_left_out() {
             SessionSource::Link,
             &sent.player.session_with(vec![line.to_owned()]).expect("it is short"),
         );
-        assert_eq!((got.player.asked, got.player.selection(), got.player.cell), (None, None, None), "{line}");
+        assert_eq!(
+            (got.player.inspection.asked, got.player.selection(), got.player.inspection.cell),
+            (None, None, None),
+            "{line}"
+        );
     }
 }
 

@@ -143,7 +143,7 @@ fn check(name: &str, value: &str) {
         }
         ("paused", "true" | "false") => assert_eq!(passes_us(query) == 0, value == "true"),
         ("present", "true" | "false") => {
-            assert_eq!(open(&format!("{QUIZ}&{query}")).player.is_presenting, value == "true");
+            assert_eq!(open(&format!("{QUIZ}&{query}")).player.shows.to_class, value == "true");
         }
         ("speed", "one of auto") => assert_eq!(open("speed=auto").player.speed(), open("").player.speed()),
         ("speed", ratio) => {
@@ -343,7 +343,7 @@ fn a_setting_has_its_effect_on_each_page_with_a_cluster_of_ones_own() {
         ("servers=3", |page| page.player.world().hosts().len() == 3),
         ("seed=9", |page| page.player.seed() == 9),
         ("speed=10", |page| Some(page.player.speed()) == player::Speed::parse("10")),
-        ("present", |page| page.player.is_presenting),
+        ("present", |page| page.player.shows.to_class),
         ("logs=1/1/1", |page| page.player.scene == Scene::Exam),
     ];
     type Effect = fn(&Page) -> bool;

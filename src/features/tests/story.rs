@@ -25,7 +25,7 @@ fn a_sentence_leads_to_its_moment_with_causes_and_effects() {
     let tell = event_list::Command::Explain(item.moment(), Some(item.number));
     page.update(tell, &mut Vec::new());
     assert_eq!((page.player.run.moment(), page.player.is_playing()), (item.moment(), false));
-    let story = page.player.spotlight.story().cloned().unwrap();
+    let story = page.player.inspection.spotlight.story().cloned().unwrap();
     assert_eq!(story.sentence, text::sentence(&item));
     let causes: Vec<&str> = story.causes.iter().map(|step| &*step.words).collect();
     assert!(causes[0].contains("election"), "an election led to it: {causes:?}");
@@ -44,7 +44,7 @@ fn a_message_in_flight_is_shown_as_such_and_later_with_its_effect() {
     }
     let tell = event_list::Command::Explain(page.player.run.moment(), None);
     page.update(tell, &mut Vec::new());
-    let story = page.player.spotlight.story().cloned().unwrap();
+    let story = page.player.inspection.spotlight.story().cloned().unwrap();
     let steps = story.consequences(&page.player.run);
     assert!(steps.iter().any(|step| step.moment.is_none() && step.words.starts_with("AppendEntries")));
     for _ in 0..12 {
@@ -68,7 +68,7 @@ fn among_many_heartbeats_the_actual_cause_is_shown() {
         if let Some(server) = matched {
             let now = page.player.run.moment();
             page.player.explain(now, None);
-            let story = page.player.spotlight.story().unwrap();
+            let story = page.player.inspection.spotlight.story().unwrap();
             let cause = &story.causes.last().unwrap().words;
             assert!(cause.ends_with(&format!("heartbeat to {server}")), "{server}: {cause}");
             heartbeats += 1;

@@ -67,17 +67,20 @@ fn the_latest_violation_is_explained_with_numbers_on_the_stage() {
     let mut page = two_leaders();
     assert_eq!(names(&page).last(), Some(&Property::ElectionSafety));
     press(&mut page, "X");
-    let found = page.player.spotlight.evidence().expect("it is shown");
+    let found = page.player.inspection.spotlight.evidence().expect("it is shown");
     assert_eq!(found.verdict.property, Property::ElectionSafety);
     assert_eq!(page.player.run.moment(), moment_of(&found.verdict));
-    assert_eq!(page.player.spotlight.highlight().numbers_of(raft::ServerId::new(3)), "1 3 4");
+    assert_eq!(page.player.inspection.spotlight.highlight().numbers_of(raft::ServerId::new(3)), "1 3 4");
     let first = found.witnesses[0].moment;
     page.update(Command::Time(time::Command::GoTo(first)), &mut Vec::new());
-    assert!(page.player.run.moment() == first && page.player.spotlight.evidence().is_some(), "it stays");
+    assert!(
+        page.player.run.moment() == first && page.player.inspection.spotlight.evidence().is_some(),
+        "it stays"
+    );
     press(&mut page, "Escape");
     assert!(
-        page.player.spotlight.evidence().is_none()
-            && *page.player.spotlight.highlight() == Highlight::default()
+        page.player.inspection.spotlight.evidence().is_none()
+            && *page.player.inspection.spotlight.highlight() == Highlight::default()
     );
 }
 
@@ -90,7 +93,7 @@ fn later_violations_on_this_branch_are_known() {
     assert_eq!((names(&page), later), (Vec::new(), all.clone()));
     press(&mut page, "X");
     assert_eq!(names(&page), all[..1], "the first that will be broken is looked into");
-    assert!(page.player.spotlight.evidence().is_some());
+    assert!(page.player.inspection.spotlight.evidence().is_some());
 }
 
 #[test]
@@ -102,7 +105,7 @@ fn the_replay_without_the_flaw_breaks_nothing_and_can_be_undone() {
     assert_ne!(page.player.run.branch().id(), with);
     assert_eq!(page.player.branch_name(page.player.run.branch().id()), "without vote-twice");
     assert!(names(&page).is_empty() && broken_later(&page.player.run).is_empty());
-    assert!(page.player.spotlight.evidence().is_none(), "it is not proved here");
+    assert!(page.player.inspection.spotlight.evidence().is_none(), "it is not proved here");
     let told = &page.player.notices.list().last().expect("it is told what came of it").text;
     assert!(told.starts_with("Without vote-twice, no guarantee is broken."), "{told}");
     press(&mut page, "Ctrl+z");

@@ -7,7 +7,7 @@ use crate::features::{event_list, look, time, why};
 
 /// The list, if it is open.
 pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
-    let Some(story) = player.spotlight.story() else {
+    let Some(story) = player.inspection.spotlight.story() else {
         return Html::default();
     };
     let (causes, effects) = (&story.causes, story.consequences(&player.run));

@@ -43,7 +43,7 @@ impl CommandHandler<State> for Command {
                 player.go_to_end();
             }
             Command::Filter(filter) => screen.filter = filter,
-            Command::CloseCauses => player.spotlight = Spotlight::Off,
+            Command::CloseCauses => player.inspection.spotlight = Spotlight::Off,
         }
     }
 }

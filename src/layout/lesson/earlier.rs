@@ -24,7 +24,7 @@ pub(super) enum Current {
 pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
     // Figures and presentations show no earlier steps, except for the premise of a question. Each caption of a figure stands alone, and a
     // class needs only the context of the question.
-    if player.is_figure() || player.is_presenting {
+    if player.is_figure() || player.shows.to_class {
         return Vec::from_iter(
             step::premise(player).filter(|_| current == Current::Question).map(lesson_line),
         );

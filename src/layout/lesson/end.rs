@@ -67,7 +67,8 @@ fn up_next(cx: &ViewContext) -> Option<String> {
 /// Elsewhere, the destination is the next lesson or, after the last lesson for beginners, the next unfinished lesson.
 fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Stop)> {
     let (player, progress) = (cx.player, &cx.player.progress);
-    let is_on_path = cx.screen.location.site.is_some() && !player.is_presenting && player.student().is_none();
+    let is_on_path =
+        cx.screen.location.site.is_some() && !player.shows.to_class && player.student().is_none();
     if player.reviews_left() != 0 {
         return None;
     }

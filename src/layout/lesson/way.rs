@@ -10,7 +10,7 @@ use crate::features::time;
 /// Renders the navigation row for the given phase.
 pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     // While presenting, the main button is always *Next*, so that it does the same as the presentation remote.
-    let buttons = if cx.player.is_presenting {
+    let buttons = if cx.player.shows.to_class {
         [cx.button(Next, on)].into_iter().chain(class::hands(&cx.for_feature(), on)).collect()
     } else {
         buttons(cx, phase, on)
@@ -23,7 +23,7 @@ pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Htm
 /// double click on the main button can't hit it.
 fn give_up(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Option<Html> {
     let button = match phase {
-        _ if !cx.player.has_open_homework() || cx.player.is_presenting => None,
+        _ if !cx.player.has_open_homework() || cx.player.shows.to_class => None,
         Phase::Asked => Some(cx.button(ShowMe, on)),
         Phase::Task if !cx.player.has_hint_left() => solve(cx, on),
         Phase::Failed => solve(cx, on),
@@ -47,7 +47,7 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
             ways_back(cx, undo, on).into_iter().chain([solve_for_free(cx, on)]).flatten().collect()
         }
         Phase::Solved => vec![labeled_button(Next, translatable("Replay with the rule"), on)],
-        Phase::Finished if cx.player.origin.is_drawn_logs() => end::after_drawn_logs(cx, on),
+        Phase::Finished if cx.player.origin().is_drawn_logs() => end::after_drawn_logs(cx, on),
         Phase::Finished => with_trial(end::onward(cx, on).unwrap_or_else(|| cx.button(Next, on))),
     }
 }

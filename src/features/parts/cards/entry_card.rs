@@ -28,7 +28,7 @@ impl Feature for State {
 /// Draws the card for the selected cell of the logs. Draws nothing if no cell is selected.
 fn entry(player: &Player, on: &Callback<AnyCommand>) -> Html {
     let Some((host, index)) =
-        player.cell.and_then(|cell| Some((player.world().host(cell.server)?, cell.index)))
+        player.inspection.cell.and_then(|cell| Some((player.world().host(cell.server)?, cell.index)))
     else {
         return Html::default();
     };

@@ -129,7 +129,7 @@ fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     Rc::new(EventList {
         filter,
         drags: cx.state.drags,
-        explained: cx.player.spotlight.story().and_then(|story| story.number),
+        explained: cx.player.inspection.spotlight.story().and_then(|story| story.number),
         headline: items.iter().take(MAX_VISIBLE).find(is_headline).map(|line| line.item.number),
         items,
     })

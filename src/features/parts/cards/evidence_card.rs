@@ -46,7 +46,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Show(moment, index) => {
                 player.deselect();
-                player.spotlight = Spotlight::awaiting(moment, index);
+                player.inspection.spotlight = Spotlight::awaiting(moment, index);
                 player.go_to_moment(moment);
                 screen.focus(Focus::Evidence);
             }
@@ -78,7 +78,7 @@ fn go_to_decisive_moment(found: &Evidence) -> evidence::Command {
 
 /// Draws the card. Returns `None` if no evidence is open.
 fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
-    let found = cx.player.spotlight.evidence()?;
+    let found = cx.player.inspection.spotlight.evidence()?;
     let now = cx.player.run.moment();
     let clients =
         (found.verdict.property == Property::Linearizability).then_some(look::Command::Open(Tab::Clients));

@@ -147,7 +147,7 @@ impl CommandHandler<State> for Command {
             Command::Play(_) => {
                 if let Some(script) = state.script(&self) {
                     player.open_host_text(&script);
-                    player.origin = player::Origin::DrawnLogs;
+                    player.set_origin(player::Origin::DrawnLogs);
                     // The script for a future begins by setting up the logs, so skip ahead to its first step.
                     if !player.is_at_step() {
                         screen.then(lesson::Command::Next);
@@ -159,7 +159,7 @@ impl CommandHandler<State> for Command {
                 let world = if is_on_stage { Some(player.world().clone()) } else { state.world_with_logs() };
                 if let Some(world) = world {
                     player.play_on_from(&world);
-                    player.origin = player::Origin::DrawnLogs;
+                    player.set_origin(player::Origin::DrawnLogs);
                     screen.shows_tools = player.shows.host_panels;
                     screen.focus(Focus::Lesson);
                 }

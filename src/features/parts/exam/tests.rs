@@ -71,7 +71,7 @@ fn a_history_and_both_futures_open_on_the_stage_with_a_way_back() {
         update(&mut page, Open(String::new()));
         update(&mut page, Play(future));
         assert_eq!((page.player.scene, page.player.scenario_title()), (Scene::Frame, Some(title)));
-        assert!(page.player.origin.is_drawn_logs());
+        assert!(page.player.origin().is_drawn_logs());
     }
 }
 

@@ -205,7 +205,7 @@ impl State {
         let end = found.end();
         open_run(&found.scenario, end.map(|(_, line)| line), player, screen);
         if let Some((events, _)) = end {
-            player.spotlight = Spotlight::awaiting(Moment { events, at: Time::ZERO }, None);
+            player.inspection.spotlight = Spotlight::awaiting(Moment { events, at: Time::ZERO }, None);
             screen.focus(Focus::Evidence);
         }
     }

@@ -140,7 +140,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Reopen(session) => {
                 // The reopened session contains its own draft. Clearing the current draft loses nothing, because it is already stored.
-                player.figure_draft.clear();
+                state.draft.clear();
                 screen.then(sessions::Command::OpenText(SessionSource::Reload, Ok(session)));
             }
             Command::Show(show) => state.outputs.show = Some(show),
@@ -152,7 +152,7 @@ impl CommandHandler<State> for Command {
             command => {
                 let Some(Ok(editor)) = &mut state.editor else { return };
                 let count = editor.facts.len();
-                command.run_in(editor, outputs, player, screen);
+                command.run_in(editor, &mut state.draft, outputs, player, screen);
                 if count != editor.facts.len() {
                     state.outputs.chosen = Chosen::All;
                     state.messages = None;
@@ -172,7 +172,14 @@ impl Command {
         Command::Print(is_printing.then_some(paper))
     }
 
-    fn run_in(self, editor: &mut Editor, outputs: Outputs, player: &mut Player, screen: &mut Screen) {
+    fn run_in(
+        self,
+        editor: &mut Editor,
+        draft: &mut Vec<String>,
+        outputs: Outputs,
+        player: &mut Player,
+        screen: &mut Screen,
+    ) {
         match self {
             Command::Point(change) => editor.point_at(change),
             Command::Link(_)
@@ -199,7 +206,7 @@ impl Command {
             ),
             edit => {
                 edit.edit(editor, player, screen);
-                keep(editor, player, screen);
+                *draft = keep(editor, player, screen);
             }
         }
     }
@@ -274,16 +281,17 @@ impl Edit {
     }
 }
 
-/// Writes the edits to the draft in the session. On the playground's own site, also saves the figure and its run in the browser's storage,
+/// Returns the edits as lines of a session. On the playground's own site, also saves the figure and its run in the browser's storage,
 /// because starting another run would replace the figure's run.
-fn keep(editor: &mut Editor, player: &mut Player, screen: &mut Screen) {
-    player.figure_draft = editor.draft.write(&editor.figure, &mut editor.recording);
+fn keep(editor: &mut Editor, player: &Player, screen: &mut Screen) -> Vec<String> {
+    let mut lines = editor.draft.write(&editor.figure, &mut editor.recording);
     if screen.location.site.is_some()
-        && let (Some(id), Ok(session)) = (editor.draft.id, screen.own_session(player))
+        && let (Some(id), Ok(session)) = (editor.draft.id, screen.session_with_draft(&lines, player))
     {
         screen.effects.push(figures::store(id, editor.figure.title(&editor.facts), &session));
     }
-    player.figure_draft.extend_from_slice(&editor.draft.others);
+    lines.extend_from_slice(&editor.draft.others);
+    lines
 }
 
 /// Cleans up typed text: shortens it to `MAX_CAPTION` characters and replaces control characters, except line breaks, with spaces.

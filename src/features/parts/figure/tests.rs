@@ -81,7 +81,7 @@ fn open(source: SessionSource, session: String) -> Page {
 }
 
 fn reload(page: &Page) -> Page {
-    open(SessionSource::Reload, page.screen.own_session(&page.player).unwrap())
+    open(SessionSource::Reload, page.own_session().unwrap())
 }
 
 fn follow_link(page: &mut Page) -> Page {
@@ -162,7 +162,7 @@ fn the_draft_of_a_lesson_outlasts_its_rewording_and_one_with_a_hash_still_opens(
     update(&mut page, Do::Open);
     update(&mut page, reword(0, "Mine"));
     let edited = editor(&mut page).figure.clone();
-    let session = page.screen.own_session(&page.player).unwrap();
+    let session = page.own_session().unwrap();
     let lines: Vec<String> =
         session.lines().filter_map(|line| Some(line[line.find("figure election-")?..].to_owned())).collect();
     let mut recording = recording::Recording::of(&page.player).unwrap();

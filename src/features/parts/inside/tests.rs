@@ -76,7 +76,7 @@ fn a_tap_holds_time_until_the_card_closes_and_a_pause_stays() {
             !page.player.is_playing() && card(&page).starts_with("S2 knows") && card(&page).contains("Play")
         );
         update(&mut page, &closer);
-        assert!(page.player.is_playing() && page.player.sight.is_none(), "{closer:?}");
+        assert!(page.player.is_playing() && page.player.inspection.sight.is_none(), "{closer:?}");
     }
     update(&mut page, Pause);
     in_card(&mut page, S2, RestartOne(S2));
@@ -261,12 +261,14 @@ fn a_lessons_card_has_only_what_its_reader_has_met_and_nothing_while_a_question_
 
     let mut page = visit("scenario=log-figure-8");
     update(&mut page, Tap(S1));
-    assert!(card(&page).contains("commitIndex") && page.player.sight.is_some());
+    assert!(card(&page).contains("commitIndex") && page.player.inspection.sight.is_some());
     while !page.player.waits_for_answer() {
         update(&mut page, lesson::Command::Next);
     }
     assert!(
-        !card(&page).contains("commitIndex") && !card(&page).contains("Link") && page.player.sight.is_none()
+        !card(&page).contains("commitIndex")
+            && !card(&page).contains("Link")
+            && page.player.inspection.sight.is_none()
     );
 }
 

@@ -84,8 +84,7 @@ impl Feature for State {
         } else if !player.is_under_way() {
             self.tracker.get_or_insert_default().follow(&player.run);
         }
-        let is_recap =
-            matches!(player.library_page, LibraryPage::Recap(chapter) if chapter.name() == "elections");
+        let is_recap = matches!(screen.location.library_page, LibraryPage::Recap(chapter) if chapter.name() == "elections");
         if is_recap && player.scene == Scene::Lessons {
             self.sample.get_or_insert_with(Sample::new);
         } else {

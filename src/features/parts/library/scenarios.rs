@@ -59,7 +59,7 @@ impl Feature for State {
         if screen.tab == Tab::Scenario {
             self.check_focus(player);
         }
-        let here = (player.scene == Scene::Lessons).then_some(player.library_page);
+        let here = (player.scene == Scene::Lessons).then_some(screen.location.library_page);
         self.asks_to_reset &= here.is_some();
         // Keep the search text when the visitor opens a result, so that *Back* returns to the search page with the other results.
         let has_left_for_result = here.is_none() && self.searched == Some(LibraryPage::Search);

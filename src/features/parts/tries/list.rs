@@ -9,8 +9,8 @@ use crate::features::shared::draw::{self, switch};
 use crate::features::shared::things_to_try::{next_try, title};
 use crate::features::{evidence, tries};
 
-pub(super) fn list(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let open = cx.player.things_to_try.chosen.or_else(|| next_try(cx)).unwrap_or(Feat::Commit);
+pub(super) fn list(chosen: Option<Feat>, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let open = chosen.or_else(|| next_try(None, cx)).unwrap_or(Feat::Commit);
     let items = |needs_flaw: bool| {
         let feats = Feat::ALL.iter().filter(|feat| hints::rule(**feat).is_some() == needs_flaw);
         html! { <ul>{ for feats.map(|feat| item(*feat, *feat == open, cx, on)) }</ul> }
@@ -37,7 +37,7 @@ pub(super) fn list(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 fn item(feat: Feat, is_open: bool, cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let is_ticked = cx.screen.ticks(cx.player).contains(feat);
+    let is_ticked = cx.ticks().contains(feat);
     let rule = hints::rule(feat).map(|(name, flaw)| {
         let is_on = !cx.player.world().setup().flaws().has(flaw);
         let (command, refusal) = cx.checked(evidence::Command::Switch(flaw, is_on));

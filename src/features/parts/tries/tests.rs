@@ -73,10 +73,10 @@ fn logs(page: &Page) -> Vec<Vec<String>> {
 fn check(feat: Feat, words: &str) {
     assert!(super::hints::lesson(feat).is_some());
     for mut page in seeds() {
-        assert_eq!(page.screen.ticks(&page.player).iter().count(), 0, "seed {}", page.player.seed());
+        assert_eq!(page.view_context().ticks().iter().count(), 0, "seed {}", page.player.seed());
         press(&mut page, recipe(feat));
         says(&mut page, words);
-        until(&mut page, |page| page.screen.ticks(&page.player).contains(feat));
+        until(&mut page, |page| page.view_context().ticks().contains(feat));
     }
 }
 
@@ -326,8 +326,7 @@ fn start_again_switches_the_rules_on_keeps_the_ticks_and_can_be_undone() {
     let digest = page.player.world().digest();
     update(&mut page, cluster::Command::StartAgain);
     assert!(
-        page.player.world().setup().flaws().is_empty()
-            && page.screen.ticks(&page.player).contains(Feat::Commit)
+        page.player.world().setup().flaws().is_empty() && page.view_context().ticks().contains(Feat::Commit)
     );
     update(&mut page, time::Command::Undo);
     assert_eq!(page.player.world().digest(), digest);
@@ -348,7 +347,7 @@ fn show_me_earns_no_tick_and_gives_the_run_back() {
         assert!(page.player.run.chronicle().feats().contains(feat), "{feat:?} has stalled");
         update(&mut page, tries::Command::Return);
     }
-    assert_eq!((page.session(), page.screen.ticks(&page.player).iter().count()), (session, 0));
+    assert_eq!((page.session(), page.view_context().ticks().iter().count()), (session, 0));
 }
 
 #[test]

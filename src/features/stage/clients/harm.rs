@@ -46,10 +46,13 @@ pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
 /// A label for each client that has come to harm.
 pub(crate) fn harm_labels(inputs: StageInputs<'_>) -> Vec<Label> {
     // In the story, the seat shows what has gone wrong, and only once it has.
-    let is_story = inputs.is_plain && inputs.plan.is_some_and(|plan| plan.has_shop);
+    let is_story = inputs.is_plain() && inputs.room.plan.is_some_and(|plan| plan.has_shop);
     let label = |client: &sim::Client| {
         let harm = of(client.id(), inputs.run).filter(|_| {
-            !inputs.sends_taps && inputs.alone.is_none() && !is_story && is_told(client.id(), inputs)
+            !inputs.controls.sends_taps
+                && inputs.viewpoint.alone.is_none()
+                && !is_story
+                && is_told(client.id(), inputs)
         })?;
         let without_sign = |words: String| words.trim_start_matches(Tone::No.sign()).to_owned();
         let whole = lines(harm, inputs.run).join(translated(", "));

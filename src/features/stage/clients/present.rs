@@ -17,7 +17,7 @@ pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     let mut clients = ClientSet::default();
     named(player.names()).for_each(|client| clients.insert(client));
     if clients.len() == 0 {
-        match inputs.plan.filter(|_| !inputs.has_tools && !player.is_trying()) {
+        match inputs.room.plan.filter(|_| !inputs.has_tools() && !player.is_trying()) {
             Some(plan) => plan.clients.iter().for_each(|client| clients.insert(*client)),
             None => clients = all(inputs),
         }
@@ -37,7 +37,7 @@ pub(crate) fn of_step(inputs: StageInputs<'_>) -> Vec<ClientId> {
     let step = player.named_by_latest_step();
     let active = all(inputs).iter().filter(|client| !has_sentences || is_active(*client, &step, inputs));
     let can_send = !player.has_own_buttons() && player.solution().iter().any(is_request);
-    active.chain(inputs.visitor.filter(|_| can_send)).collect()
+    active.chain(inputs.controls.visitor.filter(|_| can_send)).collect()
 }
 
 fn is_request(line: &Line) -> bool {
@@ -54,7 +54,7 @@ pub(super) fn all(inputs: StageInputs<'_>) -> ClientSet {
         }
     }
     world.clients().iter().for_each(|client| clients.insert(client.id()));
-    if let Some(visitor) = inputs.visitor
+    if let Some(visitor) = inputs.controls.visitor
         && inputs.player.is_free()
     {
         clients.insert(visitor);

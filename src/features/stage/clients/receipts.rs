@@ -71,9 +71,9 @@ impl YouButton {
         let in_words = |receipt: &&Receipt| {
             tr!("; {} {}", request(receipt), whole_fate(receipt, Harm::of(receipt, inputs.run)))
         };
-        (inputs.sends_taps && layout.has(Endpoint::Client(World::VISITOR))).then(|| YouButton {
+        (inputs.controls.sends_taps && layout.has(Endpoint::Client(World::VISITOR))).then(|| YouButton {
             latest: inputs.player.receipts().last().map(in_words).unwrap_or_default(),
-            is_own: inputs.player.is_free_play() && inputs.visitor.is_some(),
+            is_own: inputs.player.is_free_play() && inputs.controls.visitor.is_some(),
         })
     }
 

@@ -29,7 +29,7 @@ const SWITCHES: [Switch; 6] = [
 
 /// The facts of the latest step. They stay until the next step, so that the cluster keeps its size on the way there.
 pub(crate) fn of_step(inputs: StageInputs<'_>) -> Vec<Fact> {
-    if inputs.sight.is_some() && !inputs.has_tools || inputs.is_figure_step {
+    if inputs.viewpoint.sight.is_some() && !inputs.has_tools() || inputs.is_figure_step {
         return Vec::new();
     }
     let named = inputs.player.named_by_latest_step();

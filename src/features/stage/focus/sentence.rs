@@ -65,9 +65,9 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
         add(Shown::Always, messages::upcoming_request(inputs));
     }
     // A picture has only one counter.
-    let counts_copies = inputs.contents == Contents::Cells
-        && inputs.has_counts
-        && inputs.alone.is_none()
+    let counts_copies = inputs.symbols.contents == Contents::Cells
+        && inputs.symbols.has_counts
+        && inputs.viewpoint.alone.is_none()
         && world.hosts().len() > 1
         && counters::of_candidates(all_servers(world), world).is_empty();
     if counts_copies {
@@ -97,7 +97,7 @@ fn happened(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     let mut all = Vec::new();
     let mut add =
         |shown: Shown, labels: Vec<Label>| all.extend(labels.into_iter().map(|label| (shown, label)));
-    if is_at_step(inputs) && inputs.alone.is_none() {
+    if is_at_step(inputs) && inputs.viewpoint.alone.is_none() {
         add(Usually(Keyword::Candidate), replies::unsent_requests(world));
     }
     let Some(marks) = news_at_step(inputs) else { return all };
@@ -151,7 +151,7 @@ fn tag(host: &Host, tone: Tone, words: &str) -> Label {
 
 /// The variable of a server that the sentence names (Figure 2). Those that are indexes are in the logs.
 fn variable(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label> {
-    let is_meant = match inputs.alone {
+    let is_meant = match inputs.viewpoint.alone {
         Some(you) => you == host.id(),
         None if named.servers.is_empty() => host.status() == sim::Status::Candidate,
         None => named.servers.contains(host.id()),

@@ -20,7 +20,7 @@ pub(super) fn focus(sight: &Sight, inputs: StageInputs<'_>) -> StageFocus {
     flights.retain(|(_, flight)| !is_routine(&flight.packet, world));
     let mut labels = Vec::from_iter(sight.message.as_ref().map(|message| arrived(message, sight, inputs)));
     // The card of a decision has its own count.
-    if inputs.has_counts && !inputs.player.shows_decision() {
+    if inputs.symbols.has_counts && !inputs.player.shows_decision() {
         labels.extend(counters::of_candidates(ServerSet::from_iter([own]), world));
     }
     labels.extend(flights.iter().map(|(id, flight)| messages::in_flight(*id, flight, inputs)));

@@ -59,7 +59,7 @@ pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
         // They would be about the last sentence, which is gone.
         labels.clear();
     }
-    if inputs.is_read() && inputs.alone.is_none() {
+    if inputs.is_read() && inputs.viewpoint.alone.is_none() {
         // At a step, a message stands out only if it has a label.
         flights.retain(|(id, _)| {
             labels
@@ -138,7 +138,7 @@ fn candidates(
 
     add(Usually(Keyword::Vote), of_hosts(&|host| replies::vote(host, inputs)));
     add(Usually(Keyword::Vote), in_flight(Usually(Keyword::Vote)));
-    if inputs.has_counts && inputs.alone.is_none() && world.hosts().len() > 1 {
+    if inputs.symbols.has_counts && inputs.viewpoint.alone.is_none() && world.hosts().len() > 1 {
         add(Usually(Keyword::Candidate), counters::of_candidates(all_servers(world), world));
     }
     add(Usually(Keyword::Lost), losses::labels(inputs));
@@ -163,7 +163,7 @@ fn when_shown(flight: &Flight, named: &Named, inputs: StageInputs<'_>) -> Shown 
     let is_held_for_step = !named.has_focus && !is_routine(&flight.packet, inputs.run.world());
     let is_held = flight.held.is_some();
     Shown::Usually(match &flight.packet {
-        _ if inputs.alone.is_some() || is_held && (is_held_for_step || !inputs.is_read()) => {
+        _ if inputs.viewpoint.alone.is_some() || is_held && (is_held_for_step || !inputs.is_read()) => {
             return Shown::Always;
         }
         packet if has_name_of(packet, named) => return Shown::Always,

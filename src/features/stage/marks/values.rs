@@ -14,7 +14,7 @@ const CABLE: f64 = 12.0;
 /// The lines to the servers, and the plates. All have the largest size at which each finds room.
 pub(super) fn draw(values: &Values, space: &mut Space, player: &Player) -> (Html, Html) {
     // In a lecture hall, nothing is larger than the question.
-    let sizes = if player.is_presenting && player.waits_for_answer() { &SIZES[2..] } else { &SIZES[..] };
+    let sizes = if player.shows.to_class && player.waits_for_answer() { &SIZES[2..] } else { &SIZES[..] };
     let attempts = sizes.iter().map(|size| (*size, false)).chain([(1.0, true)]);
     let mut best = None;
     for (size, is_short) in attempts {

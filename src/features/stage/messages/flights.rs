@@ -125,7 +125,7 @@ impl<'a> Placer<'a, '_> {
         let is_alone =
             |glide: &Glide<'_>| label.is_none() || !self.glides.iter().any(|other| glide.meets(other, now));
         let glide = [first, 500, 700].map(glide).into_iter().find(is_alone)?;
-        let placement = glide.placement(self.inputs.pace, now);
+        let placement = glide.placement(self.inputs.motion.pace, now);
         self.glides.extend(label.is_some().then_some(glide));
         Some(placement)
     }
@@ -174,8 +174,9 @@ pub(crate) fn place(
                 let roomiest = || (250..=750).step_by(25).max_by_key(room).filter(|_| stands_out);
                 Some(Placement::still(way, part.or_else(roomiest)?))
             });
-            let is_only_held =
-                inputs.is_read() && flight.held.is_some() && inputs.selection != Some(Selected::Message(id));
+            let is_only_held = inputs.is_read()
+                && flight.held.is_some()
+                && inputs.marked.selection != Some(Selected::Message(id));
             let look = if stands_out && !is_only_held || flight.waits || in_focus.contains(&id) {
                 Look::Dot { heading: way.heading() }
             } else {

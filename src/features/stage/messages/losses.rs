@@ -40,9 +40,9 @@ fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
     if inputs.player.mistaken_guest().is_some() {
         return Vec::new();
     }
-    if inputs.traffic.is_some()
-        || inputs.alone.is_some()
-        || inputs.sight.is_some()
+    if inputs.motion.traffic.is_some()
+        || inputs.viewpoint.alone.is_some()
+        || inputs.viewpoint.sight.is_some()
         || inputs.decider().is_some()
     {
         return Vec::new();
@@ -65,7 +65,7 @@ fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
             age: age(event.at).min(9),
         })
     });
-    let dropped = inputs.dropped.filter(|dropped| age(dropped.at) < 10);
+    let dropped = inputs.marked.dropped.filter(|dropped| age(dropped.at) < 10);
     let dropped = dropped.map(|Dropped { id, flight, at }| Loss {
         id: *id,
         packet: &flight.packet,
@@ -78,7 +78,7 @@ fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
 /// The crosses that find room.
 pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView> {
     // At a step, a cross on another message's arrow would look as if that one was lost.
-    if inputs.is_read() && inputs.dropped.is_none() && !inputs.player.named().has(Keyword::Lost) {
+    if inputs.is_read() && inputs.marked.dropped.is_none() && !inputs.player.named().has(Keyword::Lost) {
         return Vec::new();
     }
     let fades = inputs.player.is_moving() && !inputs.player.is_at_step();

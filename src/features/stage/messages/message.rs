@@ -66,10 +66,10 @@ pub(crate) fn view(id: MessageId, flight: &Flight, look: Look, inputs: StageInpu
         kind,
         look,
         term: entry.map(|(_, term)| term).or(own_term),
-        is_selected: inputs.selection == Some(Selected::Message(id)),
+        is_selected: inputs.marked.selection == Some(Selected::Message(id)),
         is_twice: flights.any(|(other, copy)| other != id && copy.packet == flight.packet),
-        number: inputs.highlight.number(id),
-        is_plain: inputs.is_plain || inputs.player.names().are_given(),
+        number: inputs.marked.highlight.number(id),
+        is_plain: inputs.is_plain() || inputs.player.names().are_given(),
     }
 }
 

@@ -48,11 +48,11 @@ pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs
         let edge = layout.cells(you, 1.0).min().x - tears::TOOTH;
         tears.iter_mut().for_each(|tear| tear.corners.retain(|corner| corner.x < edge));
     }
-    let buttons = if inputs.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };
+    let buttons = if inputs.controls.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };
     let has_islands = match layout.shape {
         Shape::Row => true,
         Shape::Column => false,
-        _ if inputs.plan.is_some() => !tears::separate(&groups, layout),
+        _ if inputs.room.plan.is_some() => !tears::separate(&groups, layout),
         _ => groups.iter().filter(|group| group.len() > 1).count() > 1,
     };
     let draw_side = |side: &NetworkSide| {

@@ -62,7 +62,7 @@ pub(crate) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     let link = |(a, b): (&Host, &Host)| LinkView {
         directions: [way(inputs, a, b), way(inputs, b, a)],
         crosses_partition: side(a) != side(b),
-        chosen: inputs.link == Some((a.id(), b.id())),
+        chosen: inputs.marked.link == Some((a.id(), b.id())),
         round_trip: round_trip(inputs, a.id(), b.id()).unwrap_or_default(),
     };
     let hosts = world.hosts();
@@ -75,14 +75,17 @@ pub(crate) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     } else {
         take_shared_faults(&mut links).unwrap_or_default()
     };
-    LinksView { links, everywhere, reachable: inputs.cuts(), usage: inputs.links }
+    LinksView { links, everywhere, reachable: inputs.cuts(), usage: inputs.controls.links }
 }
 
 /// The label of a link in the run of a plan.
 fn round_trip(inputs: StageInputs<'_>, a: ServerId, b: ServerId) -> Option<String> {
     let world = inputs.run.world();
-    let max = if inputs.size.is_some_and(|(width, _)| width < NARROW_PX) { 3 } else { MAX_WITH_ALL_LINKS };
-    if inputs.sites.is_empty() || max < world.hosts().len() && ![Some(a), Some(b)].contains(&world.leader()) {
+    let max =
+        if inputs.room.size.is_some_and(|(width, _)| width < NARROW_PX) { 3 } else { MAX_WITH_ALL_LINKS };
+    if inputs.symbols.sites.is_empty()
+        || max < world.hosts().len() && ![Some(a), Some(b)].contains(&world.leader())
+    {
         return None;
     }
     let one_way = |from, to| Some(world.link(from, to).latency?.min.as_micros());
@@ -110,7 +113,7 @@ fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
     let world = inputs.run.world();
     let link = world.link(from.id(), to.id());
     // The distance between two regions is no fault.
-    let tells_delay = inputs.sites.is_empty() && inputs.has_delays;
+    let tells_delay = inputs.symbols.sites.is_empty() && inputs.symbols.has_delays;
     let usual =
         if tells_delay { world.setup().latency } else { link.latency.unwrap_or(world.setup().latency) };
     let mut faults = dial::faults(link, usual);
@@ -123,7 +126,7 @@ fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
     DirectionView {
         from: from.id(),
         to: to.id(),
-        cut: link.cut && inputs.alone.is_none(),
+        cut: link.cut && inputs.viewpoint.alone.is_none(),
         faults,
         snapshot: snapshot(from, to),
     }
@@ -300,9 +303,9 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
     for link in links() {
         let [forward, back] = &link.directions;
         let both = layout.link(forward.from, forward.to);
-        if inputs.labels_faults && forward.faults == back.faults {
+        if inputs.symbols.labels_faults && forward.faults == back.faults {
             put("fault slow", both, &forward.faults, "");
-        } else if inputs.labels_faults {
+        } else if inputs.symbols.labels_faults {
             for way in link.directions.iter().filter(|way| !way.faults.is_empty()) {
                 put("fault slow", own(way), &tr!("to {}: {}", way.to, way.faults), &way.faults);
             }
@@ -312,7 +315,7 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
             put("progress", own(way), way.snapshot.as_deref().unwrap_or_default(), "");
         }
     }
-    if inputs.labels_faults && !view.everywhere.is_empty() {
+    if inputs.symbols.labels_faults && !view.everywhere.is_empty() {
         let plate = Plate::line(&view.everywhere, layout);
         drawn.extend(
             layout

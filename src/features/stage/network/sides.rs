@@ -78,9 +78,9 @@ impl NetworkSide {
     pub(crate) fn description(&self, inputs: StageInputs<'_>) -> String {
         let servers = text::servers(self.servers);
         let share = if self.servers.len() == 1 { tr!("cut off: {}", self.share()) } else { self.share() };
-        if !inputs.has_counts {
+        if !inputs.symbols.has_counts {
             tr!("{servers} can reach each other")
-        } else if inputs.is_plain {
+        } else if inputs.is_plain() {
             tr!("{servers}: {share}")
         } else {
             tr!("{servers}: {share}, {}", self.quorum())

@@ -86,7 +86,7 @@ fn has_own_open_removal(host: &Host, world: &World) -> bool {
 pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
     let world = inputs.run.world();
     let standing = Standing::of(host, world);
-    let mut remarks = Vec::from_iter(inputs.sites.get(usize::from(host.id().number()) - 1).cloned());
+    let mut remarks = Vec::from_iter(inputs.symbols.sites.get(usize::from(host.id().number()) - 1).cloned());
     if standing.is_about_disk() {
         remarks.push(standing.words());
     }
@@ -147,11 +147,11 @@ fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
 
 /// A description of the server for screen readers.
 pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) -> String {
-    if inputs.is_plain {
+    if inputs.is_plain() {
         return plain::label(host, inputs);
     }
     let world = inputs.run.world();
-    let (id, numbers) = (host.id(), inputs.highlight.numbers_of(host.id()));
+    let (id, numbers) = (host.id(), inputs.marked.highlight.numbers_of(host.id()));
     let (mut parts, status) = (vec![id.to_string()], host.status());
     let name = || translated(status.name()).to_owned();
     parts.extend(standing.is_about_disk().then(name));
@@ -159,12 +159,12 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
     parts.extend(host.is_paused().then(name));
     parts.push(tr!("term {}", host.term()));
     if let Some(Role::Candidate(candidate)) = role(host)
-        && inputs.has_counts
+        && inputs.symbols.has_counts
     {
         parts.push(votes(supporters(id, candidate).len(), candidate.is_pre_vote()));
     }
     parts.extend(lease(world, host).map(|_| tr!("has a lease")));
-    parts.extend((is_cut_off(world, id) && inputs.alone.is_none()).then(|| tr!("cut off")));
+    parts.extend((is_cut_off(world, id) && inputs.viewpoint.alone.is_none()).then(|| tr!("cut off")));
     parts.extend((!numbers.is_empty()).then(|| tr!("evidence {numbers}")));
     parts.extend(notes(host, inputs));
     parts.push(tr!("log {}", text::entries(host.log().last_index().0)));

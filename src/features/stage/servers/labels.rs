@@ -13,7 +13,7 @@ use crate::ui::point::{Vector, translate, vector};
 
 /// The label that outlasts its roles: its values for beginners, and otherwise what is unusual about it.
 pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
-    match inputs.contents {
+    match inputs.symbols.contents {
         Contents::Term => remarks(host, space, inputs),
         Contents::Cells if space.layout.shape != Shape::Column && !has_disks(space.layout) => {
             cells(host, space, inputs)
@@ -86,7 +86,7 @@ pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html>
 
 /// Its numbers in the evidence of a broken guarantee.
 pub(super) fn evidence(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
-    let numbers = inputs.highlight.numbers_of(host.id());
+    let numbers = inputs.marked.highlight.numbers_of(host.id());
     if numbers.is_empty() {
         return None;
     }

@@ -19,7 +19,7 @@ pub(crate) fn vote_in_words(host: &Host, inputs: StageInputs<'_>) -> Option<Stri
 
 /// A value that it has lost, for beginners who see no logs.
 pub(crate) fn lost_value(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
-    if inputs.contents != Contents::Cells || inputs.player.shows_logs() {
+    if inputs.symbols.contents != Contents::Cells || inputs.player.shows_logs() {
         return None;
     }
     let names = inputs.player.names();
@@ -54,8 +54,8 @@ fn remark(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
 pub(crate) fn is_deaf(host: &Host, inputs: StageInputs<'_>) -> bool {
     let world = inputs.run.world();
     let others = || world.hosts().iter().map(Host::id).filter(|other| *other != host.id());
-    inputs.sight.is_none()
-        && inputs.alone.is_none()
+    inputs.viewpoint.sight.is_none()
+        && inputs.viewpoint.alone.is_none()
         && host.status() != Status::Crashed
         && others().all(|other| world.link(other, host.id()).cut)
         && others().any(|other| !world.link(host.id(), other).cut)

@@ -43,7 +43,7 @@ pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
     world
         .hosts()
         .iter()
-        .filter(|host| inputs.offers_restart && host.server().is_none())
+        .filter(|host| inputs.controls.offers_restart && host.server().is_none())
         .filter_map(offer)
         .collect()
 }

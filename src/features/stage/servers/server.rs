@@ -48,10 +48,11 @@ pub(crate) fn view(
 ) -> ServerView {
     let (world, layout) = (inputs.run.world(), space.layout);
     let (id, status, term, position) = (host.id(), host.status(), host.term(), layout.position(host.id()));
-    if inputs.alone.is_some_and(|you| you != id) {
+    if inputs.viewpoint.alone.is_some_and(|you| you != id) {
         return unknown(id, layout);
     }
-    let knowledge = inputs.sight.map(|sight| &sight.knowledge).filter(|knowledge| knowledge.server != id);
+    let knowledge =
+        inputs.viewpoint.sight.map(|sight| &sight.knowledge).filter(|knowledge| knowledge.server != id);
     if let Some(knowledge) = knowledge
         && let Some(peer) = knowledge.peer(id)
     {
@@ -61,9 +62,10 @@ pub(crate) fn view(
         && !inputs.player.shows_decision()
         && !inputs.is_figure_step;
     let membership = membership_for(host, world);
-    let is_selected = inputs.selection == Some(Selected::Server(id));
+    let is_selected = inputs.marked.selection == Some(Selected::Server(id));
     let is_you = inputs.player.you() == Some(id) && !inputs.is_figure_step;
-    let is_viewer = inputs.is_figure_step && inputs.sight.is_some_and(|sight| sight.knowledge.server == id);
+    let is_viewer =
+        inputs.is_figure_step && inputs.viewpoint.sight.is_some_and(|sight| sight.knowledge.server == id);
     let is_outside = !membership.all().contains(id);
     let class = classes!(
         "server",
@@ -71,8 +73,8 @@ pub(crate) fn view(
         term_class(term),
         is_selected.then_some("selected"),
         inputs.has_chosen(id).then_some("chosen"),
-        inputs.highlight.servers.contains(id).then_some("lit"),
-        inputs.changed.is_some_and(|changed| changed.server(host)).then_some("changed"),
+        inputs.marked.highlight.servers.contains(id).then_some("lit"),
+        inputs.marked.changed.is_some_and(|changed| changed.server(host)).then_some("changed"),
         is_you.then_some("you"),
         host.is_paused().then_some("paused"),
         is_outside.then_some("outside"),
@@ -170,8 +172,8 @@ fn role_on_tag(standing: Standing, is_inside: bool, inputs: StageInputs<'_>) -> 
     match standing {
         _ if is_inside => None,
         // Its counter says the same.
-        Standing::Usual(Status::Candidate) | Standing::PreCandidate if inputs.has_counts => None,
-        Standing::Usual(Status::Candidate) if inputs.is_plain => Some(tr!("wants votes")),
+        Standing::Usual(Status::Candidate) | Standing::PreCandidate if inputs.symbols.has_counts => None,
+        Standing::Usual(Status::Candidate) if inputs.is_plain() => Some(tr!("wants votes")),
         Standing::Usual(Status::Leader | Status::Follower | Status::Crashed)
         | Standing::DiskEmpty
         | Standing::TornWrite => None,
@@ -200,7 +202,7 @@ impl Words {
         let (id, status, term) = (host.id(), host.status(), host.term());
         let fits =
             |words: &String| usual_width(words, layout.font_size) <= MAX_WIDTH * layout.shape.radii().body;
-        let fact = match inputs.contents {
+        let fact = match inputs.symbols.contents {
             Contents::Term => Some(if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") }),
             Contents::Cells if has_cells => None,
             Contents::Cells => plain::stored(host, inputs).pop().map(|value| value.short),
@@ -214,9 +216,9 @@ impl Words {
         let has_role = match status {
             _ if is_special => true,
             Status::Follower => false,
-            Status::Candidate => !inputs.is_plain,
+            Status::Candidate => !inputs.is_plain(),
             // A single server has no others to lead.
-            Status::Leader => !inputs.is_plain || 1 < inputs.run.world().hosts().len(),
+            Status::Leader => !inputs.is_plain() || 1 < inputs.run.world().hosts().len(),
             Status::Crashed => true,
         };
         let has_line = 2 + usize::from(fact.is_some()) <= layout.lines();

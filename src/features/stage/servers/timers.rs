@@ -5,7 +5,7 @@ use sim::Status;
 
 use crate::features::prelude::*;
 use crate::features::shared::timer_arc::{Remaining, timeout};
-use crate::features::stage::inputs::StageInputs;
+use crate::features::stage::inputs::{StageInputs, Timers};
 
 /// Tasks lengthen timers so that no election spoils them. The reader must not wait for one.
 pub(crate) fn is_long(world: &World, host: &Host) -> bool {
@@ -16,9 +16,9 @@ pub(crate) fn is_long(world: &World, host: &Host) -> bool {
 pub(crate) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, Remaining)> {
     let world = inputs.run.world();
     let matters = move |host: &&Host| {
-        inputs.has_timers
-            && (!inputs.is_plain || host.status() == Status::Follower)
-            && (inputs.has_long_timers || !is_long(world, host))
+        inputs.symbols.timers != Timers::None
+            && (!inputs.is_plain() || host.status() == Status::Follower)
+            && (inputs.symbols.timers == Timers::All || !is_long(world, host))
     };
     world.hosts().iter().filter(matters).filter_map(|host| Some((host, to_scale(world, host)?)))
 }
@@ -43,7 +43,7 @@ pub(super) fn to_scale(world: &World, host: &Host) -> Option<Remaining> {
 pub(super) fn length(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let player = inputs.player;
     let is_told =
-        player.is_at_step() && player.shows(Symbol::Timers) && inputs.marks().is_some() && !inputs.is_plain;
+        player.is_at_step() && player.shows(Symbol::Timers) && inputs.marks().is_some() && !inputs.is_plain();
     let timer =
         timeout(inputs.run.world(), host).filter(|_| is_told && !is_long(inputs.run.world(), host))?;
     Some(text::millis(timer.all))

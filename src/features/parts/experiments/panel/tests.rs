@@ -71,7 +71,7 @@ fn a_search_finds_a_violation_and_opens_its_evidence() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
     assert!(!page.player.run.judges().violations().is_empty(), "{}", page.player.run.scenario());
-    assert!(page.player.spotlight.evidence().is_some());
+    assert!(page.player.inspection.spotlight.evidence().is_some());
 }
 
 #[test]

@@ -109,8 +109,8 @@ fn a_draft_survives_when_its_lesson_gains_a_step() {
         let line = line.replace(&format!("log-figure-8/{stops} "), &format!("log-figure-8/{} ", stops - 1));
         line.replace(&format!(" reworded {last} "), &format!(" reworded {} ", last - 1))
     };
-    let draft: Vec<String> = page.player.figure_draft.iter().map(older).collect();
-    assert_ne!(draft, page.player.figure_draft);
+    let draft: Vec<String> = page.state_mut::<State>().draft.iter().map(older).collect();
+    assert_ne!(draft, page.state_mut::<State>().draft);
     let reopened = Editor::open(&page.player, &draft, false).unwrap().figure;
     let captions = |figure: &model::Figure| {
         Vec::from_iter(figure.steps.iter().map(|step| (step.moment, step.caption.clone())))

@@ -153,7 +153,10 @@ fn a_step_as_its_server_knows_it_looks_so_in_the_picture_and_for_the_reader() {
     assert!(picture(&mut page, step).contains("as-known"));
     let mut reader = follow_link(&mut page);
     for index in 0..=step + 1 {
-        assert_eq!(reader.player.sight.as_ref().is_some_and(|sight| sight.message.is_some()), index == step);
+        assert_eq!(
+            reader.player.inspection.sight.as_ref().is_some_and(|sight| sight.message.is_some()),
+            index == step
+        );
         update(&mut reader, lesson::Command::Next);
         while reader.player.sentence() == Some(index) && reader.player.has_next_step() {
             update(&mut reader, time::Command::Pass(250_000));

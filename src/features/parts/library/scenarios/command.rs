@@ -108,11 +108,13 @@ impl CommandHandler<State> for Command {
                 player.rewind_task();
                 screen.then(share::Command::Open);
             }
-            Command::Search(words) => (state.search, state.searched) = (words, Some(player.library_page)),
+            Command::Search(words) => {
+                (state.search, state.searched) = (words, Some(screen.location.library_page))
+            }
             Command::Type(text) => state.type_text(text, player),
             Command::Write(text) => state.write(text, player, screen),
             Command::Correct(text) => {
-                (player.scene, player.is_presenting) = (Scene::Frame, false);
+                (player.scene, player.shows.to_class) = (Scene::Frame, false);
                 state.write(text, player, screen);
             }
             Command::SaveProgress => screen.then(files::Command::SaveProgress),

@@ -108,7 +108,7 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let (lane_marks, symbols) = marks(layout, diagram, &cx.player.run, &bars, from, until);
     let messages: Vec<&Passage> = cx.state.messages_between(from, until).collect();
     // While a chain of causes is open, its arrows are numbered and explained in a list, so captions aren't needed.
-    let has_chain = cx.player.spotlight.story().is_some();
+    let has_chain = cx.player.inspection.spotlight.story().is_some();
     let captions = if has_chain { Vec::new() } else { captions(&messages, layout, diagram, from, &edges) };
     // On the page, the lane names and the cursor are separate elements. They are repeated in this SVG so that a saved picture has them.
     let picture = html! {
@@ -368,7 +368,7 @@ fn times(layout: Layout, from: Time, until: Time) -> Vec<(f64, String)> {
 
 /// Draws the arrows for the open chain of causes and effects, numbered as in the list below the diagram.
 fn chain(player: &Player, layout: Layout, diagram: &SpaceTime, from: Time) -> Html {
-    let Some(story) = player.spotlight.story() else {
+    let Some(story) = player.inspection.spotlight.story() else {
         return Html::default();
     };
     let here = story.causes.len();

@@ -323,8 +323,12 @@ impl State {
 
     /// The message whose arrival or loss is being explained, if the cursor is at that moment.
     pub(super) fn explained(&self, player: &Player) -> Option<MessageId> {
-        let moment =
-            player.spotlight.story().map(|story| story.moment).filter(|at| *at == player.run.moment())?;
+        let moment = player
+            .inspection
+            .spotlight
+            .story()
+            .map(|story| story.moment)
+            .filter(|at| *at == player.run.moment())?;
         self.messages()
             .find(|message| message.end.is_some_and(|end| end.moment == moment))
             .map(|message| message.id)
@@ -477,7 +481,10 @@ mod tests {
             .diagram()
             .and_then(|diagram| diagram.message(pointed))
             .and_then(|message| message.end);
-        assert_eq!(page.player.spotlight.story().map(|story| story.moment), end.map(|end| end.moment));
+        assert_eq!(
+            page.player.inspection.spotlight.story().map(|story| story.moment),
+            end.map(|end| end.moment)
+        );
         assert_eq!(Some(page.player.run.moment()), end.map(|end| end.moment));
         // Go back to when the message was in flight.
         update(&mut page, Command::Time(time::Command::PreviousEvent));

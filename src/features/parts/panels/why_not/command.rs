@@ -16,7 +16,7 @@ commands! {
 
 impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
-        player.asked = match self {
+        player.inspection.asked = match self {
             Command::AskOfChoice => None,
             Command::Ask(question) => Some(question),
         };

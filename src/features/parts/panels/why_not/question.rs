@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 /// The question to answer. This is the question that the visitor asked, or else a question about the selected entry, server or message.
 pub(super) fn question(player: &Player) -> Question {
     let world = player.world();
-    let question = match (player.asked, player.cell, player.selection()) {
+    let question = match (player.inspection.asked, player.inspection.cell, player.selection()) {
         (Some(asked), ..) => Some(asked),
         (_, Some(LogCell { server, index: Some(index) }), _) => Some(Question::Commits(server, index)),
         (.., Some(Selected::Server(server))) => Some(of_server(world, server)),

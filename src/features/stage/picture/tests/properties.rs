@@ -98,7 +98,7 @@ fn check_sizes(page: &mut Page, moment: &str) {
         let Drawn { plates, discs, font_sizes, .. } = &picture;
         let layout = layout(StageInputs::of(&page.view_context().for_feature()));
         let (scale, least) =
-            (f64::from(width) / layout.view.size.x, if page.player.is_presenting { 18.0 } else { 12.0 });
+            (f64::from(width) / layout.view.size.x, if page.player.shows.to_class { 18.0 } else { 12.0 });
         assert!(!discs.is_empty() && font_sizes.iter().all(|size| least <= size * scale), "{case}");
         let moment = page.player.run.moment();
         if let Some(fault) = fault_of_labels(&picture, 6.0 / scale, width < 440, page.player.is_free()) {
@@ -166,7 +166,7 @@ fn in_free_play_no_label_is_covered_or_cut_off_whether_presented_or_not() {
     for servers in [3, 5, 9] {
         let mut page = troubled(servers);
         for event in 0..6 {
-            page.player.is_presenting = event % 2 == 0;
+            page.player.shows.to_class = event % 2 == 0;
             check_sizes(&mut page, &format!("{servers} servers, event {event}"));
             update(&mut page, Command::Time(time::Command::NextEvent));
         }
@@ -177,7 +177,7 @@ fn in_free_play_no_label_is_covered_or_cut_off_whether_presented_or_not() {
 fn a_row_and_a_presented_ring_have_the_tear_and_restart() {
     let mut page = troubled(5);
     for (width, height, is_presenting) in [(346, 90, false), (950, 680, true)] {
-        page.player.is_presenting = is_presenting;
+        page.player.shows.to_class = is_presenting;
         update(&mut page, Command::Stage(stage::Command::Resize(width, height)));
         for part in ["class=\"tear\"", ">Restart"] {
             assert!(svg(&page).contains(part), "{width}×{height}: {part}");

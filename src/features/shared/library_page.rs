@@ -31,7 +31,7 @@ pub enum LibraryPage {
 
 impl LibraryPage {
     /// Its heading.
-    pub fn title(self) -> String {
+    pub(crate) fn title(self) -> String {
         let title = match self {
             LibraryPage::Recap(chapter) => return tr!("Recap: {}", translated(chapter.title())),
             LibraryPage::Recaps => translatable("Raft on one sheet"),
@@ -48,7 +48,7 @@ impl LibraryPage {
     }
 
     /// The sentence below its heading, which may be empty.
-    pub fn about(self) -> &'static str {
+    pub(crate) fn about(self) -> &'static str {
         translated(match self {
             LibraryPage::Map
             | LibraryPage::Chapter(_)

@@ -1,0 +1,168 @@
+//! The groups of settings in [`StageInputs`](super::StageInputs).
+
+use player::sight::Sight;
+use player::{Changed, Dropped, Highlight};
+use raft::ClientId;
+
+use crate::features::prelude::*;
+use crate::features::shared::pace::SteadyPace;
+use crate::features::shared::plan::{LogsPlan, StagePlan};
+use crate::features::stage::Tool;
+use crate::features::stage::messages::traffic::Traffic;
+
+/// Who reads the picture. That decides its words and how much it shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Reader {
+    /// A beginner, who hasn't learned about terms and entries yet.
+    Beginner,
+    Usual,
+    /// A visitor who has opened *Details*.
+    WithTools,
+}
+
+/// Restricts the picture to what one server can know.
+#[derive(Clone, Copy)]
+pub(crate) struct Viewpoint<'a> {
+    /// The only server whose state and messages are shown, because the other servers would give its decision away.
+    pub(crate) alone: Option<ServerId>,
+    /// What the selected server knows. Everything else is dimmed.
+    pub(crate) sight: Option<&'a Sight>,
+}
+
+/// What stands out in the picture.
+#[derive(Clone, Copy)]
+pub(crate) struct Marked<'a> {
+    pub(crate) selection: Option<Selected>,
+    pub(crate) highlight: &'a Highlight,
+    /// The tool for the network that the visitor is using, with the servers chosen so far.
+    pub(crate) tool: Option<Tool>,
+    /// The selected link.
+    pub(crate) link: Option<(ServerId, ServerId)>,
+    /// The message that the visitor has just dropped.
+    pub(crate) dropped: Option<&'a Dropped>,
+    /// What the latest event has changed.
+    pub(crate) changed: Option<&'a Changed>,
+}
+
+/// How the picture moves.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Motion<'a> {
+    pub(crate) style: MotionStyle,
+    pub(crate) pace: Option<SteadyPace>,
+    /// The traffic on each link. It replaces single messages at speeds that are too high to follow them.
+    pub(crate) traffic: Option<&'a Traffic>,
+}
+
+/// Which things move smoothly.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(crate) enum MotionStyle {
+    /// Nothing moves smoothly, because the visitor prefers reduced motion.
+    Reduced,
+    /// Messages fly, but servers jump to new positions, as they should when the picture is resized.
+    #[default]
+    ServersJump,
+    /// Messages fly, and servers glide to new positions.
+    ServersGlide,
+}
+
+impl MotionStyle {
+    pub(crate) fn of(screen: &Screen, glides: bool) -> MotionStyle {
+        if screen.motion.is_reduced {
+            MotionStyle::Reduced
+        } else if glides {
+            MotionStyle::ServersGlide
+        } else {
+            MotionStyle::ServersJump
+        }
+    }
+}
+
+/// What the visitor can do in the picture.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Controls {
+    /// The client that sends the visitor's requests, if the visitor can send any.
+    pub(crate) visitor: Option<ClientId>,
+    /// Whether all of the visitor's requests are drawn as coming from one client, *You*, which shows the latest request.
+    pub(crate) sends_taps: bool,
+    /// Whether a partition has buttons that heal it.
+    pub(crate) offers_healing: bool,
+    /// Whether each crashed server has a button that restarts it.
+    pub(crate) offers_restart: bool,
+    pub(crate) links: LinkUse,
+}
+
+/// Which symbols and labels are drawn.
+#[derive(Clone, Copy)]
+pub(crate) struct Symbols<'a> {
+    pub(crate) contents: Contents,
+    pub(crate) routine: Routine,
+    pub(crate) timers: Timers,
+    /// Whether the picture counts votes, copies and the servers on each side. A count could answer an open question.
+    pub(crate) has_counts: bool,
+    /// Whether slow and lossy links have labels.
+    pub(crate) labels_faults: bool,
+    pub(crate) has_clients: bool,
+    pub(crate) has_delays: bool,
+    /// The region of each server, if the run comes from *Plan a cluster*.
+    pub(crate) sites: &'a [String],
+}
+
+/// Which election timers are drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Timers {
+    None,
+    /// All timers except those that a task has made too long to wait for.
+    Usual,
+    All,
+}
+
+/// The space that the picture has, and what has to fit into it.
+#[derive(Clone, Copy)]
+pub(crate) struct Room<'a> {
+    /// The size of the picture in pixels, once the browser has measured it.
+    pub(crate) size: Option<(u32, u32)>,
+    /// The least factor by which the picture and its words are enlarged.
+    pub(crate) min_zoom: f64,
+    /// While the inspector is open, how many pixels it covers at the left.
+    pub(crate) inspector: Option<u32>,
+    /// What all steps of the scenario need room for.
+    pub(crate) plan: Option<&'a StagePlan>,
+    /// The plan of the logs, if the servers stand in a column, each in front of its own log.
+    pub(crate) rows: Option<&'a LogsPlan>,
+    /// The sides of the partition that decide where the servers stand. Without a value, the current sides decide.
+    pub(crate) seated_by: Option<&'a [ServerSet]>,
+}
+
+/// What a server shows besides its name and its role.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Contents {
+    Term,
+    /// Its latest values as cells, for beginners who see no logs.
+    Cells,
+    /// Its latest safe value, on the start page.
+    SafeValue,
+}
+
+/// How heartbeats and their replies are drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Routine {
+    /// Heartbeats are dots. What one sees of them is the timer that they reset.
+    WithoutReplies,
+    Dots,
+    /// As any other message, because the visitor has written the servers.
+    Worded,
+}
+
+/// What a click on a link does.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(crate) enum LinkUse {
+    /// Nothing. On a lesson's picture, it would mostly be a slip.
+    #[default]
+    None,
+    /// It cuts the link, which appears under the pointer.
+    Hidden,
+    /// It cuts the link, and all links are drawn, so that none gives a solution away.
+    Offered,
+    /// It cuts the link, if that can be seen.
+    Visible,
+}
