@@ -16,25 +16,25 @@ pub use command::Command;
 pub(crate) use completion_code::code;
 pub(crate) use room::text_plan;
 
-/// Begins the line of the preferences that has the unfinished lesson.
+/// The prefix of the line in the saved preferences that names the unfinished lesson.
 const LEFT: &str = player::LearningProgress::LEFT;
 
 /// The state of a lesson that is presented to a class.
 #[derive(Default)]
 pub struct State {
     votes: Votes,
-    /// Whether the class was asked for its answer.
+    /// Whether the presenter has asked the class for its answer, so that the next press reveals the answer.
     is_asked: bool,
-    /// How often a presenter or a student has gone on after the last step.
+    /// How many times a presenter or a student has pressed *Next* after the last step.
     pub(crate) gone_on: u64,
-    /// The run that the visit began with.
+    /// The number of the first run of this visit.
     first_run: Option<u64>,
 }
 
 /// The votes of a class.
 #[derive(Default)]
 struct Votes {
-    /// The line of their question.
+    /// The scenario line of the question that the votes are for.
     line: u32,
     typed: String,
     /// Each answer with its votes, if numbers were typed.
@@ -63,7 +63,7 @@ impl Feature for State {
 
 /// Remembers the open lesson for *Continue*.
 fn record_lesson(player: &mut Player, screen: &mut Screen) {
-    // A lesson in a course page or in homework isn't a place in our course.
+    // A lesson that is embedded in another site, or done as homework, doesn't count as the visitor's position in our course.
     if let Some(lesson) =
         player.current_lesson().filter(|_| screen.location.site.is_some() && player.student().is_none())
     {

@@ -1,7 +1,7 @@
-//! Waiting for a part of the program, or for the text of a lesson.
+//! Shows and tracks the download of lazy chunks and lesson texts.
 //!
-//! A command whose part or lesson is missing waits in [`State`], and a view shows a placeholder. `page/waiting.rs` decides
-//! which commands wait, and runs them later.
+//! If a command needs a chunk or a lesson that hasn't been downloaded yet, the command waits in [`State`]. A view shows a placeholder
+//! instead. `page/waiting.rs` decides which commands wait, and runs them later.
 
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, console};
@@ -9,34 +9,34 @@ use crate::features::{Command as AnyCommand, console};
 /// The pending downloads, and the commands that wait for them.
 #[derive(Default)]
 pub struct State {
-    /// The commands that wait, oldest first.
+    /// The commands that are waiting for a download, oldest first.
     pub(super) held: Vec<(AnyCommand, Sender)>,
     /// The downloads that the waiting commands and the visible views still need.
     pub(super) missing: Vec<Need>,
     /// The downloads that are under way.
     pub(super) requested: Vec<Need>,
-    /// Why something that is missing has not arrived. Nothing is downloaded until the visitor tries again.
+    /// Why a needed download failed. While this is set, nothing is downloaded until the visitor tries again.
     pub(super) failure: Option<DownloadFailure>,
-    /// Whether the visitor has tried again, and so needs to see that it has failed again.
+    /// Whether the visitor has already retried, so that the error message should say that the download failed again.
     pub(super) has_retried: bool,
-    /// The downloads that were started in advance. If one fails, its first use tries again.
+    /// The downloads that were prefetched. If a prefetch fails, the download is retried when it is first needed.
     pub(super) fetched_early: Vec<Need>,
 }
 
-/// Who has sent a command.
+/// Who sent a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Sender {
     Visitor,
-    /// The host page or another command, for which no lock applies.
+    /// The host page, or another command. Locks don't apply to either.
     Host,
 }
 
 /// Why a download has failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DownloadFailure {
-    /// The server could not be reached, or sent something else.
+    /// The web server could not be reached, or it sent something other than the requested file.
     Network,
-    /// The server no longer has the files of this version.
+    /// The web server no longer has the files of this version of the app.
     Outdated,
 }
 
@@ -46,7 +46,7 @@ commands! {
         Retry = button("retry-download", "Try again", "Try the download again").always();
         /// Reload the page with the new version, and continue the run there.
         Reload = button("reload", "Reload", "Reload the page and keep this run").always();
-        /// Drop what waits for a download.
+        /// Discard the commands that are waiting for a download.
         Cancel = button("cancel-download", "Cancel", "Stop waiting").always();
         /// A download has ended.
         Ended(Need, Result<(), DownloadFailure>) = IDLE;
@@ -72,7 +72,7 @@ impl CommandHandler<State> for Command {
             Command::Cancel => state.cancel(screen),
             Command::Ended(need, result) => {
                 state.requested.retain(|requested| *requested != need);
-                // If it was only fetched in advance, its first use tries again.
+                // Ignore the failure of a prefetch. The download is retried when it is first needed.
                 let failure = result.err().filter(|_| state.missing.contains(&need));
                 if failure.is_some() && state.held.iter().any(|(_, sender)| *sender == Sender::Visitor) {
                     let recovery = if failure == Some(DownloadFailure::Outdated) {
@@ -98,29 +98,32 @@ impl State {
         !self.held.is_empty() || self.missing.iter().any(|need| matches!(need, Need::Views(_)))
     }
 
-    /// Whether a session or a file waits, which the visitor would have to bring again.
+    /// Whether a waiting command carries a session or a file. If the command were discarded, the visitor would have to open that data
+    /// again.
     pub(super) fn holds_data(&self) -> bool {
         self.held.iter().any(|(command, _)| matches!(command, AnyCommand::Sessions(_) | AnyCommand::Files(_)))
     }
 
-    /// Whether the console is on its way. What the visitor types for it must not count as shortcuts.
+    /// Whether the console is still being downloaded. Keys that the visitor types for the console in the meantime must not trigger
+    /// shortcuts.
     pub(super) fn awaits_typing(&self) -> bool {
         self.failure.is_none()
             && self.held.iter().any(|(command, _)| *command == console::Command::GoTo.into())
     }
 }
 
-/// The loading status above the page, while a command waits or the frame lacks views.
+/// Draws the loading status above the page, while a command is waiting for a download or the main views are missing.
 pub(crate) fn banner(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     if cx.state.has_banner() { status(cx, "opening", on) } else { Html::default() }
 }
 
-/// The loading status in place of a view whose part hasn't arrived.
+/// Draws the loading status in place of a view whose lazy chunk hasn't been downloaded yet.
 pub(crate) fn placeholder(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     if cx.state.has_banner() { Html::default() } else { status(cx, "placeholder", on) }
 }
 
-/// The progress or the error of a download. The style sheet hides it for the first 200 ms, in which most downloads end.
+/// Draws the progress or the error of a download. The style sheet hides it for the first 200 ms, because most downloads finish in that
+/// time.
 fn status(cx: &FeatureContext<State>, class: &'static str, on: &Callback<AnyCommand>) -> Html {
     let what = match cx.state.missing.first() {
         Some(Need::Part(part)) => translated(part.words()),

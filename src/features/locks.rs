@@ -1,10 +1,10 @@
 //! Applies the host page's locks to statements, scenarios and sessions.
 //!
-//! Every action needs a control that is not locked. If several controls do the same, one of them is enough.
-//! This applies to clicks, shortcuts, typed statements, dropped files, links and messages. The host page
-//! itself, its own scenario and the lessons may do everything.
+//! Every action needs a control that is not locked. If several controls perform the same action, one unlocked control is enough. This
+//! applies to clicks, shortcuts, typed statements, dropped files, links and messages. The host page itself, the host page's scenario and
+//! the lessons are exempt from the locks.
 //!
-//! A typed statement or an opened text requires the controls of the commands that do the same, so it can't bypass a lock.
+//! A typed statement or an opened scenario needs the same controls as the equivalent commands, so it can't bypass a lock.
 
 use experiment::{Experiment, Session};
 use lessons::LESSONS;
@@ -28,13 +28,13 @@ use crate::features::{
 /// The ids of the controls that an action requires: one of each inner list must be allowed.
 type Requirements = Vec<Vec<&'static str>>;
 
-/// The ids of commands that do the same.
+/// Lists the control ids of equivalent commands. Any one of them is enough to allow an action.
 macro_rules! any {
     ($($command:expr),+) => { vec![$(Command::from($command).id()),+] };
 }
 
 impl Allowed {
-    /// The first missing control for the request.
+    /// The id of the locked control that prevents sending the request that the visitor has typed, if any.
     pub(crate) fn missing_for_request(&self, player: &Player) -> Option<&'static str> {
         self.missing_for_operation(player.request.operation().ok()?)
     }
@@ -43,7 +43,7 @@ impl Allowed {
         self.first_missing(&vec![of_operation(operation)])
     }
 
-    /// The missing control for a button of a task.
+    /// The id of the first locked control that prevents a task's button from running its statements, if any.
     pub(crate) fn missing_for_button(&self, statements: &[Statement]) -> Option<&'static str> {
         self.first_missing(&statements.iter().flat_map(of_statement).collect())
     }
@@ -52,12 +52,13 @@ impl Allowed {
         self.first_missing(&vec![of_instruction(instruction)])
     }
 
-    /// Why a statement that does not come from the host page may not run, if so.
+    /// Returns an error message if a lock forbids this statement. It is meant for statements that don't come from the host page itself.
     pub(crate) fn lock_of_statement(&self, statement: &Statement) -> Option<String> {
         self.first_missing(&of_statement(statement)).map(locked)
     }
 
-    /// The missing control for opening a run of an experiment, which is a text with any options, flaws and faults.
+    /// The id of the locked control that prevents opening a run of an experiment, if any. Such a run is a scenario text that may contain
+    /// any options, flaws and faults.
     pub(crate) fn missing_for_any_text(&self) -> Option<&'static str> {
         self.first_missing(&vec![any![scenarios::Command::Run]])
     }
@@ -68,18 +69,18 @@ impl Allowed {
         missing.first().copied()
     }
 
-    /// The downloads for parsing a visitor's scenario or session, and for checking it against the locks.
+    /// The downloads that are needed to parse a visitor's scenario or session, and to check it against the locks.
     pub(crate) fn needs_for_text(&self, text: &str) -> Vec<Need> {
         Need::of_text(text).into_iter().chain((!self.is_all()).then_some(Need::Part(Part::Texts))).collect()
     }
 
-    /// The first missing control for a scenario. Texts with errors are rejected elsewhere.
+    /// The id of the first locked control that a scenario text needs. Returns `None` for a text with errors, which is rejected elsewhere.
     pub(crate) fn missing_for_text(&self, text: &str, player: &Player) -> Option<&'static str> {
         if self.is_all() { None } else { self.missing_for_scenario(&Scenario::parse(text).ok()?, player) }
     }
 
-    /// The first missing control for a session: for its scenario, or for its actions. The actions that *Crash* and *Send* may have
-    /// recorded can only be judged in their run, which [`Allowed::missing_beside_taps`] does.
+    /// The id of the first locked control that a session's scenario or recorded actions need. Actions that the *Crash* and *Send* buttons
+    /// may have recorded are skipped here. They can only be checked by replaying the run, which [`Allowed::missing_beside_taps`] does.
     pub(crate) fn missing_for_session(&self, session: &Session, player: &Player) -> Option<&'static str> {
         if self.is_all() {
             return None;
@@ -93,7 +94,8 @@ impl Allowed {
         self.missing_for_scenario(&session.scenario, player).or_else(in_actions)
     }
 
-    /// The first missing control for an action of a run that looks like part of *Crash* or *Send*, but isn't.
+    /// Replays a run to find actions that look as if the *Crash* or *Send* button had recorded them, but that the button wouldn't have
+    /// performed at that moment. Returns the id of the first locked control that such an action needs.
     pub(crate) fn missing_beside_taps(&self, run: &Experiment) -> Option<&'static str> {
         let mut replay = None;
         for branch in run.history().branches() {
@@ -127,7 +129,8 @@ impl Allowed {
         self.first_missing(&vec![ids]).is_none()
     }
 
-    /// The first missing control for a parsed scenario. Lessons may do everything, and so may the open scenario.
+    /// The id of the first locked control that a parsed scenario needs. The statements of the lessons and of the open scenario are exempt
+    /// from the locks.
     fn missing_for_scenario(&self, scenario: &Scenario, player: &Player) -> Option<&'static str> {
         let same = |known: &Scenario| !known.lines.is_empty() && has_same_statements(known, scenario);
         let played = player.run.scenario();
@@ -148,7 +151,7 @@ impl ViewContext<'_> {
         self.controls_of_task().is_some_and(|ids| ids.contains(&command.into().id()))
     }
 
-    /// The ids of the controls that the solution of the open task uses; `None` if the visitor is to have all of them.
+    /// The ids of the controls that the solution of the open task uses; `None` if the visitor should get all controls.
     pub(crate) fn controls_of_task(&self) -> Option<Vec<&'static str>> {
         if self.screen.detail(self.player) == Detail::Tools || !self.player.is_hands_on_task() {
             return None;
@@ -161,12 +164,12 @@ impl ViewContext<'_> {
     }
 }
 
-/// Whether two scenarios are the same, apart from their words, their line numbers and the solution.
+/// Whether two scenarios have the same statements, ignoring their prose, their line numbers and their solutions.
 fn has_same_statements(one: &Scenario, other: &Scenario) -> bool {
     without_words(one).eq(without_words(other))
 }
 
-/// What counts of a line.
+/// The part of a scenario line that matters when two scenarios are compared: the line without its prose.
 #[derive(PartialEq)]
 enum Wordless<'a> {
     Statement(&'a Statement),
@@ -183,7 +186,7 @@ fn without_words(scenario: &Scenario) -> impl Iterator<Item = Wordless<'_>> {
     })
 }
 
-/// The controls for the settings in which a setup differs from all known ones.
+/// The controls that are needed for the settings in which `setup` differs from all the `known` setups.
 fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Requirements {
     let mut required: Requirements = Vec::new();
     let mut differs = |is_same: &dyn Fn(&Setup) -> bool, ids: Vec<&'static str>| {
@@ -210,12 +213,12 @@ fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Requirements {
     required
 }
 
-/// Any setting of *World*.
+/// A command that stands for changing any setting in the *World* panel.
 fn any_setting() -> Command {
     world::Command::Set(WorldSetting::Disk(None), None).into()
 }
 
-// ── The commands that do what a statement does ──
+// ── The controls that each kind of statement needs ──
 
 /// A placeholder: the server in a command makes no difference to its control.
 const S1: ServerId = ServerId::new(1);
@@ -235,7 +238,7 @@ fn of_server(action: &ServerAction) -> Vec<&'static str> {
         ServerAction::SetDiskLatency(_) => any![Set(server::ServerSetting::Disk), any_setting()],
         ServerAction::SetClock(_) => any![Set(server::ServerSetting::Clock), any_setting()],
         ServerAction::Set(setting) => of_setting(*setting),
-        // What has no button, such as another state on its disk, is as drastic as the most drastic one.
+        // An action without a button, such as replacing the state on a disk, needs the control of the most drastic action: wiping the disk.
         action => any![server::Command::like(action).unwrap_or(Do(ServerAction::WipeDisk))],
     }
 }
@@ -260,7 +263,7 @@ fn of_message(action: MessageAction) -> Vec<&'static str> {
 
 fn of_setting(setting: Setting) -> Vec<&'static str> {
     match setting {
-        // They belong to the switches of sessions and leases.
+        // These two settings share their controls with the switches for sessions and for leases.
         Setting::MaxSessions(_) | Setting::ClockDriftBound(_) => any![world::Command::Switch(setting)],
         _ if setting.parts().is_some_and(|(kind, _)| kind.description().unit == SettingUnit::Switch) => {
             any![world::Command::Switch(setting)]
@@ -278,7 +281,7 @@ fn of_statement(statement: &Statement) -> Requirements {
             vec![of_instruction(instruction)]
         }
         Statement::Button(_, actions) => actions.iter().flat_map(of_statement).collect(),
-        // The server becomes a candidate, and messages to servers that must not vote are dropped.
+        // `elect` makes the server a candidate, and drops the messages to servers that must not vote, so it needs both controls.
         Statement::Elect { .. } => vec![of_server(&ServerAction::Campaign), of_message(MessageAction::Drop)],
         Statement::Wait(_) | Statement::Until { .. } | Statement::At { .. } => {
             vec![any![time::Command::Play]]
@@ -301,8 +304,8 @@ fn of_statement(statement: &Statement) -> Requirements {
     }
 }
 
-/// The controls that do what an instruction does. There is no wildcard, so that
-/// a new kind of statement can't bypass the locks.
+/// The ids of the controls that are equivalent to an instruction. The match has no wildcard arm, so that a new kind of instruction can't
+/// bypass the locks.
 fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
     use cluster::Command::*;
     match instruction {
@@ -317,7 +320,7 @@ fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
         Instruction::Intercept(_, Interception::Delay(length)) => of_message(MessageAction::Delay(*length)),
         Instruction::StopIntercepting(_) => any![EndRule(MessagePattern::default())],
         Instruction::Request { operation, .. } => of_operation(*operation),
-        // A new request makes one give up if all are busy.
+        // Sending a request makes one of these clients give up if all of them are busy, so the controls that send requests also allow this.
         Instruction::GiveUp(client) if sim::Client::is_one_shot(*client) => {
             any![GiveUp(*client), stage::Command::Send, server::Command::Request, server::Command::Read]
         }

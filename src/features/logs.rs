@@ -34,14 +34,14 @@ pub(crate) use table::link_sight;
 /// The state of this feature.
 pub type State = LogView;
 
-/// How the logs stand in their box.
+/// The view state of the logs panel: whether it is scrolled, how wide it is, and whether it is collapsed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogView {
-    /// Whether the visitor has scrolled away from the end.
+    /// Whether the visitor has scrolled away from the newest entries.
     pub is_scrolled_back: bool,
-    /// The number of narrow columns that fit.
+    /// The width that is available for entries, as a number of narrow columns.
     pub room: u64,
-    /// Whether the visitor has folded or unfolded the logs above the tools.
+    /// Whether the visitor has collapsed the logs above the tools to one row. `None` until the visitor collapses or expands them.
     pub fold: Option<bool>,
 }
 
@@ -64,7 +64,8 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::new(Follows::Events, |cx, on| draw(cx, on).into()),
 };
 
-/// Whether the logs above the tools show only one row, in a frame that has them there. Until the visitor chooses, they give way to the tools that need the most room.
+/// Whether the logs are collapsed to one row. This only applies to layouts that show the logs above the tools. Until the visitor makes a
+/// choice, the logs collapse automatically for the Scenario and Experiments tabs, which need the most space.
 pub(crate) fn is_folded(cx: &ViewContext) -> bool {
     let player = cx.player;
     let screen = cx.screen;
@@ -74,7 +75,7 @@ pub(crate) fn is_folded(cx: &ViewContext) -> bool {
         && cx.for_feature::<State>().state.fold.unwrap_or(gives_way)
 }
 
-/// The current logs.
+/// Draws the logs of all servers at the current moment.
 pub(crate) fn draw(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let mut table = Table::new(&cx.for_feature());
     if is_folded(cx) {
@@ -86,7 +87,7 @@ pub(crate) fn draw(cx: &ViewContext, on: &Callback<crate::features::Command>) ->
     html! { <Logs table={Rc::new(table)} {on} /> }
 }
 
-/// What stands out in the logs, for the record of all pictures.
+/// Lists the highlighted entries and the pointers in the logs, for the test that records what every picture shows.
 #[cfg(test)]
 pub(crate) fn emphasized(cx: &ViewContext) -> Vec<String> {
     let table = Table::new(&cx.for_feature());

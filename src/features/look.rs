@@ -11,7 +11,7 @@ pub use command::Command;
 const NO_SHORTCUTS: &str = "no shortcuts";
 const SAY: &str = "say ";
 
-/// It keeps the visitor's preferences in the player and the screen, and has no state of its own.
+/// This feature has no state of its own. It stores the visitor's preferences in the player and the screen.
 #[derive(Default)]
 pub struct State;
 

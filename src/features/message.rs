@@ -8,17 +8,17 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// Why a command is unavailable while no message is selected.
+/// The reason that is shown when a command is unavailable because no message is selected.
 pub const NO_MESSAGE: &str = translatable("Select a message first. Click it or press m");
-/// The extra time of a delayed message.
+/// How much later a message arrives when the visitor delays it.
 pub const EXTRA_DELAY: Duration = Duration::from_millis(20);
 
-/// What is known about the message that was selected last.
+/// What the page remembers about the most recently selected message.
 #[derive(Default)]
 pub struct State {
-    /// Where the focus goes when the selected message is gone.
+    /// The server that gets the keyboard focus when the selected message disappears.
     pub(super) focus_next: Option<ServerId>,
-    /// Whether a message was selected after the previous command.
+    /// Whether a message was selected when the previous command finished.
     was_selected: bool,
 }
 
@@ -34,7 +34,7 @@ impl Feature for State {
     }
 }
 
-/// The receiver of a message; for an answer to a client, its sender.
+/// The server to focus once this message is gone: its receiver, or its sender if the message is an answer to a client.
 fn focus_after(flight: &Flight) -> Option<ServerId> {
     let ends = [flight.packet.to(), flight.packet.from()];
     ends.into_iter().find_map(|end| match end {

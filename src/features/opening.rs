@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 pub use command::Command;
 pub(crate) use overlay::overlay;
 
-/// What the visitor is about to open.
+/// The state of dragging a file onto the page.
 #[derive(Default)]
 pub struct State {
     /// Whether a file is being dragged over the page.

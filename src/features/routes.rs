@@ -1,10 +1,10 @@
-//! The way to each place of the site: its command, and a link to it.
+//! Navigation within the site: for each route, the command that opens it, and a link to it.
 
 use crate::features::prelude::*;
 use crate::features::{help, lesson, look, practice, scenarios};
 
 impl Route {
-    /// The command that leads there.
+    /// The command that navigates to this route.
     pub fn command(self) -> Command {
         match self {
             Route::Scene(scene) => look::Command::Show(scene).into(),
@@ -18,7 +18,7 @@ impl Route {
         }
     }
 
-    /// What must be downloaded before a visit can begin there. Otherwise the start page would flash.
+    /// The download that must finish before a visit can begin at this route. Without it, the start page would flash briefly.
     pub(crate) fn need(self) -> Option<Need> {
         match self {
             Route::Scene(scene) => LazyFeature::of_scene(scene).map(LazyFeature::need),
@@ -32,7 +32,7 @@ impl Route {
 }
 
 impl ViewContext<'_> {
-    /// A link to a place. A plain click goes there without loading a page.
+    /// Draws a link to a route. A click without modifier keys navigates without reloading the page.
     pub(crate) fn link(&self, route: Route, content: impl Into<Html>, on: &Callback<Command>) -> Html {
         link(route, self.screen.href(route), content.into(), on)
     }

@@ -14,7 +14,7 @@ pub(crate) use actions::{common_actions, has_short_menu};
 pub(crate) use card::{menu, panel};
 pub use command::{Command, ServerSetting};
 
-/// Why a command is unavailable while no server is selected.
+/// The reason that is shown when a command is unavailable because no server is selected.
 pub const NO_SERVER: &str = translatable("Select a server first. Click it or press its number");
 
 /// What is being typed in the card of the selected server.

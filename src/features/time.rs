@@ -15,7 +15,7 @@ pub use command::{Command, Step};
 pub struct State {
     /// The step size; `None` is one event.
     pub step_by: Option<Landmark>,
-    /// Whether the visitor has chosen that size. Otherwise the step buttons go by decision.
+    /// Whether the visitor has chosen a step size. If not, the step buttons move from one server decision to the next.
     has_chosen_size: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The commands of the list of events, and the causes and effects of one event. The list itself is in a part.
+//! The commands of the event list, and the causes and effects of one event. The list itself is in a lazy chunk.
 
 pub(super) mod causes;
 mod command;
@@ -15,10 +15,10 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Events, LazyFeature::EventList).unless(Player::waits_for_answer),
 };
 
-/// The visit to an episode. The screen has the filter, and the player has the causes.
+/// The state that is needed to return from viewing a past episode. The list's filter is stored in `Screen`, and the causes in `Player`.
 #[derive(Default)]
 pub struct State {
-    /// Whether time was passing when the visitor left the present for an episode.
+    /// Whether the run was playing when the visitor jumped back to an episode.
     was_playing: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The branches of the history.
+//! The commands for switching, renaming and deleting branches of the history.
 
 use sim::BranchId;
 
@@ -7,7 +7,8 @@ use crate::features::prelude::*;
 
 commands! {
     "branches", "Time" {
-        /// Switch to a branch and pause: at this time, or without one at the current time or the end of the branch.
+        /// Switch to a branch and pause at the given time. Without a time, pause at the current time, or at the end of the branch if it is
+        /// shorter.
         GoTo(BranchId, Option<Time>) = button("go-to-branch", "○", "Switch to this branch");
         /// Delete a branch.
         Delete(BranchId) = button("delete-branch", "", "Delete this branch").icon(icon::CLOSE);

@@ -1,4 +1,4 @@
-//! The whole cluster, its members and its timers.
+//! The commands that act on the whole cluster, its members and its timers.
 
 use player::HostRequest;
 use raft::{Change, ClientId};
@@ -52,13 +52,13 @@ commands! {
             .help("Remove this rule. Held messages stay held until you release them");
         /// Start a run with this seed.
         Start(u64) = one_of(&["new-seed"]);
-        /// Run statements from the host page. Each is checked on its own.
+        /// Run statements from the host page. Each statement is checked against the locks separately.
         CarryOut(HostRequest) = IDLE;
     }
 }
 
 impl Command {
-    /// The action on the world, unless the command starts a new run or comes from the host page.
+    /// The simulator action that this command performs. Returns `None` if the command starts a new run or comes from the host page.
     fn action(&self) -> Option<sim::Action> {
         let change = |change| ClusterAction::ChangeMembership { via: None, change };
         Some(sim::Action::Cluster(match *self {

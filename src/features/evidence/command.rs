@@ -1,4 +1,4 @@
-//! Broken guarantees, and the flaws that break them.
+//! The commands for examining broken guarantees, and for switching the flaws that break them.
 
 use player::Spotlight;
 use raft::Flaw;
@@ -23,7 +23,7 @@ commands! {
         Witness(Moment) = button("witness", "", "Go to this moment");
         /// Go to the moment when the guarantee was broken.
         GoToBreak(Moment) = button("go-to-break", "Go to violation", "Go to the violation");
-        /// Go to the second vote.
+        /// Go to the moment when a server cast its second vote.
         GoToVote(Moment) = button("go-to-break", "Go to the vote", "Go to the vote");
         /// Show the switch of a flaw.
         ShowFlaw(Flaw) = button("show-flaw", "", "A flaw is on")

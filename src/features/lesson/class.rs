@@ -1,4 +1,4 @@
-//! A lesson in front of a class: a presentation remote has one button to go on, and the class votes.
+//! Presenting a lesson to a class. One button of a presentation remote advances through the lesson, and the class can vote on questions.
 
 use player::Quiz;
 
@@ -7,15 +7,15 @@ use crate::features::lesson;
 use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 
-/// What the first press says at a question.
+/// The notice that appears when the presenter first presses *Next* at a question.
 const ASK_CLASS: &str = translatable("What do you think? Press again to see the answer");
 
 impl State {
-    /// Advances while presenting: at a question, the first press asks for an answer, and the second one shows it. After the
-    /// last step comes the next lesson.
+    /// Handles *Next* while presenting. At a question, the first press asks the class, and the second press shows the answer. After the
+    /// last step, a press opens the next lesson.
     pub(super) fn next_for_class(&mut self, player: &mut Player, screen: &mut Screen) {
         if !std::mem::replace(&mut screen.has_tried_full_screen, true) {
-            // The browser didn't allow it before the first press.
+            // Browsers only allow full screen after a user gesture, so request it on the first press.
             screen.effects.push(SideEffect::FullScreen(true));
         }
         if waits_for_class(player) {
@@ -31,18 +31,18 @@ impl State {
             self.gone_on += 1;
             let next = player.current_lesson().and_then(lessons::Lesson::next);
             let open = next.map(|lesson| Command::Lesson(lesson::Command::Open(lesson.name)));
-            // If the host page has locked this, it opens the next one itself.
+            // If the host page has locked opening lessons, the host page opens the next lesson itself.
             if let Some(open) = open.filter(|open| screen.allowed.missing(open.control()).is_none()) {
                 screen.then(open);
             }
         }
     }
 
-    /// Parses the votes: a number for each answer, in their order. Anything else is shown as it was typed.
+    /// Parses the typed votes: one number for each answer, in the order of the answers. Any other text is shown as it was typed.
     pub(super) fn take_votes(&mut self, typed: String, player: &Player) {
         let Some(Quiz { question, .. }) = player.quiz() else { return };
         let numbers = typed.split([' ', ',']).filter(|word| !word.is_empty()).map(|word| word.parse().ok());
-        // An answer that is typed or put together has no button of its own.
+        // Votes are counted per answer button. Answers that are typed, or made by selecting several servers, have no button.
         let labels = labels_of_answers().map(|labels| labels(player, &question));
         let answers = labels.filter(|labels| 1 < labels.len()).unwrap_or_default();
         let numbers = numbers.collect::<Option<Vec<u32>>>().filter(|numbers| numbers.len() <= answers.len());
@@ -50,7 +50,7 @@ impl State {
         self.votes = Votes { line: question.line, typed, counted };
     }
 
-    /// The votes for the question at which the reader is.
+    /// The votes of the class, if they belong to the current question.
     fn votes(&self, player: &Player) -> Option<&Votes> {
         player.quiz().filter(|quiz| quiz.question.line == self.votes.line).map(|_| &self.votes)
     }
@@ -59,7 +59,7 @@ impl State {
 player::linked! {
     static LABELS: fn(&Player, &scenario::QuizQuestion) -> Vec<String> = question::labels;
     fn labels_of_answers();
-    /// Lets a lecturer count the votes for each answer. Free play has no questions.
+    /// Registers the code that lets a lecturer count the votes for each answer. Free play has no questions, so it doesn't need this code.
     pub(crate) fn link_answers();
 }
 
@@ -74,7 +74,7 @@ pub(crate) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Opt
     Some(question::answers(cx.player, &cx.player.open_question()?, counted, on))
 }
 
-/// At an open question: *Count hands*, and then the field for the votes.
+/// While a question is open, draws the *Count hands* button, or the input field for the votes once that button was pressed.
 pub(crate) fn hands(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
     let vote = on.reform(|votes| lesson::Command::Vote(votes).into());
     cx.player.waits_for_answer().then(|| match cx.state.votes(cx.player) {
@@ -112,7 +112,7 @@ mod tests {
     fn press(page: &mut Page, key: &str) {
         let command = page.key(key).expect("the key does something");
         update(page, command);
-        // While the class has a task, the cluster runs on.
+        // The cluster keeps running while the class has a task, so limit the wait.
         for _ in 0..300 {
             if page.player.is_moving() {
                 update(page, Command::Time(time::Command::Pass(100_000)));

@@ -1,4 +1,4 @@
-//! Opening a lesson, its steps and its questions.
+//! The commands for opening a lesson, moving through its steps, and answering its questions.
 
 use lessons::Lesson;
 use player::{ANSWER_FIRST, QUESTIONS_FIRST, parse_lesson_or_text};
@@ -9,9 +9,9 @@ use crate::features::prelude::*;
 
 commands! {
     "scenario", "Lessons" {
-        /// A visit has begun, perhaps with a lesson.
+        /// The visitor has just arrived on the page, possibly with a lesson already open.
         Arrive = IDLE;
-        /// Close the lesson and return to the setup from before.
+        /// Close the lesson and return to the setup that was in use before it opened.
         Leave = button("free-play", "Close lesson", "Close the lesson")
             .help("Close the lesson and return to free play");
         /// Copy the completion code to the clipboard.
@@ -38,7 +38,7 @@ commands! {
         EnterAnswer = button("answer", "Answer", "Enter the answer").always();
         /// Type a number as the answer.
         TypeAnswer(String);
-        /// Open the field for the votes of the class, with what is typed so far.
+        /// Open the input field for the votes of the class, with the text typed so far.
         CountHands(String) = button("count-hands", "Count hands", "Enter the class's votes").always();
         /// Type the votes of the class.
         Vote(String);
@@ -47,7 +47,7 @@ commands! {
         /// Go back to a question, to change the cluster there.
         TryIt = button("try-it", "Try it", "Go back to the question")
             .help("Go back to the question and change the cluster");
-        /// Let questions come back, or not.
+        /// Turn review questions on or off. They repeat questions from earlier lessons.
         RemindMe(bool) = button("remind-me", "", "Turn review questions on or off").always();
         /// Show the next hint for the task.
         Hint = button("task-hint", "Hint", "Show the next hint").always();
@@ -59,11 +59,11 @@ commands! {
 }
 
 impl Command {
-    /// Opens a scenario from outside: the name of a lesson, or a text.
+    /// Builds the command that opens a scenario given from outside the app, either as the name of a lesson or as scenario text.
     ///
     /// # Errors
     ///
-    /// What is wrong with it.
+    /// Returns a message that says what is wrong with `scenario`.
     pub fn read(scenario: &str) -> Result<Command, String> {
         let lesson = parse_lesson_or_text(scenario)?;
         Ok(lesson.map_or_else(|| Command::OpenText(scenario.to_owned()), |lesson| Command::Open(lesson.name)))
@@ -96,7 +96,7 @@ impl CommandHandler<State> for Command {
             Command::StopAutoPlay => {
                 Availability::visible_if(cx.player.has_scenario() && cx.player.reading().is_auto_playing())
             }
-            // Only beginners get a cluster of their own to change.
+            // Only beginners get a separate cluster to change. Other readers may have to answer the questions first.
             Command::TryIt if !cx.player.is_for_beginners() => {
                 Availability::disabled_if(cx.player.must_answer_first(), QUESTIONS_FIRST)
             }
@@ -144,7 +144,7 @@ impl CommandHandler<State> for Command {
                 state.first_run = Some(player.runs());
                 super::record_lesson(player, screen);
             }
-            // The lesson has waited behind the list.
+            // This lesson is still open behind the list of lessons, so return to it instead of restarting it.
             Command::Open(name)
                 if player.scene.is_list() && player.lesson() == Some(name) && player.has_next_step() =>
             {

@@ -9,7 +9,7 @@ pub(crate) fn code(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let shown =
         if cx.player.completed_task() == Some(Task::Shown) { translated(" (solution shown)") } else { "" };
     html! {
-        // Without its button, the host page collects the codes.
+        // If the host page has locked the copy button, the host page collects the codes itself, so show nothing.
         if let Some((number, code)) = cx.player.completion_code().filter(|_| cx.availability(CopyCode) == Availability::Enabled) {
             <div class="completion">
                 <span>{ tr!("Completion code for {number}") }{ shown }{ points(cx.player) }</span>
@@ -20,7 +20,7 @@ pub(crate) fn code(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The points that the lecturer will find in the code, if the lesson has any.
+/// The score that the lecturer will find in the completion code, if the lesson awards any points.
 fn points(player: &Player) -> Option<String> {
     let ((right, questions), task) = (player.first_answers(), player.completed_task());
     let points = right + usize::from(task == Some(Task::Solved));

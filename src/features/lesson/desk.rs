@@ -1,5 +1,5 @@
-//! The reader as a server: their own state, and the message that waits for their decision, with its entries under theirs.
-//! It is a [`Decision`] without its verdict.
+//! The desk is the view for lessons in which the reader plays a server. It shows that server's state and the message that the reader must
+//! decide on, with the message's entries below the reader's own. It presents a [`Decision`] without revealing the outcome.
 
 use player::decision::{Comparison, Decision, Held};
 use player::names::{Names, label};
@@ -11,20 +11,20 @@ use crate::features::shared::classes::{committed_class, term_class};
 use crate::features::shared::plan::Desk;
 use crate::ui::with_spoken_forms;
 
-/// A phone has room for this many entries. Those before them are left out.
+/// The number of entries that fit on a phone. Earlier entries are omitted.
 const MAX_COLUMNS: u64 = 4;
 
-/// What a message says.
+/// The message that the reader must decide on, prepared for display.
 #[derive(Default, PartialEq, Eq, Debug)]
 struct ShownMessage {
     words: String,
-    /// What stands under the reader's entries.
+    /// The cells to draw below the reader's own entries.
     cells: Vec<Quote>,
-    /// The reader's entry that has to be compared with the first of those.
+    /// The index of the reader's entry that must be compared with the first of `cells`.
     compared: Option<u64>,
 }
 
-/// What a message says about an index.
+/// What a message says about one log index.
 #[derive(PartialEq, Eq, Debug)]
 struct Quote {
     index: u64,
@@ -32,23 +32,24 @@ struct Quote {
     words: String,
 }
 
-/// The server that the reader is, while a question waits for its decision.
+/// The server that the reader is playing, while a question is waiting for that server's decision.
 pub(crate) fn deciding(player: &Player) -> Option<&Host> {
     player.world().host(player.you().filter(|_| player.waits_for_answer())?)
 }
 
-/// The desk of the open scenario, if the reader is a server in any of its steps.
+/// Which kind of desk the open scenario needs. Returns `None` if the reader never plays a server in it.
 pub(crate) fn kind(player: &Player) -> Option<Desk> {
     player.has_decisions().then(|| if player.has_taught_entries() { Desk::WithLog } else { Desk::Brief })
 }
 
-/// Whether the desk has the place of the logs.
+/// Whether the desk is shown in place of the logs.
 pub(crate) fn is_shown(player: &Player) -> bool {
     let is_brief = !player.has_taught_entries() && player.you().is_some();
     player.has_decisions() && (is_brief || deciding(player).is_some())
 }
 
-/// What a server would decide about the messages that are held for it, oldest first, and the world after them.
+/// Delivers the messages that are held for a server in a copy of the world. Returns the server's decisions, oldest first, and the resulting
+/// world.
 fn foresee(world: &World, you: &Host) -> (Vec<Decision>, World) {
     let mut later = world.clone();
     let held = world
@@ -100,7 +101,7 @@ fn shown_message(player: &Player, you: &Host) -> ShownMessage {
     }
 }
 
-/// The reader's index in a comparison of entries, and the other side's cells.
+/// For a comparison of log entries, returns the index of the reader's entry, and the cells that show the sender's side.
 fn quoted(comparison: &Comparison, body: &Body, you: &Host) -> Option<(u64, Vec<Quote>)> {
     let quote = |index: LogIndex, term, words| Quote { index: index.0, term, words };
     let cells = match (comparison, body) {
@@ -109,7 +110,7 @@ fn quoted(comparison: &Comparison, body: &Body, you: &Host) -> Option<(u64, Vec<
         {
             vec![quote(theirs.index, Some(theirs.term), tr!("{from}'s last"))]
         }
-        // A later conflict is for the reader to find.
+        // Only show the check at prevLogIndex. The reader has to find any later conflict without help.
         (&Comparison::Entries { index, theirs: Held::Entry(term), .. }, Body::AppendEntries(request))
             if index == request.prev_log_index =>
         {
@@ -125,7 +126,7 @@ fn quoted(comparison: &Comparison, body: &Body, you: &Host) -> Option<(u64, Vec<
     Some((comparison.own_index()?.0, cells))
 }
 
-/// The entry that a follower has confirmed to the reader.
+/// If the decision handles a follower's successful reply, returns the last index that the follower confirmed.
 fn confirmed(decision: &Decision) -> Option<LogIndex> {
     if let Reason::FollowerMatched { match_index, .. } = decision.rulings[0].reason {
         Some(match_index)
@@ -134,7 +135,7 @@ fn confirmed(decision: &Decision) -> Option<LogIndex> {
     }
 }
 
-/// The copies of each entry that a leader knows of, once it has read the replies that wait.
+/// Shows how many copies of each entry the leader will know of after it has processed the waiting replies.
 fn confirmations(decisions: &[Decision], leader: &Host, names: Names<'_>) -> ShownMessage {
     let last = decisions.iter().filter_map(confirmed).max();
     let mut furthest = decisions.iter().filter(|decision| confirmed(decision) == last);
@@ -162,7 +163,7 @@ fn own_state(you: &Host) -> String {
     }
 }
 
-/// The reader's state and the message, for screen readers and for a lesson as text.
+/// Describes the state of the reader's server and the message, for screen readers and for the text version of a lesson.
 pub(crate) fn in_words(player: &Player) -> Option<String> {
     let you = deciding(player)?;
     let ShownMessage { words, cells, .. } = shown_message(player, you);
@@ -176,7 +177,7 @@ pub(crate) fn in_words(player: &Player) -> Option<String> {
     Some(tr!("{}.", own_state(you)) + language::gap() + &words + &details)
 }
 
-/// The reader's log above the message, if they decide as a server.
+/// Draws the reader's log above the message, if the reader has to decide as a server.
 pub(crate) fn desk(player: &Player) -> Option<Html> {
     if !player.has_taught_entries() {
         return without_log(player);
@@ -229,7 +230,8 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
     })
 }
 
-/// Only the term, the vote and the message. It stays between the decisions, because no logs take its place.
+/// Draws a desk with only the term, the vote and the message. This desk stays visible between decisions, because there are no logs to show
+/// in its place.
 fn without_log(player: &Player) -> Option<Html> {
     let you = player.world().host(player.you()?)?;
     let words = deciding(player).map(|you| shown_message(player, you).words);
@@ -243,7 +245,7 @@ fn without_log(player: &Player) -> Option<Html> {
     })
 }
 
-/// Tells a screen reader whose row this is. Others see that from the caption and the envelope.
+/// A row header for screen readers only. Sighted readers can tell the rows apart by the caption and the envelope.
 fn row_header(words: &'static str) -> Html {
     html! { <th scope="row" class="side"><span class="unseen">{ words }</span></th> }
 }

@@ -1,4 +1,4 @@
-//! A question of the lesson: its answers to choose from, and what the cluster has answered.
+//! Draws a lesson's question: the answers to choose from, and the correct answer once the simulation has decided it.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -16,7 +16,7 @@ use crate::features::shared::draw::field;
 use crate::ui::source;
 use crate::words::unmarked;
 
-/// The answers with a button of their own.
+/// The answers that are offered as buttons.
 fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
     if let Some(order) = player.choice_order(question.line).filter(|_| question.kind == AnswerKind::Choice) {
         return order.iter().copied().map(QuizAnswer::Choice).collect();
@@ -32,7 +32,7 @@ fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
         .collect()
 }
 
-/// The answers with a button that don't depend on the logs.
+/// The answers that are offered as buttons regardless of what the logs contain.
 fn fixed_answers(question: &QuizQuestion, servers: ServerSet) -> Vec<QuizAnswer> {
     let counts_servers =
         matches!(question.decision.1, Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash));
@@ -49,7 +49,7 @@ fn fixed_answers(question: &QuizQuestion, servers: ServerSet) -> Vec<QuizAnswer>
     answers
 }
 
-/// The indexes to choose from, if the reader is a server and is asked for a place in their own short log.
+/// The indexes to offer as answers, if the reader plays a server with a short log and the question asks for an index in that log.
 fn own_entries(player: &Player, question: &QuizQuestion) -> Option<RangeInclusive<i64>> {
     const MAX_ENTRIES: i64 = 6;
     let last = i64::try_from(player.world().host(player.you()?)?.log().last_index().0).ok()?;
@@ -61,13 +61,13 @@ fn own_entries(player: &Player, question: &QuizQuestion) -> Option<RangeInclusiv
     .filter(|_| last <= MAX_ENTRIES)
 }
 
-/// Whether the answer is a number that has no button.
+/// Whether the reader must type the answer, because it is a number and there are no number buttons.
 fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
     question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
 }
 
-/// The values in all logs, if the question of a lesson is about one of them and there are few. Other questions have a field,
-/// because the run may bring a value that isn't there yet.
+/// The values to offer as buttons: all values in the logs, if a basic lesson asks for a value and there are only a few. Other questions get
+/// an input field, because the run may produce a value that is in no log yet.
 fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
     const MAX_VALUES: usize = 5;
     let is_value = matches!(question.decision.1, Decision::Number(Quantity::Value(..) | Quantity::Answer(_)));
@@ -80,13 +80,13 @@ fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
         let Operation::Set { value, .. } = Operation::from_bytes(&command.bytes)? else { return None };
         Some(value)
     };
-    // `collect` would add a sort to the download.
+    // Use `extend`, because `collect` would pull sorting code into the download.
     let mut values = BTreeSet::new();
     values.extend(entries.filter_map(value));
     if values.len() <= MAX_VALUES { values } else { BTreeSet::new() }
 }
 
-/// Whether the reader can choose that there is none. A number of entries is 0 then.
+/// Whether "none" is a possible answer. It isn't for a number of entries, where the reader answers 0 instead.
 fn can_be_none(question: &QuizQuestion) -> bool {
     match &question.decision.1 {
         Decision::Number(quantity) => matches!(
@@ -117,17 +117,17 @@ pub(crate) fn words(player: &Player, question: &QuizQuestion, answer: QuizAnswer
     }
 }
 
-/// The words on the buttons.
+/// The labels of the answer buttons.
 pub(crate) fn labels(player: &Player, question: &QuizQuestion) -> Vec<String> {
     buttons(player, question).into_iter().map(|answer| words(player, question, answer)).collect()
 }
 
-/// The right answer in the same words, once the run has decided.
+/// The correct answer, worded like its button, once the run has decided the question.
 pub(crate) fn right_answer(player: &Player, quiz: &Quiz) -> Option<String> {
     right(quiz).map(|right| words(player, &quiz.question, right))
 }
 
-/// What to do after *Try it*.
+/// The instruction that is shown after the reader presses *Try it*.
 const CHANGE: &str = translatable("Change something in the cluster, or choose Next to see what happens.");
 
 /// The right answer, once the run has decided.
@@ -135,7 +135,7 @@ fn right(quiz: &Quiz) -> Option<QuizAnswer> {
     quiz.question.answer.filter(|_| quiz.stage == QuizStage::Decided)
 }
 
-/// The button that goes back to a question that the run has decided, unless it is locked.
+/// Draws the *Try it* button, which goes back to a question that the run has already decided. Returns `None` if the button is locked.
 pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let is_decided = right(&cx.player.quiz()?).is_some();
     let is_offered = is_decided
@@ -144,13 +144,14 @@ pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     is_offered.then(|| cx.button(lesson::Command::TryIt, on))
 }
 
-/// The question itself.
+/// Draws the text of the question.
 pub(crate) fn asked(quiz: &Quiz) -> Html {
     let words = lesson_line(quiz.question.text.as_str());
     html! { <p class="asked">{ unmarked(&words) }</p> }
 }
 
-/// The rule that has decided the question. An author who words the verdict may write in a language that the page lacks.
+/// Draws the Raft rule that decided the question. The rule is omitted if the scenario's author supplies their own wording for the answer,
+/// because the author may write in a language that the page isn't translated into.
 pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
     if player.own_word(Word::Answer).is_some() {
         return None;
@@ -164,26 +165,27 @@ pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
     })
 }
 
-/// Whether the answers are sentences, which get a line each.
+/// Whether the answers are so long that each needs its own line.
 pub(super) fn has_long_choices(question: &QuizQuestion) -> bool {
     const MAX_SHORT: usize = 16;
     question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
 }
 
-/// Whether the answers leave a phone no room for the whole note on a flaw.
+/// Whether there are so many answers that a phone has no room for the full note about the lesson's flaw.
 fn has_many_choices(question: &QuizQuestion) -> bool {
     const MAX_FEW: usize = 4;
     MAX_FEW < question.choices.len()
 }
 
-/// The reader's answer, unless it has turned out to be right. The reply that follows it may refer to it as *that*.
+/// A sentence that repeats the reader's answer, or an empty string if the answer turned out to be correct. The lesson's reply follows this
+/// sentence, and may refer to the answer as *that*.
 fn given(player: &Player, quiz: &Quiz) -> String {
     let given = quiz.given.filter(|given| Some(*given) != right(quiz));
     let Some(answer) = given.map(|given| quoted(player, &quiz.question, given)) else { return String::new() };
     own_sentence(player, Word::Said, &answer).unwrap_or_else(|| tr!("You said: {}. ", answer))
 }
 
-/// The author's own sentence about an answer, followed by a space.
+/// Inserts an answer into the sentence that the scenario's author supplied for `word`, and adds a trailing space.
 fn own_sentence(player: &Player, word: Word, answer: &str) -> Option<String> {
     const HOLE: &str = "{answer}";
     let words = player.own_word(word)?;
@@ -194,7 +196,7 @@ fn the_answer_is(player: &Player, answer: &str) -> String {
     own_sentence(player, Word::Answer, answer).unwrap_or_else(|| tr!("The answer is {answer}. "))
 }
 
-/// An answer as a part of a sentence.
+/// Formats an answer for use inside a sentence. Answers other than numbers and servers get quotation marks.
 fn quoted(player: &Player, question: &QuizQuestion, answer: QuizAnswer) -> String {
     let words = words(player, question, answer);
     match answer {
@@ -209,7 +211,7 @@ pub(crate) fn with_answer(player: &Player, question: &QuizQuestion) -> Option<St
     Some(lesson_line(question.text.as_str()) + language::gap() + &the_answer_is(player, &answer))
 }
 
-/// What to do until the run has decided.
+/// Draws the text that tells the reader what to do until the run has decided the question.
 pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     let advice = if player.is_moving() {
         translated("Watch what happens.")
@@ -218,12 +220,13 @@ pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     } else {
         translated(CHANGE)
     };
-    // A screen reader says that the cluster is playing instead.
+    // Hide the advice from screen readers during playback, because they announce that the cluster is playing instead.
     let hidden = player.is_moving().then_some("true");
     html! { <p class="said-reply">{ given(player, quiz) }<span aria-hidden={hidden}>{ advice }</span></p> }
 }
 
-/// The right answer and whether the reader gave it, then the reply to theirs, or else the reason for the right one.
+/// Draws the correct answer and whether the reader got it right. The lesson's reply to the reader's answer follows, or, if there is no
+/// reply, the reason for the correct answer.
 pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
     let why = player.reply().or_else(|| player.reason_of_lesson()).unwrap_or_default();
     let opening = right(quiz).map(|right| {
@@ -277,7 +280,7 @@ pub(super) fn answers(
     }
 }
 
-/// A button with an answer, or a part of one.
+/// Draws a button that gives an answer, or that toggles one server in an answer with several servers.
 fn answer(control: lesson::Command, words: Html, is_chosen: Option<bool>, on: &Callback<Command>) -> Html {
     html! {
         <button type="button" data-control={control.control().id} aria-pressed={is_chosen.map(|is_chosen| is_chosen.to_string())}
@@ -306,7 +309,7 @@ mod tests {
         }
     }
 
-    /// Otherwise nobody could give the right answer.
+    /// If the correct value had no button, the reader couldn't give the correct answer.
     #[test]
     #[ignore = "slow"]
     fn if_values_are_buttons_the_right_one_is_among_them() {

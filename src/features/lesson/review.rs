@@ -4,7 +4,8 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 use crate::features::{lesson, practice};
 
-/// The questions that are due, if there are any. It never says how many more are waiting, or which ones were wrong.
+/// Draws a button for the review questions that are due, if there are any. It never reveals how many more questions are waiting, or which
+/// ones the visitor got wrong.
 pub(crate) fn due(player: &Player, on: &Callback<Command>) -> Html {
     let due = player.progress.reviews.due().len() as u64;
     html! {

@@ -1,5 +1,6 @@
-//! How many lines the text of a lesson needs on a phone. The browser can't be asked: the answers must not be in the page before
-//! their time, and the prerendered picture is drawn without a browser. If a font is wider than this estimate, the text scrolls.
+//! Estimates how many lines a lesson's text needs on a phone. The browser can't measure this, because the answers must not be in the page
+//! before they are revealed, and because the prerendered picture is drawn without a browser. If the font is wider than estimated, the text
+//! scrolls.
 
 use scenario::{AnswerKind, QuizLine, QuizQuestion, Scenario, Statement, Text};
 
@@ -7,29 +8,30 @@ use super::question::has_long_choices;
 use crate::features::prelude::*;
 use crate::features::shared::plan::TextPlan;
 
-/// The letters in a line of a sentence, of a question, and of the summary.
+/// The number of characters per line in a sentence. `QUESTION` and `SUMMARY` give that number for a question and for the summary.
 const SENTENCE: usize = 41;
 const QUESTION: usize = 37;
 const SUMMARY: usize = 39;
 /// The height of a row of buttons, in lines.
 const BUTTONS: usize = 2;
-/// The buttons of a task that fit side by side.
+/// How many of a task's buttons fit side by side.
 const BUTTONS_IN_A_ROW: usize = 3;
 
-/// `summary` is what the reader knows at the end. With `has_toolbar`, a task may also have the tools for the network.
+/// Estimates the lines that a scenario's text needs. `summary` is the closing text that says what the reader has learned. If `has_toolbar`
+/// is set, a task may also show a row of network tools.
 pub(crate) fn text_plan(scenario: &Scenario, summary: &str, has_toolbar: bool) -> TextPlan {
     let sentences = || scenario.statements().filter_map(Statement::prose).map(|text| lines(text, SENTENCE));
     let longest = sentences().max().unwrap_or(0);
     let questions = scenario.questions().map(|question| with_answers(&question).max(with_verdict(&question)));
-    // The summary begins with three words of ours, and a task's ending says who has solved it.
+    // The page puts three words before the summary, and the ending of a task also says who solved it.
     let credit = if scenario.has_solution() { 2 } else { 0 };
     let ending = last_step(scenario) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
     let needed = questions.chain([longest, ending, of_task(scenario, has_toolbar)]).max().unwrap_or(0);
-    // A sentence can be the premise of a question.
+    // A question may be shown together with the sentence before it, so ask for enough space for both.
     TextPlan { needed, wanted: needed + longest }
 }
 
-/// The last sentence, or the last verdict if no sentence follows it.
+/// The number of lines for the last sentence, or for the result of the last question if no sentence follows it.
 fn last_step(scenario: &Scenario) -> usize {
     let of_statement = |statement: &Statement| match statement {
         Statement::Say(text) => Some(lines(text, SENTENCE)),
@@ -54,7 +56,7 @@ fn with_answers(question: &QuizQuestion) -> usize {
     lines(&question.text, QUESTION) + BUTTONS * rows + rows.div_ceil(4)
 }
 
-/// The question, the verdict, the longest reply, and the button for more.
+/// The number of lines for an answered question: the question, the correct answer, the longest reply, and the button that shows more.
 fn with_verdict(question: &QuizQuestion) -> usize {
     let replies =
         question.replies.iter().map(|(.., reply)| reply).chain(&question.other_reply).chain(&question.reason);
@@ -65,7 +67,7 @@ fn with_verdict(question: &QuizQuestion) -> usize {
         + 1
 }
 
-/// The instruction, the buttons, the goals and the longest hint.
+/// The number of lines for a task: the instruction, the buttons, the goals and the longest hint.
 fn of_task(scenario: &Scenario, has_toolbar: bool) -> usize {
     let before = || scenario.lines[..scenario.solution()].iter().map(|line| &line.statement);
     let goals =

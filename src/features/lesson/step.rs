@@ -11,17 +11,18 @@ use crate::features::{lesson, scenarios};
 use crate::ui::announcement::subject;
 use crate::words::{Explained, marked_in, unmarked};
 
-/// What to do if the lesson can't go on.
+/// The message for a reader whose changes to the cluster keep the lesson from continuing.
 pub(crate) const OFF_COURSE: &str = translatable(
     "You changed the cluster, so the lesson can't continue. Choose Next to go on without your changes.",
 );
 
-/// A result, with its symbol: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
+/// One result of a scenario: a symbol (✓ for success, ✕ for failure, ⚠ for a warning), the text, and the scenario line that the result
+/// refers to, or 0.
 type Conclusion = (char, String, u32);
 
-/// What is wrong in a lesson that breaks Raft on purpose, so that no reader takes it for Raft.
+/// Draws a note that says how this lesson breaks Raft on purpose, so that no reader mistakes the behavior for real Raft.
 pub(crate) fn flaws(cx: &ViewContext) -> Html {
-    // For a screen reader, nothing stands between a question and its answers.
+    // Hide the note from screen readers while a question is open, so that the answers directly follow the question.
     let hidden = cx.player.waits_for_answer().then_some("true");
     let note = |words| html! { <p class="flawed" data-say={subject(cx.player, "flaws")} aria-hidden={hidden}>{ words }</p> };
     flaws_in_words(cx).map(note).unwrap_or_default()
@@ -42,8 +43,8 @@ fn flaws_in_words(cx: &ViewContext) -> Option<String> {
     })
 }
 
-/// Whether the guide says what is wrong with Raft. Beginners don't know Raft yet, so their lesson says in its own words what the
-/// servers do. So does one in which the reader breaks a rule.
+/// Whether to show the note about the lesson's flaws. Beginners don't know Raft yet, so their lessons describe the servers' behavior in
+/// their own words instead. The same goes for lessons in which the reader breaks a rule.
 pub(crate) fn names_flaws(cx: &ViewContext) -> bool {
     cx.screen.detail(cx.player) != Detail::Values
         && cx.player.shows.flaws
@@ -57,7 +58,7 @@ pub(crate) fn said(player: &Player) -> String {
     text.map_or_else(|| intro(player), |(_, text)| lesson_line(text.as_str()))
 }
 
-/// The line of the step before the current sentence or question.
+/// The scenario line of the step that precedes the current sentence or question.
 pub(crate) fn line_before(player: &Player) -> Option<&Line> {
     let (here, _) = player.sentences().nth(player.sentence()?)?;
     player.stops().take_while(|line| line.number < here).last()
@@ -65,14 +66,14 @@ pub(crate) fn line_before(player: &Player) -> Option<&Line> {
 
 /// The sentence that has led to the current question, if there is one.
 pub(crate) fn premise(player: &Player) -> Option<&str> {
-    // A reader who is a server gets a later situation with its question.
+    // When the reader plays a server, a question can be about a later situation, which the previous sentence doesn't describe.
     let is_same_time = player.step_before(&player.run).is_some_and(|step| step.at == player.world().now());
     let is_current = player.you().is_none() || player.follows_sentence_here() || is_same_time;
     Some(line_before(player).filter(|_| player.is_at_question() && is_current)?.statement.prose()?.as_str())
 }
 
-/// Covers the main button for a moment whenever there is something new to read, so that a quick second tap skips nothing.
-/// The first step of a visit has none, because the program takes over from the prerendered picture at any moment.
+/// A cover that briefly blocks the main button whenever there is new text, so that a quick second tap skips nothing. The first
+/// step of a visit has no cover, because the app can replace the prerendered picture at any moment.
 pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {
     let player = cx.player;
     let is_decided = player.quiz().is_some_and(|quiz| quiz.stage == player::QuizStage::Decided);
@@ -85,7 +86,7 @@ pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {
 /// The text before the first step.
 fn intro(player: &Player) -> String {
     match player.reading().about() {
-        // The description gives answers away.
+        // Show only the title, because the description gives answers away.
         _ if player.shows.to_class || player.current_lesson().is_some() && !player.shows.host_panels => {
             lesson_line(player.scenario_title().unwrap_or_default())
         }
@@ -95,8 +96,8 @@ fn intro(player: &Player) -> String {
     }
 }
 
-/// The results of a finished scenario: failures, or success with the guarantees that it broke on purpose;
-/// then warnings and goals.
+/// The results of a finished scenario. The failures come first, or, if there are none, a success message that names any guarantees that
+/// were broken on purpose. Warnings and goals follow.
 fn conclusions(player: &Player) -> Vec<Conclusion> {
     let (experiment, line) = (&player.run, |line| player.line_in_text(line));
     let (director, violations) = (experiment.director(), experiment.judges().violations());
@@ -132,12 +133,12 @@ fn success(violations: &[Verdict]) -> String {
     }
 }
 
-/// A text of the lesson, with what decides which of its words are marked.
+/// A piece of lesson text, with the settings that decide which of its words are marked as glossary terms.
 #[derive(PartialEq)]
 pub(crate) struct Prose {
     text: String,
     lesson: Option<&'static Lesson>,
-    /// Beginners get no glossary, because its explanations have words that they don't know.
+    /// Whether glossary terms are marked. Beginners get no glossary, because its explanations use words that they don't know yet.
     has_glossary: bool,
 }
 
@@ -147,7 +148,7 @@ impl Prose {
         Prose { text, lesson: cx.player.current_lesson(), has_glossary }
     }
 
-    /// It belongs into [`Explained`].
+    /// Draws the text. The caller must wrap the result in [`Explained`].
     pub(crate) fn draw(&self) -> Html {
         if self.has_glossary { marked_in(self.lesson, &self.text) } else { unmarked(&self.text) }
     }
@@ -169,13 +170,14 @@ pub(crate) fn heading(player: &Player, phase: Phase) -> String {
     title.unwrap_or_default() + &as_sentence(&tr!("Step {here} of {count}"))
 }
 
-/// Words with a full stop, unless they end with another mark, and with a space for the next sentence.
+/// Turns text into a sentence: adds a full stop unless it already ends with punctuation, and then a space for the next sentence.
 pub(crate) fn as_sentence(words: &str) -> String {
     let has_end = words.is_empty() || words.ends_with(['.', '?', '!', '。', '？', '！']);
     words.to_owned() + if has_end { language::gap() } else { translated(". ") }
 }
 
-/// A segment for each step, a dot for the end, and a text such as *Step 2 of 7*. With the tools, also the switch for auto-play.
+/// Draws the lesson's progress: a segment for each step, a dot for the end, and a label such as *Step 2 of 7*. While the tools are open, it
+/// also draws the auto-play switch.
 pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     let (here, count) = (cx.player.sentence().map_or(0, |index| index + 1), cx.player.sentences().count());
     let is_on = cx.player.reading().is_auto_playing();
@@ -222,13 +224,15 @@ pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -
     }
 }
 
-/// How the scenario has ended. Our lessons say that themselves, so their readers get only the main result, with the tools.
+/// Draws the results of a finished scenario. The built-in lessons describe their own outcome, so they show only the main result, and only
+/// while the tools are open.
 pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let mut conclusions = conclusions(cx.player);
     if cx.player.current_lesson().is_some() || cx.player.practice().is_some() {
         conclusions.truncate(usize::from(cx.screen.detail(cx.player) == Detail::Tools));
     }
-    // The `expect` lines of such a run check our own answer. The visitor has predicted nothing.
+    // If the run comes from logs that the visitor drew, its `expect` lines check the page's own answer. The visitor predicted nothing, so
+    // don't report a success.
     if cx.player.origin().is_drawn_logs() {
         conclusions.retain(|(symbol, ..)| *symbol != '✓');
     }
@@ -264,7 +268,7 @@ mod tests {
         page.update(action, &mut Vec::new());
     }
 
-    /// The results of a text after going through it with *Next*.
+    /// Runs a scenario text to its end with *Next*, and returns its results.
     fn conclusions_of(text: &str) -> Vec<String> {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
         act(&mut page, scenarios::Command::Type(text.to_owned()));

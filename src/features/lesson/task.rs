@@ -1,4 +1,4 @@
-//! What a reader gets for the task of a lesson, and the ways from a lesson to writing Raft and its tests.
+//! The goals, hints and messages of a lesson's task, and the links from a lesson to the exercises on writing Raft and testing it.
 
 use player::{TaskLine, TaskState};
 use raft::Flaw;
@@ -26,7 +26,8 @@ pub(crate) fn broken_rule(player: &Player) -> String {
     }
 }
 
-/// A line of progress for each goal and each rule. Beginners learn of a rule only at the dead end that it marks.
+/// Draws a line of progress for each goal and each rule of the task. Beginners see only the goals, and learn about a rule when they break
+/// it.
 pub(crate) fn progress(player: &Player) -> Html {
     let line = |TaskLine { words, state }| {
         let is_count = matches!(state, TaskState::Open(Some(_)));
@@ -37,7 +38,7 @@ pub(crate) fn progress(player: &Player) -> Html {
             TaskState::Kept => ("is-met", tr!("so far")),
             TaskState::Broken => ("broken", tr!("broken")),
         };
-        // The mark says the rest to the eye.
+        // Sighted readers get the state from the item's symbol, so the state's text is hidden from them unless it is a count.
         html! { <li {class}><span>{ words }</span>{ " " }<b class={(!is_count).then_some("unseen")}>{ state }</b></li> }
     };
     let is_shown = |line: &TaskLine| {
@@ -46,7 +47,7 @@ pub(crate) fn progress(player: &Player) -> Html {
     html! { <ul class="goals">{ for player.task_lines().into_iter().filter(is_shown).map(line) }</ul> }
 }
 
-/// Announces each goal when the task begins and when the goal is reached, and then what is left to do.
+/// The screen reader announcements of a task: each goal when the task begins and when the goal is reached, and then what is left to do.
 pub(crate) fn announcements(player: &Player) -> Html {
     let mut lines = if player.is_hands_on_task() { player.task_lines() } else { Vec::new() };
     lines.retain(|line| {
@@ -69,7 +70,8 @@ pub(crate) fn announcements(player: &Player) -> Html {
     html! { <>{ for lines.iter().enumerate().map(line) }{ announcement(player, "progress", Due::WhenChanged, &progress) }</> }
 }
 
-/// The latest hint that the reader has asked for, or a reminder for a student who has come back after *Show me how*.
+/// Draws the latest hint that the reader asked for. A student who returns to the task after *Show me how* is reminded instead that the task
+/// earns no point.
 pub(crate) fn hint(player: &Player) -> Html {
     html! {
         if let Some(hint) = player.hint() {
@@ -80,16 +82,16 @@ pub(crate) fn hint(player: &Player) -> Html {
     }
 }
 
-/// Where the reader can go on with what a lesson has shown.
+/// A follow-up activity that builds on a lesson.
 #[derive(Clone, Copy)]
 pub(crate) enum Related {
-    /// A test for its bug.
+    /// Writing a test that catches the lesson's flaw.
     Test(Flaw),
-    /// The exercise for its rule.
+    /// The exercise with this number, in which the reader implements the lesson's rule.
     Exercise(usize),
 }
 
-/// What is related to the open lesson, for a reader on the site.
+/// The follow-up activity for the open lesson. It is only offered on our own site, and not in homework or in a presentation.
 pub(crate) fn related(cx: &ViewContext) -> Option<Related> {
     let (player, lesson) = (cx.player, cx.player.current_lesson()?);
     if cx.screen.location.site.is_none() || player.student().is_some() || player.shows.to_class {

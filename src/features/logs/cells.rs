@@ -1,5 +1,5 @@
-//! The rows of the table of logs. A cell's color is its term. It is pale and dashed while it is only stored, and full once its server knows
-//! that it is committed.
+//! Draws the rows of the log table. A cell's color shows its term. A cell is pale and dashed while the entry is only stored, and solid once
+//! the server knows that the entry is committed.
 
 use raft::{LogIndex, Term};
 
@@ -14,33 +14,35 @@ use crate::ui::{only_spoken, spoken, with_spoken_forms};
 /// The element id of the selected cell.
 pub(super) const CHOSEN_ID: &str = "chosen-cell";
 
-/// A fold shows the colors of its latest terms, and no more than this.
+/// The maximum number of stripes in a cell that collapses several entries. Each stripe has the color of one of the latest terms.
 const MAX_STRIPES: usize = 8;
 
-/// Up to this width in narrow columns, a small embed has room for *entry 5* above a tight column.
+/// The maximum table width, in narrow columns, at which a small embed has room for the header *entry 5* above a tight column.
 const MAX_WIDTH_WITH_WORD: u64 = 10;
 
-/// Beside a longer label, *t2* would make its words look like code.
+/// The longest label that is shown with the short form of its term, such as *t2*. Next to a longer label, *t2* would make the text look
+/// like code.
 const MAX_LETTERS_BESIDE_SHORT_TERM: usize = 6;
 
-/// A part of the frame around the entries in focus, if the column is one of them.
+/// Draws this column's section of the outline around the highlighted entries. Returns `None` if the column is not highlighted.
 fn frame(row: &Row, column: Column) -> Option<Html> {
     let is = |index: u64| row.framed.contains(&index);
     let class = classes!((!is(column.from - 1)).then_some("first"), (!is(column.to + 1)).then_some("last"));
     (is(column.to) && !column.is_fold()).then(|| html! { <u {class} /> })
 }
 
-/// The row with the indexes. The frames of the `first` row begin in it.
+/// Draws the header row with the log indexes. The outlines around the highlighted entries of the `first` row start in this header.
 pub(super) fn indexes(
     columns: &[Column],
     first: Option<&Rc<Row>>,
     has_room: bool,
     key: Option<&str>,
 ) -> Html {
-    // Beside *match* and *next*, the word would wrap, and its second line would take the room of the last row.
+    // If the table also has the *match* and *next* headers, the word *entry* would wrap, and the taller header would take the space of the
+    // last row.
     let has_indexes = first.and_then(|row| row.known.as_ref()).is_some_and(|known| known.has_indexes);
     let tight_has_room = width_of(columns) <= MAX_WIDTH_WITH_WORD && !has_indexes;
-    // Among many columns, a wide one has room for the word only before a single digit.
+    // With ten or more columns, a wide column only has room for the word *entry* if the index has a single digit.
     let word_below = if columns.len() < 10 { 1_000 } else { 10 };
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
@@ -77,7 +79,7 @@ pub(super) fn indexes(
     }
 }
 
-/// The log of a server.
+/// Draws one server's row: its name, its snapshot, its entries and its state machine.
 pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
     let machine = row.machine.clone().unwrap_or("—".to_owned());
     let covered = columns.partition_point(|column| column.to <= row.base);
@@ -108,7 +110,7 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
     }
 }
 
-/// The snapshot of a server, with the term of its last entry. A narrow one has fewer words.
+/// Draws the label of a server's snapshot, with the term of the last included entry. A narrow snapshot gets a shorter label.
 fn snapshot_label(row: &Row, width: u64, total_width: u64) -> Html {
     let term = Term(row.base_term);
     let title = tr!("snapshot up to entry {}, term {}", row.base, term);
@@ -120,13 +122,14 @@ fn snapshot_label(row: &Row, width: u64, total_width: u64) -> Html {
         (_, 3..) => tr!("snapshot"),
         _ => String::new(),
     };
-    // In a low row, the value wraps out of sight as a whole.
+    // Split off the value, so that a row with room for only one line hides the whole value instead of a part of it.
     let (name, value) = words.split_at(words.find(['(', '（']).unwrap_or(words.len()));
     let last = if width >= 6 { tr!("term {term}") } else { format!("t{term}") };
     html! { <div role="img" aria-label={tr!("{}: {}", row.server, title)} {title}><span>{ name }{ value }</span><b class={term_class(term)}>{ last }</b></div> }
 }
 
-/// A narrow cell's piece of the band that joins it with its equal neighbors. So a gap shows where the term changes.
+/// Draws a narrow cell's section of the band that joins neighboring cells with the same term and commit state. A gap in the band therefore
+/// shows where the term changes.
 fn band(row: &Row, columns: &[Column], place: usize) -> Option<Html> {
     let look = |place: usize| {
         let cell = row
@@ -184,7 +187,8 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         1 => term.to_string(),
         _ => tr!("term {term}"),
     };
-    // Beside a command in one of many columns, a phone has only room for the short form. The full one wraps out of sight there.
+    // With many columns, a phone only has room for the short form of the term (*t2*) next to a command. There, the full form (*term 2*)
+    // wraps onto a hidden line.
     let full = (!row.is_plain).then(|| words.replace(' ', "\u{a0}"));
     let has_room = width_of(columns) < 11 && known.is_none();
     let is_full =

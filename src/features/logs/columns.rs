@@ -1,27 +1,28 @@
-//! The columns of the logs. An entry in focus is wide, any other is narrow, and a long stretch of entries is one fold.
+//! Lays out the columns of the log table. An entry in focus gets a wide column, and other entries get narrow ones. A long run of entries
+//! collapses into a single column, called a fold.
 //!
 //! # Invariants
 //!
-//! - In each log, the entries of a column have the same state, and the same term unless all logs agree on them. So no fold
-//!   hides a difference between logs.
+//! - Within one log, all entries of a column have the same state. They also have the same term, unless all logs agree on these
+//!   entries. A fold therefore never hides a difference between logs.
 
 use raft::{Command, Entry, LogIndex, Term};
 
 use crate::features::prelude::*;
 use crate::features::shared::plan::LogsPlan;
 
-/// One index, or a fold of several.
+/// A column of the log table. It covers either one log index, or a range of indexes that are collapsed together (a fold).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Column {
     pub(crate) from: u64,
     pub(crate) to: u64,
-    /// Whether its cells show their commands.
+    /// Whether the column is wide enough for its cells to show their commands.
     pub(crate) is_wide: bool,
-    /// Whether it has only the least width for that.
+    /// Whether this wide column is reduced to the minimum width that can show a command.
     pub(crate) is_tight: bool,
 }
 
-/// The width of a wide column and of a fold, in narrow columns.
+/// The width of a wide column or a fold, as a number of narrow columns.
 pub(super) const WIDE: u64 = 3;
 
 impl Column {
@@ -29,7 +30,7 @@ impl Column {
         Column { from: index, to: index, is_wide: false, is_tight: false }
     }
 
-    /// The terms that a server has in it, oldest first.
+    /// The distinct terms of a server's entries in this column, oldest first.
     pub(super) fn terms(self, host: &Host) -> Vec<Term> {
         let mut terms: Vec<Term> =
             (self.from..=self.to).filter_map(|index| host.log().term_at(LogIndex(index))).collect();
@@ -45,7 +46,7 @@ impl Column {
         (self.from..=self.to).contains(&index)
     }
 
-    /// The class that gives it its width.
+    /// The CSS class that sets the column's width.
     pub(super) fn class(self) -> &'static str {
         match self {
             Column { is_tight: true, .. } => "wide tight",
@@ -55,23 +56,23 @@ impl Column {
         }
     }
 
-    /// Its width, in narrow columns.
+    /// The column's width, as a number of narrow columns.
     pub(crate) fn width(self) -> u64 {
         if self.is_wide || self.is_fold() { WIDE - u64::from(self.is_tight) } else { 1 }
     }
 }
 
-/// The width of some columns, in narrow ones.
+/// The total width of the columns, as a number of narrow columns.
 pub(crate) fn width_of(columns: &[Column]) -> u64 {
     columns.iter().map(|column| column.width()).sum()
 }
 
-/// A log, with the indexes after which its cells look different.
+/// A server's log, with the indexes after which its cells change their appearance. A fold must not span such a change.
 pub(super) struct MarkedLog<'a> {
     pub(super) host: &'a Host,
-    /// The end of its snapshot.
+    /// The last index that the server's snapshot covers.
     pub(super) base: u64,
-    /// Its commit index, the end of what its disk has, and what the leader knows about it.
+    /// The commit index, the last index on disk, and the leader's matchIndex and nextIndex - 1 for this log.
     pub(super) marks: Vec<u64>,
 }
 
@@ -89,23 +90,23 @@ impl MarkedLog<'_> {
     }
 }
 
-/// What the columns have to show.
+/// The requirements that `columns` has to meet when it lays out the table.
 pub(super) struct Wanted {
-    /// The last index with a column, even if no log reaches it.
+    /// The last index that needs a column, even if no log is that long.
     pub(super) last: u64,
-    /// The indexes that are wide in any case.
+    /// The indexes that always get a wide column.
     pub(super) focus: Vec<u64>,
-    /// The indexes that are never folded, and wide as long as there is room, the most important first.
+    /// The indexes that are never folded, most important first. They get wide columns as long as there is room.
     pub(super) single: Vec<u64>,
     /// Other indexes that are never folded.
     pub(super) narrow: Vec<u64>,
-    /// The width that fits, in narrow columns.
+    /// The available width, as a number of narrow columns.
     pub(super) room: u64,
-    /// Whether the indexes in focus are so many that they have to be tight.
+    /// Whether so many indexes are in focus that their columns must shrink to the minimum width for a command.
     pub(super) is_tight: bool,
 }
 
-/// The columns for some logs.
+/// Lays out the columns for these logs. Runs of similar entries collapse into one column.
 pub(super) fn columns(
     logs: &[MarkedLog<'_>],
     Wanted { last, focus, single, narrow, room, is_tight }: &Wanted,
@@ -134,7 +135,7 @@ pub(super) fn columns(
             _ => columns.push(next),
         }
     }
-    // The oldest columns on which all logs agree make room.
+    // If the table is too wide, merge the oldest columns on which all logs agree.
     let is_agreed = |column: &Column| {
         !is_open(column)
             && logs
@@ -165,7 +166,7 @@ pub(super) fn columns(
     merged
 }
 
-/// Whether two logs have different commands with the same index and term, which only a flaw allows (§5.3).
+/// Whether two logs have different commands at the same index and term. This can only happen if a flaw is switched on (§5.3).
 fn has_rival_commands(logs: &[MarkedLog<'_>], index: u64) -> bool {
     let entries =
         || logs.iter().filter_map(|log| log.entry(index)).filter(|entry| entry.command != Command::Unknown);
@@ -173,7 +174,8 @@ fn has_rival_commands(logs: &[MarkedLog<'_>], index: u64) -> bool {
     entries().enumerate().any(|(place, one)| entries().take(place).any(|other| is_rival(one, other)))
 }
 
-/// The planned columns, unless the reader's own entries have outgrown them.
+/// The columns that were planned for the whole lesson. Returns `None` if none were planned, or if the reader has added so many entries that
+/// they no longer fit.
 pub(super) fn planned(plan: &LogsPlan, last: u64) -> Option<Vec<Column>> {
     let column = |(index, width): (u64, &u64)| Column {
         is_wide: *width > 1,

@@ -1,4 +1,4 @@
-//! The table of logs.
+//! The commands of the log table: scrolling, collapsing and selecting cells.
 
 use player::LogCell;
 
@@ -11,7 +11,7 @@ commands! {
         End = button("end-of-logs", "End", "Scroll to the end of the logs").icon(icon::END);
         /// Close the card of an entry.
         CloseEntry = button("close-entry", "", "Close the entry").icon(icon::CLOSE).always();
-        /// Fold the logs above the tools to the leader's row, or unfold them.
+        /// Collapse the logs above the tools to the leader's row, or expand them again.
         Fold(bool) = button("fold-logs", "Logs", "Fold or unfold the logs").always();
         /// Select a cell.
         Choose(LogCell);
@@ -29,7 +29,7 @@ impl CommandHandler<State> for Command {
             }
             Command::CloseEntry => player.select_cell(None),
             Command::Choose(cell) => {
-                // The inspector has one card.
+                // The inspector shows only one card at a time, so close the card of the selected server or message.
                 if screen.detail(player) != Detail::Tools {
                     player.deselect();
                 }

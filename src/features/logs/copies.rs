@@ -1,4 +1,4 @@
-//! The entry in focus, with the number of its copies.
+//! Chooses the log entry to highlight, and counts how many servers have a copy of it.
 
 use player::Commits;
 use player::sight::Count;
@@ -18,39 +18,40 @@ use crate::features::shared::classes::term_class;
 pub(crate) struct Copies {
     pub(crate) index: LogIndex,
     pub(super) term: Term,
-    /// It tells the entry from others at its index.
+    /// The label that distinguishes this entry from other entries at the same index.
     pub(super) name: String,
-    /// The servers that have it, and the members that decide about it.
+    /// The servers that have the entry. `members` is the configuration whose majority can commit it.
     pub(super) holders: ServerSet,
     pub(super) members: raft::Membership,
-    /// The leader, and how many copies it knows of, if it has committed the entry without knowing of all.
+    /// The leader and the number of copies that it knows of, if it knows of a majority but not of all copies.
     known: Option<(ServerId, u32)>,
-    /// The servers that have it, and all servers.
+    /// The number of counted servers that have the entry, and the total number of counted servers.
     pub(crate) share: (u32, u32),
-    /// Its copies among the old and among the new voters, if it needs a majority of both.
+    /// In a joint configuration, the number of copies and of servers among the old voters, and the same among the new voters.
     halves: Option<[(u32, u32); 2]>,
-    /// `None` before the lesson has explained commits.
+    /// Whether the entry is committed. `None` until the lesson has explained commits.
     pub(crate) verdict: Option<Verdict>,
 }
 
-/// Whether an entry is committed, or what it lacks.
+/// Whether an entry is committed, and if not, why not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Verdict {
-    /// A commit index has reached it. The count doesn't decide that (Figure 8).
+    /// Some server's commit index has reached the entry. The number of copies alone doesn't decide this (Figure 8).
     Committed,
-    /// It is from the leader's term, and has fewer copies than this majority.
+    /// The entry is from the leader's term, but has too few copies. The value is the size of a majority.
     Needs(u32),
-    /// Another entry is committed in its place.
+    /// The entry can never be committed, because a conflicting entry is already committed.
     Superseded,
-    /// Its term is older than the leader's, so its copies don't count (§5.4.2).
+    /// The entry's term is older than the leader's, so the leader can't commit it by counting copies (§5.4.2).
     OldTerm,
-    /// It has enough copies, and this leader is yet to hear that.
+    /// A majority has the entry, but this leader hasn't received enough replies yet.
     Unheard(ServerId),
     Unknown,
 }
 
-/// The entry that the step names. When the visitor plays, it is that of their request, or else the leader's last one, or
-/// the latest one. Where the members change, a leader's open entry is counted in any case.
+/// Counts the copies of the entry to highlight. That is the first of these that exists: the entry that the current step names, the entry of
+/// the visitor's request, the leader's pending entry during a membership change, or, while the visitor is playing, the last entry of the
+/// leader (or of the most up-to-date log if there is no leader).
 pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let world = player.world();
     let latest = || {
@@ -83,15 +84,15 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let term_in = |host: &Host| host.log().entry(index).map(|entry| entry.term);
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
     let term = term_in(holders.min_by_key(|host| (!named.contains(host.id()), host.leading().is_none()))?)?;
-    // A step in which an entry is replaced may be about the old one.
+    // If a server has just replaced its entry at this index, the step may mean the old entry, so a count could mislead.
     let has_lost_it =
         |host| Deletion::marked(host, player).is_some_and(|lost| lost.indexes.contains(&index.0));
     let is_unclear = player.lesson().is_some() && !plays && world.hosts().iter().any(has_lost_it);
-    // A count can answer a question.
+    // While a question is open, a count could give the answer away.
     (!player.waits_for_answer() && !is_unclear).then(|| count(index, term, player, screen))
 }
 
-/// Whether the open scenario changes the members in any step.
+/// Whether any step of the open scenario changes the cluster's membership.
 pub(super) fn changes_members(player: &Player) -> bool {
     let changes = |statement: &Statement| {
         matches!(
@@ -105,7 +106,7 @@ pub(super) fn changes_members(player: &Player) -> bool {
     player.whole_scenario().is_some_and(|whole| whole.statements().any(changes))
 }
 
-/// In free play, the tally of another entry at the same index.
+/// In free play, counts the copies of a competing entry, which has the same index as `own` but a different term.
 pub(crate) fn rival(own: &Copies, player: &Player, screen: &Screen) -> Option<Copies> {
     let terms = player.world().hosts().iter().filter_map(|host| host.log().term_at(own.index));
     let term = terms.filter(|term| *term != own.term).max()?;
@@ -120,7 +121,7 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     let members = membership(world);
     let leader =
         world.leader().and_then(|leader| world.host(leader)).filter(|leader| holders.contains(leader.id()));
-    // With other members or a flaw, a count says too little.
+    // If not all servers are voters, the configuration is joint, or a flaw is on, the number of copies isn't enough for a verdict.
     let only_counts = members.voters == all_servers(world)
         && !members.is_joint()
         && world.setup().flaws().iter().next().is_none();
@@ -147,7 +148,8 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     {
         Verdict::OldTerm
     } else {
-        // A lesson calls it committed if no log could replace it, although no server has marked it (§5.4.2).
+        // Claim nothing here: a lesson calls an entry committed once no other log could replace it, even if no server has marked it as
+        // committed yet (§5.4.2).
         Verdict::Unknown
     };
     let entries = || world.hosts().iter().filter_map(|host| host.log().entry(index));
@@ -164,10 +166,10 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
         }
         _ => tr!("Entry {index} of term {term}"),
     };
-    // Two leaders can disagree about the members.
+    // Two leaders can disagree about the membership, so use the configuration of a leader that has the entry.
     let owner = world.hosts().iter().filter(|host| holders.contains(host.id())).find_map(Host::leading);
     let own_members = owner.map_or(members, |(state, _)| state.log().membership_at(index));
-    // A server that isn't a member stays in the picture.
+    // A server that isn't a member is still drawn, but must not be counted.
     let counted =
         if player.is_free_play() { members.all() } else { own_members.voters.union(own_members.outgoing) };
     let known = world
@@ -190,14 +192,14 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     }
 }
 
-/// How many copies of an entry a leader knows of, with its own.
+/// How many copies of an entry the leader knows of, including its own. Returns `None` if the server isn't a leader.
 fn confirmed(host: &Host, index: LogIndex) -> Option<u32> {
     let (_, leader) = host.leading()?;
     Some(leader.followers().filter(|(_, progress)| progress.match_index >= index).count() as u32 + 1)
 }
 
 impl Copies {
-    /// The count, and what follows from it.
+    /// The number of copies and the verdict as text, such as *2 of 5, needs 3*.
     pub(super) fn words(&self) -> String {
         let Copies { term, share: (some, all), .. } = *self;
         match self.verdict {
@@ -246,7 +248,7 @@ mod tests {
     use crate::features::shared::options::Options;
     use crate::features::{Page, lesson, time};
 
-    /// The copies at the first step of a scenario.
+    /// Opens a scenario, plays to its first step, and counts the copies of the highlighted entry.
     fn at_step(text: &str) -> Option<Copies> {
         let mut page =
             Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());

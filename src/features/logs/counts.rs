@@ -1,5 +1,6 @@
-//! What stands below the logs in free play, beside the tools, and in a server's view of them: the copies of an entry, the lists of
-//! members and the deleted entries. A lesson has `marks` instead, so this code arrives with free play and with a server's card.
+//! The information below the logs: the number of copies of an entry, the lists of members, and the deleted entries. It appears in free
+//! play, next to the tools, and when the logs are shown as one server knows them. Lessons use `marks` instead, so this code is only
+//! downloaded with free play or with a server's card.
 
 use player::sight::Count;
 
@@ -9,20 +10,20 @@ use super::foot;
 use super::roster::Roster;
 use crate::features::prelude::*;
 
-/// The counts of one moment.
+/// The data shown below the logs at one moment.
 #[derive(PartialEq, Eq, Default, Debug)]
 pub(crate) struct Counts {
-    /// The entry in focus, and another one at its index.
+    /// The copies of the highlighted entry. `rival` has the copies of a different entry at the same index.
     pub(crate) copies: Option<Copies>,
     pub(crate) rival: Option<Copies>,
-    /// Who counts, where the members change.
+    /// The lists of voters, if the membership changes in this run.
     pub(crate) roster: Option<Roster>,
-    /// What the selected leader counts instead.
+    /// The number of copies as the selected leader knows it. It is shown instead of the other counts.
     pub(crate) of_leader: Option<Count>,
     pub(crate) deleted: Vec<Deletion>,
 }
 
-/// The entries that are gone, and the line with the count.
+/// The rendered rows of deleted entries, and the rendered line with the number of copies.
 pub(super) struct DrawnCounts {
     pub(super) deleted: Html,
     pub(super) count: Html,
@@ -38,11 +39,11 @@ pub(super) struct Code {
 player::linked! {
     static CODE: &'static Code = &Code { of: Counts::of, draw: Counts::draw, foot_lines: foot::lines, deleted_rows };
     pub(super) fn code();
-    /// Lets the logs count copies.
+    /// Registers this module's code, so that the log table can show the number of copies.
     pub(crate) fn link_counts();
 }
 
-/// How many lines the logs need besides their rows, unless a lesson's plan says that.
+/// How many lines of height the logs need in addition to their rows. A lesson takes this number from its layout plan instead.
 pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
     code().map_or(0, |code| (code.foot_lines)(cx))
 }
@@ -67,7 +68,7 @@ impl Counts {
         }
     }
 
-    /// Beginners don't know terms yet.
+    /// Draws the counts. `has_terms` is false for beginners, who haven't learned about terms yet.
     fn draw(&self, has_terms: bool) -> DrawnCounts {
         let count = match (&self.of_leader, &self.roster) {
             (Some(count), _) => draw_count(count),

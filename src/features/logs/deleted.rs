@@ -1,4 +1,4 @@
-//! The entries that logs have just lost. They get rows of their own, below the logs.
+//! The entries that were just deleted from a log. They are shown in separate rows below the logs.
 
 use std::ops::RangeInclusive;
 
@@ -9,21 +9,23 @@ use raft::{LogIndex, Term};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 
-/// More rows would take the room of the logs themselves.
+/// The maximum number of rows of deleted entries. More rows would take space from the logs themselves.
 const MAX_ROWS: usize = 2;
-/// The letters that a phone has for the names of the servers and the entries. Longer entries are named by their indexes.
+/// How many characters of server names and entry labels fit into a row on a phone. A longer row shows a range of indexes instead of the
+/// labels.
 const MAX_LETTERS: usize = 34;
 
-/// What some servers have lost.
+/// A range of entries that one or more servers have deleted from their logs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Deletion {
     pub(super) servers: ServerSet,
     pub(super) indexes: RangeInclusive<u64>,
-    /// The term and the command of each entry. Of a great many, these are only the last ones.
+    /// The term and the command of each deleted entry. If very many entries were deleted, only the last ones are listed.
     pub(super) entries: Vec<(Term, String)>,
 }
 
-/// The rows below the current logs, those of the servers that a step names first. No server knows what another one has lost.
+/// The rows of deleted entries below the current logs. If there are too many rows, the servers that the step names take priority. When the
+/// logs are shown as one server knows them, only that server's deletions appear, because it can't know about the others.
 pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
     let is_known = |host: &&Host| {
         player
@@ -48,7 +50,7 @@ pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
     rows
 }
 
-/// Servers that have lost the same entries share a row.
+/// Merges the deletions of servers that have deleted the same entries, so that they share a row.
 pub(super) fn merged(all: Vec<Deletion>) -> Vec<Deletion> {
     let mut rows: Vec<Deletion> = Vec::new();
     for deletion in all {
@@ -61,7 +63,7 @@ pub(super) fn merged(all: Vec<Deletion>) -> Vec<Deletion> {
 }
 
 impl Deletion {
-    /// What a server has lost since the step before.
+    /// The entries that a server has deleted since the previous step.
     pub(super) fn marked(host: &Host, player: &Player) -> Option<Deletion> {
         let Deleted { from, entries } = player.marks(&player.run)?.deleted(host)?;
         Some(Deletion {
@@ -75,7 +77,7 @@ impl Deletion {
         scenario::entry_range(LogIndex(*self.indexes.start()), LogIndex(*self.indexes.end()))
     }
 
-    /// For screen readers.
+    /// Describes the deleted entries for screen readers.
     pub(super) fn in_words(&self) -> String {
         let describe = |(term, label): &(Term, String)| {
             if label.is_empty() { tr!("term {term}") } else { label.clone() }
@@ -84,7 +86,7 @@ impl Deletion {
         tr!("deleted {}", tr!("{}: {}", self.range(), described.join(translated(", "))))
     }
 
-    /// Its row. Beginners don't know terms yet.
+    /// Draws the row of deleted entries. `has_terms` is false for beginners, who haven't learned about terms yet.
     pub(super) fn draw(&self, has_terms: bool) -> Html {
         let cell = |words: String, first: Term, last: Term| {
             let terms = if first == last { tr!("term {}", last) } else { tr!("terms {first}–{last}") };

@@ -1,4 +1,4 @@
-//! The height that the logs need besides their rows, in free play and beside the tools. A lesson has its `plan`.
+//! Computes the height that the logs need in addition to their rows, in free play and next to the tools. For lessons, see `plan`.
 
 use scenario::Symbol;
 
@@ -6,7 +6,7 @@ use super::copies::copies;
 use super::{pointers, steps};
 use crate::features::prelude::*;
 
-/// How many lines the logs need besides their rows: those below them, and those for the pointers of this step.
+/// How many lines the logs need in addition to their rows: the lines below the table, plus the lines for the current step's pointers.
 pub(super) fn lines(cx: &ViewContext) -> usize {
     let player = cx.player;
     let is_foot_empty = || {
@@ -15,13 +15,13 @@ pub(super) fn lines(cx: &ViewContext) -> usize {
             && copies(player, cx.screen).is_none()
     };
     match (lines_below(player, cx.screen), pointers::height(&steps::pointers(cx))) {
-        // Pointers take the line of a tally that isn't there.
+        // If the line below the logs has nothing to show, the pointers can use its space.
         (1, height @ 1..) if is_foot_empty() => height,
         (below, height) => below + height,
     }
 }
 
-/// How many lines to keep free below the logs: for the lesson's table, or else for the tally.
+/// How many lines to reserve below the logs, either for the table that a lesson asks for, or for the number of copies.
 fn lines_below(player: &Player, screen: &Screen) -> usize {
     match () {
         () if screen.detail(player) == Detail::Values => 0,

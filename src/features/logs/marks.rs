@@ -1,4 +1,5 @@
-//! The marks of a step that stand below the logs: ghost rows, and the comparison of two cells.
+//! The annotations that a lesson step draws below the logs: ghost rows (extra rows of entries, such as deleted ones), and the comparison of
+//! two cells.
 
 use player::argument::{Argument, Comparison, Ghost, Side};
 
@@ -7,18 +8,18 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::ui::style;
 
-/// The table that the marks are drawn in.
+/// The layout of the log table, which the annotations must line up with.
 #[derive(Clone, Copy)]
 pub(super) struct Grid<'a> {
     pub(super) columns: &'a [Column],
-    /// The servers that have a row, and those that have a line of pointers below it.
+    /// The servers that have a row. `pointed` has the servers with a line of pointers below their row.
     pub(super) servers: ServerSet,
     pub(super) pointed: ServerSet,
-    /// Beginners don't know terms yet.
+    /// Whether to show terms. This is false for beginners, who haven't learned about terms yet.
     pub(super) has_terms: bool,
 }
 
-/// The heights of the marks, in the lines of the table's foot.
+/// The height of a ghost row, in lines of the table's footer. `COMPARISON_LINES` is the height of a comparison.
 pub(super) const GHOST_LINES: usize = 2;
 const COMPARISON_LINES: usize = 3;
 
@@ -26,7 +27,8 @@ pub(super) fn lines(argument: &Argument) -> usize {
     GHOST_LINES * argument.ghosts.len() + COMPARISON_LINES * usize::from(argument.compares_cells())
 }
 
-/// The foot of the table, if the step has such marks. Screen readers get them in words from the stage.
+/// Draws the table's footer, if the step has ghost rows or a comparison. The footer is hidden from screen readers, because the stage
+/// describes the same annotations in words.
 pub(super) fn foot(argument: &Argument, grid: Grid<'_>) -> Option<Html> {
     let comparison = argument.comparison.as_ref().and_then(|comparison| comparison_row(comparison, grid));
     (argument.rows_below_logs() > 0).then(|| {
@@ -55,7 +57,8 @@ fn ghost_row(ghost: &Ghost, grid: Grid<'_>) -> Html {
     }
 }
 
-/// A bracket hangs from the outer edges of the two cells, and the two sides stand on it.
+/// Draws the comparison of two cells: a bracket that hangs from the outer edges of the cells, with a label on it that shows both compared
+/// values.
 fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
     let place_of = |side: &Side| {
         grid.columns.iter().position(|column| side.index.is_some_and(|index| column.has(index)))
@@ -78,7 +81,8 @@ fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
             </span>
         }
     };
-    // The room on both sides is in proportion, so the plate never leaves the table, and always touches the bracket.
+    // The free space is split between the label's left and right in proportion to the bracket's position. This keeps the label inside the
+    // table and always in contact with the bracket.
     let bracket = width_of(&grid.columns[from..=to]);
     let [before, after] = [&grid.columns[..from], &grid.columns[to + 1..]]
         .map(|columns| styled("room", format!("--room:{}", 2 * width_of(columns) + bracket)));
@@ -103,7 +107,7 @@ fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
     })
 }
 
-/// An empty element with custom properties. A prerendered one gets them from `xtask/site/places.mjs`.
+/// An empty element with CSS custom properties. In a prerendered page, `xtask/site/places.mjs` supplies the properties.
 fn styled(class: &'static str, properties: String) -> Html {
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| properties.clone());
     html! { <s {class} ~style={style(properties)} data-style={prerendered} /> }

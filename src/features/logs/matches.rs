@@ -6,15 +6,16 @@ use scenario::Symbol;
 use super::columns::{Column, WIDE, width_of};
 use crate::features::prelude::*;
 
-/// The row that `show matches` asks for.
+/// The row that the scenario statement `show matches` adds below the logs.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Matches {
     follower: ServerId,
-    /// The words in each column, and whether the entries there differ.
+    /// For each column, the text to show, and whether the follower's entry differs from the leader's.
     cells: Vec<(String, bool)>,
 }
 
-/// It is about the reader, or else about the first follower that has other entries.
+/// Compares one follower's log with the leader's. If the reader is playing a follower, that follower is used. Otherwise, followers whose
+/// entries differ from the leader's are preferred.
 pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
     if !player.shows(Symbol::Matches) {
         return None;

@@ -1,5 +1,5 @@
-//! The logs, aligned by index, with the state machines beside them. They scroll only if their differences need more room than
-//! there is.
+//! The panel that shows all logs, aligned by index, with each server's state machine next to its log. The panel only scrolls if the
+//! differences between the logs don't fit into its width.
 
 use player::LogCell;
 use raft::LogIndex;
@@ -20,10 +20,10 @@ use crate::features::{logs, look};
 use crate::ui::{keyed, style, use_width};
 use crate::words;
 
-/// The width that a narrow column should have, and that of the names and the state machines, in pixels.
+/// The target width of a narrow column, in pixels. `FIXED_PX` is the width of the server names and the state machines together.
 const NARROW_PX: u64 = 25;
 const FIXED_PX: u64 = 100;
-/// The largest distance from the end that counts as the end, in pixels.
+/// A scroll position within this many pixels of the right edge counts as scrolled to the end.
 const END_TOLERANCE: i32 = 24;
 
 #[derive(PartialEq, Properties)]
@@ -32,7 +32,7 @@ pub(crate) struct LogsProps {
     pub(crate) on: Callback<Command>,
 }
 
-/// The logs. They stay at the end unless the visitor scrolls back.
+/// The logs panel. It keeps the newest entries in view unless the visitor scrolls back.
 #[component]
 pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     let node = use_node_ref();
@@ -52,7 +52,7 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
         if 0 < width && room != view.room {
             report.emit(logs::Command::Scroll(LogView { room, ..view }).into());
         }
-        // Only if it may scroll: reading a position makes the browser lay out the page.
+        // Only read positions if the table is wide enough to scroll, because reading them forces the browser to lay out the page.
         if let Some(scroller) = scroller.cast::<Element>().filter(|_| room < used) {
             match scroller.query_selector(&format!("#{CHOSEN_ID}")) {
                 Ok(Some(chosen)) => scroll_into_view(&scroller, &chosen),
@@ -61,7 +61,7 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
             }
         }
     });
-    // A class for the style sheet: looking for `:focus-visible` with `:has()` would slow down every frame.
+    // Track the focus ring with a CSS class. Matching `:focus-visible` with `:has()` in the style sheet would slow down every frame.
     let has_ring = use_state_eq(|| false);
     let ringed = has_ring.then_some("ringed");
     let track_focus = Callback::from(move |event: Event| {
@@ -105,7 +105,7 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     }
 }
 
-/// The symbols that the table has at the moment.
+/// Draws a legend for the symbols that currently appear in the table.
 fn legend(table: &Table) -> Html {
     if let Some(known) = table.known() {
         return html! {
@@ -125,7 +125,7 @@ fn legend(table: &Table) -> Html {
             if cells.clone().any(|cell| cell.committed.is_none()) {
                 <li><b>{ "? " }</b>{ translated("may or may not be committed") }</li>
             }
-            // While time runs, it would flicker.
+            // Only shown while paused, because this item would flicker during playback.
             if table.is_paused && cells.any(|cell| !cell.on_disk) {
                 <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
             }
@@ -137,7 +137,7 @@ fn legend(table: &Table) -> Html {
     }
 }
 
-/// The table. The focus is on the table as a whole, because cells come and go with the logs.
+/// Draws the table. The table as a whole takes the keyboard focus, because cells appear and disappear as the logs change.
 fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let (key_table, on_key) = (Rc::clone(table), on.clone());
     let onkeydown = move |event: KeyboardEvent| {
@@ -151,7 +151,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let onclick = move |event| _ = choose.emit(event);
     let is_there = |cell: &LogCell| cell.index.is_none_or(|index| index.0 <= table.last());
     let (chosen, width) = (table.chosen.filter(is_there).map(|_| CHOSEN_ID), width_of(&table.columns));
-    // The style sheet leaves out what has no room.
+    // The style sheet uses the length of the longest state machine text to hide what doesn't fit.
     let letters =
         table.rows.iter().filter_map(|row| Some(language::width(row.machine.as_ref()?))).max().unwrap_or(0);
     let letters =
@@ -183,7 +183,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
         [Some(log), pointers.or_else(|| table.reserved.map(gap))]
     };
     let size = format!("--columns:{width};--rows:{rows};--letters:{letters}");
-    // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
+    // A prerendered table has no inline style. Instead, `xtask/site/places.mjs` generates a CSS rule for each `data-style` attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     html! {
         <table {class} ~style={style(size)} data-style={prerendered} role="grid" tabindex="0" aria-label={translated("Logs of all servers")} aria-activedescendant={chosen}
@@ -195,7 +195,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     }
 }
 
-/// What a click selects: a cell, or a server by its name.
+/// The command for a click in the table. A click on a cell selects the cell, and a click on a server's name selects the server.
 fn clicked(target: &Element) -> Option<Command> {
     let near = |selector, name| target.closest(selector).ok().flatten()?.get_attribute(name);
     let server = ServerId::new(near("[data-log]", "data-log")?.parse().ok()?);
@@ -205,7 +205,7 @@ fn clicked(target: &Element) -> Option<Command> {
     Some(logs::Command::Choose(LogCell { server, index: index.parse().ok().map(LogIndex) }).into())
 }
 
-/// Scrolls sideways until a cell is in sight, beside the names.
+/// Scrolls horizontally until the cell is visible and not covered by the server names.
 fn scroll_into_view(scroller: &Element, cell: &Element) {
     let [frame, cell] = [scroller, cell].map(Element::get_bounding_client_rect);
     let by = (cell.right() - frame.right()).max(0.0).min(cell.left() - frame.left() - FIXED_PX as f64 / 2.0);

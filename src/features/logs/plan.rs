@@ -1,4 +1,4 @@
-//! The logs of a lesson: the room that they need in any step, and columns that stay the same in all steps.
+//! Plans the layout of a lesson's logs in advance: the most space that any step needs, and columns that stay the same in all steps.
 
 use raft::LogIndex;
 use scenario::Symbol;
@@ -9,10 +9,10 @@ use super::{marks, reasons, subject};
 use crate::features::prelude::*;
 use crate::features::shared::plan::LogsPlan;
 
-/// In rows, the values of a mark take the room of so many narrow columns.
+/// The width that a step's state machine values take when they are shown in the log rows, as a number of narrow columns.
 const VALUE_COLUMNS: u64 = 2;
 
-/// Makes room for the logs of one step.
+/// Extends the plan so that the logs of the player's current step fit.
 pub(crate) fn include(plan: &mut LogsPlan, player: &Player) {
     let screen = Screen::default();
     if !screen.visible(player).shows(Panel::Tab(Tab::Logs)) {
@@ -55,12 +55,13 @@ fn include_command(plan: &mut LogsPlan, host: &Host, index: u64, player: &Player
     }
 }
 
-/// Gives each column its width. All are wide if they fit a phone. Otherwise those come first that a step names, and then the newest.
+/// Chooses the width of each column. All columns are wide if they fit on a phone. Otherwise, the entries that a step names are widened
+/// first, and then the newest entries.
 pub(crate) fn choose_widths(plan: &mut LogsPlan) {
     if !(1..=MAX_UNFOLDED).contains(&plan.last) {
         return;
     }
-    // With one more column than the lesson fills, the room says nothing about entries to come.
+    // For short logs, add one more column than the lesson fills, so that the empty space doesn't reveal how many entries will be added.
     let count = (plan.last + u64::from(plan.last <= MIN_COLUMNS)).max(MIN_COLUMNS);
     let room = MAX_UNFOLDED - if plan.has_values { VALUE_COLUMNS } else { 0 };
     let are_short = plan.commands.iter().all(|(_, letters)| *letters <= MAX_TIGHT_LETTERS);

@@ -1,4 +1,5 @@
-//! The variables that a step names, in a line below the log that they point into.
+//! Pointers are labels for the variables that a step names, such as commitIndex. They are drawn in a line below the log that they point
+//! into.
 
 use player::Pointer;
 
@@ -11,12 +12,13 @@ pub(super) fn lines(pointers: &[Pointer]) -> usize {
     pointers.iter().map(|pointer| pointer.server).collect::<ServerSet>().len() as usize
 }
 
-/// Their height in the lines of the foot, which have no border and no tip.
+/// The total height of all lines of pointers, measured in footer lines. A line of pointers is taller, because it has a border and an arrow
+/// tip.
 pub(super) fn height(pointers: &[Pointer]) -> usize {
     (3 * lines(pointers)).div_ceil(2)
 }
 
-/// The line below a server's log, if it has one. Pointers at the same entry share a label.
+/// Draws the line of pointers below a server's log, if the server has any. Pointers to the same entry share a label.
 pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -> Option<Html> {
     let own = || pointers.iter().filter(|pointer| pointer.server == server);
     own().next()?;
@@ -61,7 +63,7 @@ pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -
     })
 }
 
-/// A pointer as a sentence, for a reader who can't see it.
+/// Describes a pointer in a sentence, for screen readers.
 pub(super) fn in_words(pointer: &Pointer) -> String {
     tr!("{}.", tr!("{}: {}", pointer.server, pointer.words))
 }

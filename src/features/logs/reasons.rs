@@ -1,4 +1,4 @@
-//! A small table under the logs, which shows the reason for a rule. A lesson asks for one with `show`.
+//! A small table below the logs that shows the reason for a rule of Raft. A lesson requests the table with a `show` statement.
 
 use raft::{Command as Request, Entry, LogIndex};
 use scenario::{Subject, Symbol};
@@ -6,17 +6,17 @@ use scenario::{Subject, Symbol};
 use crate::features::prelude::*;
 use crate::ui::only_spoken;
 
-/// The table.
+/// A table of facts below the logs, such as each server's state in memory and on disk.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Reason {
-    /// The first cell of each is its heading.
+    /// The first cell of each row is the row's heading.
     rows: Vec<Vec<Fact>>,
 }
 
 #[derive(PartialEq, Eq, Debug)]
 struct Fact {
     words: String,
-    /// Whether it is what the table is there for.
+    /// Whether the cell is highlighted, because it shows the point that the table makes.
     is_marked: bool,
     columns: usize,
 }
@@ -33,7 +33,7 @@ fn servers(world: &World, columns: usize) -> Vec<Fact> {
     row(String::new(), world.hosts().iter().map(|host| Fact { columns, ..fact(host.id(), false) }))
 }
 
-/// The table that the current step has, if any.
+/// The table of facts for the current step, if the step has one.
 pub(crate) fn reason(player: &Player) -> Option<Reason> {
     let rows = match () {
         () if player.shows(Symbol::Disks) => disks(player.world()),
@@ -43,7 +43,8 @@ pub(crate) fn reason(player: &Player) -> Option<Reason> {
     Some(Reason { rows })
 }
 
-/// The persistent state of Figure 2. What only the memory has is marked, because a crash erases it.
+/// Compares each server's persistent state (Figure 2) in memory and on disk. Values that are only in memory are highlighted, because a
+/// crash erases them.
 fn disks(world: &World) -> Vec<Vec<Fact>> {
     let words = |term: raft::Term, vote: Option<ServerId>, last: u64| {
         [term.to_string(), vote.map_or("–".to_owned(), |vote| vote.to_string()), last.to_string()]
@@ -86,7 +87,7 @@ fn serials(player: &Player) -> Option<Vec<Vec<Fact>>> {
                 fact(tr!("No session"), true)
             }
             Some(serial) => fact(format!("#{serial}"), false),
-            // The entry with the number is in its snapshot.
+            // The entry with the serial number has been compacted into the server's snapshot.
             None if has_session && host.snapshot().is_some() => fact("✓", false),
             None => fact("–", false),
         }
@@ -102,7 +103,7 @@ fn serials(player: &Player) -> Option<Vec<Vec<Fact>>> {
     Some(vec![servers(world, 1), row(tr!("latest from {}", name), numbers)])
 }
 
-/// The backup of a scenario, until it is restored. No server has it, so no log shows it.
+/// A row for the scenario's backup, shown until the backup is restored. The backup is on no server, so it appears in no log.
 fn backup(player: &Player) -> Option<Vec<Vec<Fact>>> {
     let world = player.world();
     if !player.has_scenario() || world.has_new_cluster() || player.asks_about_now() {
@@ -122,7 +123,7 @@ impl Reason {
 
     pub(crate) fn draw(&self) -> Html {
         let row = |facts: &Vec<Fact>| {
-            // A row without a heading has the headings of the columns.
+            // A row with an empty first cell contains the column headings.
             let role = facts[0].words.is_empty().then_some("columnheader");
             let cell = |(place, Fact { words, is_marked, columns }): (usize, &Fact)| match place {
                 0 if !words.is_empty() => html! { <th scope="row">{ words }</th> },
@@ -136,7 +137,7 @@ impl Reason {
     }
 }
 
-/// The words of a cell. If they are only a sign, a screen reader gets what it means in this table.
+/// Draws the text of a cell. If the text is only a symbol, screen readers get the symbol's meaning instead.
 fn with_meaning(words: &str) -> Html {
     let meaning = match words {
         "✕" => tr!("lost"),

@@ -1,4 +1,4 @@
-//! Who counts, where the members change: each list of voters by name, with the bar of its majority (§6).
+//! Lists the voters of each configuration by name when the membership changes. A bar in each list marks the majority (§6).
 
 use player::servers::{available, membership};
 use raft::Term;
@@ -7,20 +7,20 @@ use super::copies::{Copies, Verdict, changes_members};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 
-/// The lists under the logs.
+/// The lists of voters below the logs: one list normally, and two in a joint configuration.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Roster {
-    /// What is counted, in two lines.
+    /// Two lines of text that say what is being counted.
     title: [String; 2],
     term: Term,
     lists: Vec<List>,
     counted: Counted,
 }
 
-/// Which servers of a list are filled.
+/// Which servers in a list of voters are counted, and drawn filled.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Counted {
-    /// Those that have an entry, so that a majority decides something.
+    /// The servers that have the highlighted entry. Each list also shows whether they are a majority.
     Copies,
     Running,
 }
@@ -29,24 +29,25 @@ enum Counted {
 struct List {
     name: String,
     voters: ServerSet,
-    /// Those that are counted; `None` while a question is open.
+    /// The voters that are counted; `None` while a question is open.
     counted: Option<ServerSet>,
 }
 
-/// The lines that the tally needs.
+/// How many lines to reserve below the logs: one for a plain count of copies, and more for lists of voters.
 pub(super) fn lines(player: &Player) -> usize {
     let is_joint = |host: &Host| host.leading().is_some() && host.membership().is_joint();
     let hosts = player.world().hosts();
     match hosts.len() {
         _ if !changes_members(player) && !hosts.iter().any(is_joint) => 1,
         ..=5 => 3,
-        // The rows need the room.
+        // With more than five servers, the log rows need the space.
         _ => 2,
     }
 }
 
 impl Roster {
-    /// It counts the copies of the entry in focus. Without one, it shows who runs.
+    /// Builds the lists of voters, which show the servers that have the highlighted entry. If no entry is highlighted, they show the
+    /// servers that are running.
     pub(super) fn of(copies: Option<&Copies>, player: &Player) -> Option<Roster> {
         if lines(player) == 1 {
             return None;
@@ -94,7 +95,7 @@ impl Roster {
         })
     }
 
-    /// For the description of a saved picture.
+    /// The lists of voters as text, for the description of a saved picture.
     pub(super) fn in_words(&self) -> String {
         let lines = [self.title.join(" ")].into_iter().chain(self.lists.iter().map(List::in_words));
         lines.map(|line| tr!("{}.", line)).collect::<Vec<_>>().join(language::gap())
@@ -119,7 +120,7 @@ impl List {
         voters + translated("; ") + &tr!("{some} of {all}, needs {majority}")
     }
 
-    /// Those that count come first, so that they reach the bar if they are a majority.
+    /// Draws the voters. The counted voters come first, so that they reach the majority bar exactly if they are a majority.
     fn draw(&self, kind: Counted) -> Html {
         let counted = self.counted.unwrap_or(ServerSet::EMPTY);
         let majority = raft::majority(self.voters);
@@ -136,7 +137,7 @@ impl List {
                 true => html! { <b class="safe">{ "✓" }</b> },
                 false => html! { <b class="broken">{ "✕" }</b> },
             });
-        // It explains the bar, where the line has room.
+        // If the line has room, add a text that explains the majority bar.
         let has_room = kind == Counted::Running && self.counted.is_some() && self.voters.len() <= 5;
         let needed = has_room.then(|| html! { <span>{ tr!("needs {majority}") }</span> });
         html! {

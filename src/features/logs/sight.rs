@@ -1,4 +1,5 @@
-//! The logs as one server knows them: its own, each follower's up to matchIndex, and what a message quotes.
+//! The logs as the selected server knows them: its own log, each follower's log up to matchIndex, and the entries that a received message
+//! mentions.
 
 use player::sight::{ComparedCell, Sight};
 use player::variables::{EntryId, Value, Variable};
@@ -8,22 +9,22 @@ use super::columns::Column;
 
 use crate::features::prelude::*;
 
-/// What the selected server knows of one row.
+/// What the selected server knows about the log in one row of the table.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct KnownLog {
     pub(super) seen_by: ServerId,
-    /// Whether that server has followers.
+    /// Whether the selected server is a leader with followers, and so has a matchIndex and a nextIndex for them.
     pub(super) has_indexes: bool,
-    /// Whether it is its own, or it has heard that server lately.
+    /// Whether this row belongs to the selected server itself, or to a server that it has heard from recently.
     pub(super) is_heard: bool,
-    /// The cells after this index are quiet.
+    /// The last index up to which the selected server knows this log. Later cells are drawn as unknown.
     pub(super) clear_to: u64,
     compared: Option<ComparedCell>,
-    /// Its entries that the message of the open decision tells of.
+    /// The entries of this log that are mentioned in the message whose handling is being shown.
     quoted: Vec<EntryId>,
-    /// Where nextIndex was, if the open decision has moved it back.
+    /// The previous nextIndex, if the decision that is being shown has decreased it.
     pub(super) earlier_next: Option<u64>,
-    /// matchIndex and nextIndex, each with its name, and whether it has just changed.
+    /// The name, the displayed value, and whether the value has just changed, for matchIndex and for nextIndex.
     indexes: Vec<(&'static str, String, bool)>,
 }
 
@@ -65,7 +66,7 @@ impl KnownLog {
         self.compared.as_ref().filter(|cell| cell.index.0 == index)
     }
 
-    /// The term in a column, if the message quotes all of it.
+    /// The term of this column, if the received message mentions both its first and its last entry.
     pub(super) fn quoted_in(&self, column: Column) -> Option<Term> {
         let term_at = |index| self.quoted.iter().find(|entry| entry.index.0 == index).map(|entry| entry.term);
         term_at(column.from).and(term_at(column.to))
@@ -75,7 +76,8 @@ impl KnownLog {
         column.to <= self.clear_to || self.quoted_in(column).is_some()
     }
 
-    /// What stands beside the row, unless that is the server's own state machine.
+    /// The content to show next to the row in place of the state machine. Returns `None` if the selected server's own state machine should
+    /// be shown.
     pub(super) fn margin(&self) -> Option<Html> {
         if self.has_indexes {
             let index = |(name, value, has_changed): &(&'static str, String, bool)| {

@@ -1,4 +1,5 @@
-//! What the logs have only for the steps of a scenario. Its code arrives with the lessons, so free play doesn't download it.
+//! The parts of the log table that only the steps of a scenario need. Their code is downloaded with the lessons, so free play doesn't load
+//! it.
 
 use player::Pointer;
 use player::argument::Argument;
@@ -30,11 +31,12 @@ player::linked! {
         marks: marks::foot,
     };
     fn parts();
-    /// Lets the logs follow the steps of a scenario.
+    /// Registers the code that lets the log table show what a scenario's steps refer to.
     pub(crate) fn link_steps();
 }
 
-/// The pointers of the current step. A server's view of the logs has the leader's indexes in its margin instead.
+/// The pointers of the current step. There are none when the logs are shown as one server knows them, because the margin then shows the
+/// leader's matchIndex and nextIndex.
 pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
     let parts = parts().filter(|_| cx.player.inspection.sight.is_none());
     parts.map(|parts| (parts.pointers)(cx.player)).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! The logs in a figure. All its steps have the same columns, so that the eye finds what has changed.
+//! Draws the logs in a static figure. All steps of a figure use the same columns, so that changes between steps are easy to spot.
 
 use player::Pointer;
 use player::argument::Argument;
@@ -21,31 +21,31 @@ use crate::features::prelude::*;
 use crate::ui::style;
 use crate::words;
 
-/// How many entries show their commands, and how many if nothing is folded.
+/// The maximum number of entries that show their commands. `MAX_WIDE_UNFOLDED` applies instead if no entries are collapsed.
 const MAX_WIDE: usize = 4;
 const MAX_WIDE_UNFOLDED: usize = 6;
-/// Beyond this many narrow columns, old terms share a fold.
+/// If the table is wider than this many narrow columns, entries from old terms collapse into one column.
 const ROOM: u64 = 16;
-/// The room for matchIndex and nextIndex, or for the name of a compared cell.
+/// The number of characters to reserve next to a row for matchIndex and nextIndex, or for the label of a compared cell.
 const SIGHT_LETTERS: usize = 9;
 
 /// The logs at one moment.
 pub(crate) struct StillLogs {
     logs: Vec<Log>,
     sides: Vec<ServerSet>,
-    /// Whether the cluster has a line between the sides.
+    /// Whether the picture of the cluster has a line between the sides of a partition.
     is_torn: bool,
     /// Whether a link is cut without splitting the cluster.
     has_cut_link: bool,
     /// The indexes that the step of a lesson names.
     named: Vec<u64>,
-    /// The cells that stand out, each with the servers in whose logs it does.
+    /// The highlighted cells, each as a set of servers and an index in their logs.
     cells: Vec<(ServerSet, u64)>,
     pointers: Vec<Pointer>,
-    /// The marks of a scenario's step. A recorded run has none, but a roster and the deleted entries.
+    /// The annotations of a scenario's step. A recorded run has none, and shows the lists of voters and the deleted entries instead.
     argument: Option<Argument>,
     roster: Option<Roster>,
-    /// What one server knows, if the step shows only that.
+    /// One server's knowledge, if the step shows the logs as that server knows them.
     sight: Option<Rc<Sight>>,
     is_lesson: bool,
     is_plain: bool,
@@ -55,25 +55,26 @@ struct Log {
     host: Host,
     base: u64,
     marks: Vec<u64>,
-    /// One for each entry after the snapshot.
+    /// One cell for each entry after the snapshot.
     cells: Vec<Cell>,
     progress: Option<FollowerProgress>,
-    /// What the page marks as deleted, for a picture that has no step before it.
+    /// The entries that the live page shows as deleted. A figure with only one step uses them, because it has no previous step to compare
+    /// with.
     marked: Option<Deletion>,
 }
 
-/// The logs of all steps, drawn.
+/// The rendered log tables for all steps of a figure.
 pub(crate) struct StillTables {
-    /// The table of each step, and the same in words.
+    /// For each step, the table and its text description.
     pub(crate) steps: Vec<(Html, String)>,
-    /// What `figure-pictures.css` needs for the width of the tables.
+    /// The CSS custom properties from which `figure-pictures.css` computes the width of the tables.
     pub(crate) sizes: String,
 }
 
 impl Log {
     fn of(host: &Host, sight: Option<&Sight>, player: &Player) -> Log {
         let world = player.world();
-        // A lesson has pointers instead.
+        // Lessons show matchIndex and nextIndex with labeled pointers instead of these small marks.
         let has_indexes = player.shows(Symbol::Indexes) && player.current_lesson().is_none();
         let progress = table::progress(world, host.id()).filter(|_| has_indexes);
         let MarkedLog { base, mut marks, .. } = table::marked(host, progress, player, false);
@@ -91,7 +92,7 @@ impl Log {
         self.cell(index).map(|cell| cell.terms[0])
     }
 
-    /// The entries that it had `before`, and has lost.
+    /// The entries that were in the log `before` and have since been deleted or overwritten.
     fn deleted(&self, before: &Log) -> Option<Deletion> {
         let last = before.host.log().last_index().0;
         let from =
@@ -137,7 +138,7 @@ impl StillLogs {
         }
     }
 
-    /// The marks of the step in words.
+    /// Describes the step's annotations in words.
     pub(crate) fn marks_in_words(&self) -> String {
         self.argument.as_ref().map(Argument::in_words).unwrap_or_default()
     }
@@ -147,7 +148,8 @@ impl StillLogs {
         self.logs.iter().map(|log| log.host.log().end())
     }
 
-    /// Draws the steps. Without a cluster beside them, they have to show the sides of a partition themselves.
+    /// Draws the logs of all steps. `is_alone` means that the figure has no picture of the cluster, so the tables must show the sides of a
+    /// partition themselves.
     pub(crate) fn draw(steps: &[&StillLogs], is_alone: bool) -> StillTables {
         let columns: Rc<[Column]> = shared_columns(steps).into();
         let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, &columns, is_alone)).collect();
@@ -214,7 +216,7 @@ impl StillLogs {
         StillTables { steps: steps.iter().zip(&tables).map(draw).collect(), sizes }
     }
 
-    /// The symbols that occur in the `shown` steps, with their meanings.
+    /// Draws the legend for the symbols that appear in the `shown` steps.
     pub(crate) fn key(
         steps: &[&StillLogs],
         shown: std::ops::Range<usize>,
@@ -223,7 +225,7 @@ impl StillLogs {
     ) -> Html {
         let columns = shared_columns(steps);
         let mut rows: Vec<_> = shown.clone().flat_map(|step| rows(steps, step, &columns, is_alone)).collect();
-        // Without the logs, a crash may be a word instead of a sign, and a lone server may have no star.
+        // In a figure without logs, a crash may be shown as a word instead of a symbol, and a single server may have no leader star.
         let is_signed = |status: &Status| {
             rows.iter().any(|row| row.status == *status)
                 && (has_logs || *status == Status::Leader && shown.len() < rows.len())
@@ -283,7 +285,8 @@ impl StillLogs {
         }
     }
 
-    /// Whether a server no longer knows of a commit that it knew of at the step before. commitIndex is only in memory (Figure 2).
+    /// Whether a server knows of fewer committed entries than in the previous step. A restart causes this, because commitIndex is kept only
+    /// in memory (Figure 2).
     fn has_forgotten(&self, before: &StillLogs) -> bool {
         let known = |log: &Log| {
             log.cells.iter().filter(|cell| cell.committed == Some(true)).count() as u64 + log.base
@@ -291,7 +294,7 @@ impl StillLogs {
         self.logs.iter().zip(&before.logs).any(|(now, before)| known(now) < known(before))
     }
 
-    /// Whether a line shows a split. Otherwise the names get the letters of their sides.
+    /// Whether a partition is drawn as a line. If not, each server's name gets a letter for its side of the partition.
     fn has_line(&self, is_alone: bool) -> bool {
         if is_alone { !self.cuts().is_empty() } else { self.is_torn }
     }
@@ -306,7 +309,8 @@ impl StillLogs {
         self.sides.iter().position(|side| side.contains(log.host.id()))
     }
 
-    /// For each cut between two sides, the number of rows below it; there are none unless the rows of each side are neighbors.
+    /// For each line between two sides of a partition, the number of rows below that line. The result is empty unless the rows of each side
+    /// are adjacent.
     fn cuts(&self) -> Vec<usize> {
         let is_cut = |row: &usize| self.side(&self.logs[row - 1]) != self.side(&self.logs[*row]);
         let cuts: Vec<usize> = (1..self.logs.len()).filter(is_cut).map(|row| self.logs.len() - row).collect();
@@ -314,7 +318,8 @@ impl StillLogs {
     }
 }
 
-/// The entries that are overwritten get their commands first, then those that some log lacks at some step, the latest first.
+/// Lays out the columns that all steps share. Only a few columns can be wide enough to show commands. Overwritten entries get those columns
+/// first, followed by entries that some log lacks in some step, newest first.
 fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     let logs = || steps.iter().flat_map(|step| &step.logs);
     let start = logs().map(|log| log.base).min().unwrap_or(0) + 1;
@@ -328,7 +333,8 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
         let terms = || logs().filter_map(|log| log.term(*index));
         terms().min() != terms().max()
     };
-    // Given logs have no commands, and are about their single entries, like those of the paper.
+    // Logs that a scenario sets up directly have no commands. As in the paper's figures, each entry matters, so allow more entries before
+    // collapsing any.
     let is_told = steps.iter().any(|step| step.is_lesson) || !has_label(&start);
     let is_unfolded = last < start + if is_told { MAX_UNFOLDED } else { MIN_COLUMNS };
     let is_news = |index: &u64| {
@@ -337,7 +343,7 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     let labelled = || (start..=last).rev().filter(has_label);
     let news = labelled().filter(|index| is_news(index) && !is_contested(index));
     let most = if is_unfolded { MAX_WIDE_UNFOLDED } else { MAX_WIDE };
-    // The only contested entry is the subject, with or without a command.
+    // If the logs conflict at only one index, the figure is about that entry, so widen it even if it has no command.
     let contested: Vec<u64> = (start..=last).rev().filter(is_contested).collect();
     let subjects = contested.iter().copied().filter(|index| contested.len() == 1 || has_label(index));
     let focus = subjects.chain(news).take(most).collect();
@@ -372,7 +378,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
         let known = sight.map(|sight| KnownLog::of(host.id(), sight));
         let value = now.argument.as_ref().and_then(|argument| argument.value_of(host.id()));
         let cell = |column: &Column| {
-            // A leader takes a follower's log for its own, up to matchIndex.
+            // A leader assumes that a follower's log equals its own up to matchIndex.
             let source = match (viewer, &known) {
                 (Some(viewer), Some(known))
                     if column.to <= known.clear_to && viewer.term(column.to) != log.term(column.to) =>
@@ -390,7 +396,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
                 Some(peer) => peer.role.unwrap_or(Status::Follower),
                 None => host.status(),
             },
-            // A cluster has the values beside its servers.
+            // If the figure has a picture of the cluster, the values are shown next to its servers instead.
             machine: Some(value.filter(|_| is_alone).map(|value| value.words.clone()).unwrap_or_default()),
             named: subject::in_log(&now.cells, host.id()),
             deleted: deleted_in(log),
@@ -403,7 +409,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
     now.logs.iter().map(row).collect()
 }
 
-/// The logs for a reader who can't see them. Equal ones are told once.
+/// Describes the logs for screen readers. Identical logs are described only once.
 fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
     let mut groups: Vec<(ServerSet, String)> = Vec::new();
     for row in rows {
@@ -427,7 +433,7 @@ fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
     groups.into_iter().map(sentence).collect::<Vec<_>>().join(language::gap())
 }
 
-/// The line of a split. It is stretched to the width of its box.
+/// The zigzag line that marks a partition. It stretches to the width of its container.
 fn zigzag(teeth: usize) -> Html {
     html! { <svg viewBox={format!("0 0 {} 6", 10 * teeth + 2)} preserveAspectRatio="none"><path class="tear" d={format!("M1 5{}", "l5-4 5 4".repeat(teeth))} /></svg> }
 }

@@ -6,7 +6,8 @@ use player::names::label;
 
 use crate::features::prelude::*;
 
-/// The indexes of the entries that a step names by their commands, as in *x = 1*. Of several equal ones, it means the latest.
+/// The indexes of the entries that a step names by their commands, as in *x = 1*. If several entries have the same command, the latest one
+/// is used.
 pub(super) fn by_command(named: &Named, player: &Player) -> Vec<u64> {
     let latest = |words: &String| {
         let entries = player.world().hosts().iter().flat_map(|host| host.log().iter());
@@ -18,14 +19,14 @@ pub(super) fn by_command(named: &Named, player: &Player) -> Vec<u64> {
     named.commands.iter().filter_map(latest).collect()
 }
 
-/// The cells that stand out, each with the servers in whose logs it does.
+/// The cells to highlight, each as a set of servers and an index in their logs.
 pub(super) fn cells(named: &Named, argument: &Argument, player: &Player) -> Vec<(ServerSet, u64)> {
     let all = player::servers::all_servers(player.world());
     let of_commands = by_command(named, player).into_iter().map(|index| (all, index));
     named.entries.iter().copied().chain(of_commands).chain(argument.cells()).collect()
 }
 
-/// The indexes of those cells in one log.
+/// The indexes of the highlighted `cells` in one server's log.
 pub(super) fn in_log(cells: &[(ServerSet, u64)], server: ServerId) -> Vec<u64> {
     let mut indexes = Vec::new();
     for (_, index) in cells.iter().filter(|(servers, _)| servers.contains(server)) {
@@ -36,7 +37,7 @@ pub(super) fn in_log(cells: &[(ServerSet, u64)], server: ServerId) -> Vec<u64> {
     indexes
 }
 
-/// The last index that a ghost row needs a column for.
+/// The highest index in the step's ghost rows (the extra rows below the logs). The table needs columns up to this index.
 pub(super) fn reach(argument: &Argument) -> Option<u64> {
     argument.ghosts.iter().filter_map(|ghost| Some(ghost.cells.last()?.index)).max()
 }

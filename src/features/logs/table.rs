@@ -26,39 +26,39 @@ use crate::features::prelude::*;
 pub(crate) struct Table {
     pub(crate) columns: Rc<[Column]>,
     pub(crate) view: LogView,
-    /// The key of a story, whose value is all that the state machines show.
+    /// If the scenario or the step is about a single key, the name of that key. The state machines then show only its value.
     pub(crate) key: Option<String>,
     /// The selected cell.
     pub(crate) chosen: Option<LogCell>,
     pub(crate) counts: Counts,
-    /// The table that a `show` line asks for. It takes the place of the counts.
+    /// The table of facts that a `show` statement requests. It is shown instead of `counts`.
     pub(crate) reason: Option<Reason>,
     pub(crate) matches: Option<Matches>,
-    /// Whether the reader knows what a commit is, so that a legend helps.
+    /// Whether to show the legend for committed entries, which only helps once the reader knows what a commit is.
     pub(crate) explains_commits: bool,
-    /// In a lesson, the room that all its steps share.
+    /// In a lesson, the space that is reserved so that the layout is the same in all steps.
     pub(crate) reserved: Option<Reserved>,
     pub(crate) is_paused: bool,
-    /// Whether a wide column has room for *entry 3*.
+    /// Whether a wide column has room for a header such as *entry 3*, instead of only the number.
     pub(crate) has_long_headers: bool,
     /// One row for each server.
     pub(crate) rows: Vec<Rc<Row>>,
     /// The variables that the step names.
     pub(crate) pointers: Vec<Pointer>,
-    /// The marks of the step.
+    /// The annotations of the current step, such as ghost rows and comparisons.
     pub(crate) argument: Argument,
 }
 
-/// What the table keeps room for in all steps of a lesson.
+/// The space that the table reserves throughout a lesson, so that its layout doesn't change between steps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Reserved {
     pub(crate) rows: u32,
     /// The servers that have a line of pointers in some step.
     pub(crate) pointed: ServerSet,
     pub(crate) state_letters: usize,
-    /// Whether some step has values as its mark.
+    /// Whether any step is annotated with the values in the state machines.
     pub(crate) has_values: bool,
-    /// Whether the state machines have no column. In rows, it still has the values of a mark.
+    /// Whether the column of state machines is hidden. In the row layout, that column still shows the values that a step is annotated with.
     pub(crate) hides_state: bool,
     pub(crate) has_ghost: bool,
 }
@@ -68,41 +68,44 @@ pub(crate) struct Reserved {
 pub(crate) struct Row {
     pub(crate) server: ServerId,
     pub(crate) status: Status,
-    /// The letter of its side of a partition, where nothing else shows that.
+    /// The letter for the server's side of a partition, if nothing else shows the partition.
     pub(crate) side: Option<char>,
-    /// The last index in its snapshot, which replaces all entries up to there.
+    /// The last index in the server's snapshot, which replaces all entries up to that index.
     pub(crate) base: u64,
-    /// The term of that index.
+    /// The term of the entry at `base`.
     pub(crate) base_term: u64,
-    /// The snapshot with what it holds, in a lesson.
+    /// In a lesson, a label for the snapshot that includes its contents, such as *snapshot (x=5)*.
     pub(crate) snapshot: Option<String>,
-    /// What it has in each column, apart from its snapshot.
+    /// The server's cell in each column; `None` if the log has no entry there, or if the snapshot covers the column.
     pub(crate) cells: Vec<Option<Cell>>,
     /// The state machine; `None` while the server is crashed.
     pub(crate) machine: Option<String>,
-    /// In a figure, the entries that it has lost since the step before.
+    /// In a figure, the entries that the server has deleted since the previous step.
     pub(crate) deleted: Option<Deletion>,
-    /// The index of a corrupt entry, of a confirmed write that is lost although this server has it, or of one that it has missed in a read.
+    /// The index of an entry to mark as a problem: a corrupt entry, an acknowledged write that was lost although this server has it, or a
+    /// write that this server missed in a stale read.
     pub(crate) harmed: Option<u64>,
     /// What the leader knows about this log, unless this is the leader.
     pub(crate) progress: Option<FollowerProgress>,
-    /// What the selected server knows about it.
+    /// What the selected server knows about this log, if the logs are shown from that server's point of view.
     pub(crate) known: Option<KnownLog>,
-    /// Whether the step's values stand out for its server.
+    /// Whether the current step highlights this server's value.
     pub(crate) is_named: bool,
-    /// Its entries that the step names.
+    /// The indexes of the entries in this log that the current step names.
     pub(crate) named: Vec<u64>,
-    /// The indexes in focus, in any log. Each has a frame.
+    /// The indexes that are highlighted in any server's log. Their columns are outlined.
     pub(crate) framed: Vec<u64>,
-    /// The last index whose column can be seen. A lesson keeps room for more, but empty cells would say that entries are to come.
+    /// The last index whose column is visible. A lesson reserves space for more columns, but empty cells would reveal that more entries are
+    /// coming.
     pub(crate) shown: u64,
-    /// Whether beginners see it, who don't know terms yet.
+    /// Whether the row is drawn for beginners, who haven't learned about terms yet.
     pub(crate) is_plain: bool,
-    /// Whether a cell without room for *term 1* says *t1*. In a lesson whose entries all have that term, it says nothing.
+    /// Whether a cell that has no room for *term 1* shows *t1* instead. If all entries in a lesson are from term 1, such a cell omits the
+    /// term.
     pub(crate) needs_terms: bool,
-    /// Whether its server is selected.
+    /// Whether this row's server is selected.
     pub(crate) is_selected: bool,
-    /// Whether it is hidden where the logs can be folded.
+    /// Whether the row is hidden because the logs are collapsed to one row.
     pub(crate) is_folded_away: bool,
     /// The selected cell, if it is in this row.
     pub(crate) chosen: Option<LogCell>,
@@ -117,39 +120,40 @@ pub(crate) struct FollowerProgress {
     pub(crate) matched: u64,
 }
 
-/// An entry, or all entries of a fold.
+/// A cell of the log table. It stands for one entry, or for all entries of a collapsed column (a fold).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Cell {
-    /// The terms of its entries, oldest first. Only a fold can have several.
+    /// The terms of the cell's entries, oldest first. Only a collapsed column can have more than one term.
     pub(crate) terms: Vec<Term>,
-    /// The command of its last entry: in short, and whole.
+    /// A short label for the command of the cell's last entry. `command` has the full text.
     pub(crate) label: String,
     pub(crate) command: String,
-    /// Whether the server knows that it is committed; `None` while a question asks about it.
+    /// Whether the server knows that the entry is committed; `None` while that would give away the answer to a question.
     pub(crate) committed: Option<bool>,
-    /// Whether it is on the server's own disk.
+    /// Whether the entry has been written to this server's disk.
     pub(crate) on_disk: bool,
-    /// Whether the latest step has changed it.
+    /// Whether the latest step changed the entry.
     pub(crate) changed: bool,
 }
 
-/// A lesson's logs don't fold up to this length, which a phone can show.
+/// A lesson's logs aren't collapsed as long as they have at most this many entries, which still fit on a phone.
 pub(super) const MAX_UNFOLDED: u64 = 14;
 
-/// Up to this width in narrow columns, a phone has room for tight columns with so many letters.
+/// The maximum table width, in narrow columns, at which a phone has room for tight columns. Their labels may have at most
+/// `MAX_TIGHT_LETTERS` characters.
 pub(super) const MAX_TIGHT: u64 = 12;
 pub(super) const MAX_TIGHT_LETTERS: usize = 5;
 
-/// The narrow columns that fit beside the cluster on a phone, while the drawer is open.
+/// The number of narrow columns that fit next to the cluster on a phone while the drawer with the tools is open.
 pub(super) const HALF_A_PHONE: u64 = 6;
 
-/// From this many narrow columns on, free play shows so many entries with their commands.
+/// If at least this many narrow columns fit, free play shows up to `UNFOLDED_ON_A_LAPTOP` entries with their commands.
 const A_LAPTOP: u64 = 18;
 const UNFOLDED_ON_A_LAPTOP: u64 = 10;
-/// So that empty logs look like logs.
+/// The table has at least this many columns, so that empty logs still look like logs.
 pub(super) const MIN_COLUMNS: u64 = 3;
 
-/// How many entries of a fold open when one is selected.
+/// How many entries of a collapsed column get their own columns when one of them is selected.
 const OPENED: u64 = 3;
 
 impl Table {
@@ -160,10 +164,10 @@ impl Table {
         let sight = cx.player.inspection.sight.as_deref();
         let named = if sight.is_some() { player::Named::default() } else { player.named() };
         let plan = cx.screen.plan_of_frame(player);
-        // A lesson has marks instead of the counts and the deleted entries below the logs, unless the tools are open.
+        // Unless the tools are open, a lesson shows its step's annotations below the logs, instead of the counts and the deleted entries.
         let has_marks = plan.is_some() && sight.is_none();
         let mut argument = if has_marks { player.argument() } else { Argument::default() };
-        // The reader's own moves may delete entries in a lesson that has no room for their row.
+        // The reader's own moves may delete entries although the lesson reserved no row to show them, so drop the rows that don't fit.
         argument.ghosts.truncate(plan.map_or(0, |plan| plan.logs.mark_lines / GHOST_LINES));
         let code = counts::code().filter(|_| !has_marks);
         let counts = code.map(|code| (code.of)(&cx.view)).unwrap_or_default();
@@ -177,7 +181,7 @@ impl Table {
             Some(sight) => sight.cells.iter().map(|cell| cell.index.0).collect(),
             None => framed.iter().copied().chain(pointed()).collect(),
         };
-        // A lesson has pointers instead.
+        // Lessons show matchIndex and nextIndex with labeled pointers instead of these small marks.
         let has_indexes = cx.screen.draws(Symbol::Indexes, player)
             && (has_tools || player.current_lesson().is_none() || player.practice().is_some());
         let progress = |host: &Host| match sight {
@@ -214,7 +218,7 @@ impl Table {
                 |column: &Column| Cell::new(host, *column, player, has_tools).filter(|_| base < column.to);
             let row = Row {
                 cells: columns.iter().map(cell).collect(),
-                // Beginners see it at each server.
+                // For beginners, the state machine is shown next to each server in the cluster instead.
                 machine: host.server().filter(|_| !is_plain).map(|_| shown_machine(host, &argument, player)),
                 snapshot: player.names().snapshot(host).or_else(|| snapshot(host, player)),
                 harmed: host.disk().corrupt().map(|index| index.0).or_else(|| harmed(host, player)),
@@ -263,7 +267,7 @@ impl Table {
         }
     }
 
-    /// What the selected server knows of the first row, if the logs are shown as it knows them.
+    /// What the selected server knows about the first row's log, if the logs are shown from that server's point of view.
     pub(super) fn known(&self) -> Option<&KnownLog> {
         self.rows.first()?.known.as_ref()
     }
@@ -273,7 +277,7 @@ impl Table {
         self.columns.last().map_or(0, |column| column.to)
     }
 
-    /// The cell that a key moves to, if any. The state machine is to the right of the last index.
+    /// The cell to select after a key press, if the key moves the selection. The state machine counts as the column after the last index.
     pub(crate) fn cell_after_key(&self, key: &str) -> Option<LogCell> {
         const PAGE: u64 = 10;
         let (start, last) = (self.rows.iter().map(|row| row.base).min()? + 1, self.last());
@@ -306,12 +310,13 @@ impl Table {
 player::linked! {
     static SEEN_THROUGH: fn(Row, &Sight, &[Column], &Player) -> Row = Row::seen_through;
     fn seen_through();
-    /// Lets the logs show what the selected server knows of them.
+    /// Registers the code that shows the logs from the selected server's point of view.
     pub(crate) fn link_sight();
 }
 
 impl Row {
-    /// The row with what the selected server has last learned of it. A full cell still means that its own server knows of the commit.
+    /// Replaces the row's content with what the selected server last learned about that log. As usual, a solid cell means that the server
+    /// in this row knows that the entry is committed.
     fn seen_through(mut self, sight: &Sight, columns: &[Column], player: &Player) -> Row {
         let known = KnownLog::of(self.server, sight);
         if let Some(peer) = sight.knowledge.peer(self.server) {
@@ -321,12 +326,13 @@ impl Row {
         if let (Some(viewer), Some(host)) = (world.host(known.seen_by), world.host(self.server))
             && viewer.id() != host.id()
         {
-            // No follower reports its snapshots.
+            // Followers don't report their snapshots, so the selected server can't know about this snapshot.
             if viewer.log().base_index() == LogIndex::ZERO && self.base <= known.clear_to {
                 self.base = 0;
             }
             for (column, cell) in columns.iter().zip(&mut self.cells) {
-                // The term of a quoted entry tells its command only to a server that has that entry, too (§5.3).
+                // Only the index and the term of a mentioned entry are known. They identify the command only if the selected server has
+                // the same entry itself (§5.3).
                 let quoted = |term| {
                     Cell::new(viewer, *column, player, false)
                         .filter(|own| own.terms == [term])
@@ -347,7 +353,7 @@ impl Row {
         Row { known: Some(known), harmed: None, ..self }
     }
 
-    /// A server and its snapshot, without cells and marks.
+    /// A row with only the server and its snapshot, without any cells or highlights.
     pub(super) fn empty(host: &Host, base: u64) -> Row {
         Row {
             server: host.id(),
@@ -376,7 +382,7 @@ impl Row {
 }
 
 impl Cell {
-    /// An entry of which only the term is known.
+    /// A cell for an entry whose term is known, but not its command.
     fn of_term(term: Term) -> Cell {
         Cell {
             terms: vec![term],
@@ -399,7 +405,7 @@ impl Cell {
                 .unwrap_or_else(|| text::entry_label(&entry.command)),
             committed: known(host, player).map(|known| column.to <= known),
             on_disk: column.to <= on_disk(host, player, has_tools),
-            // Only the tools show it.
+            // Changed entries are only highlighted while the tools are open.
             changed: has_tools && !column.is_fold() && player.changed().entry(host, entry.index),
         })
     }
@@ -417,36 +423,38 @@ pub(super) fn marked<'a>(
     MarkedLog { host, base: player.world().snapshot_index(host).0, marks }
 }
 
-/// Whether the logs would answer the open question by showing what is committed.
+/// Whether to hide which entries are committed, because that would give away the answer to the open question.
 pub(super) fn hides_commits(player: &Player) -> bool {
     player.hides_commits() && player.asks_about_now()
 }
 
-/// The last index that a server knows to be committed, unless a question asks about that.
+/// The last index that a server knows to be committed; `None` while that would give away the answer to a question.
 fn known(host: &Host, player: &Player) -> Option<u64> {
-    // A crashed server keeps its colors, unless the step is about the commitIndex that it has lost.
+    // A crashed server's entries are still drawn as committed, unless the step is about the commitIndex that the crash erased.
     if host.server().is_none() && player.named().has_variable(Variable::CommitIndex) {
         return Some(0);
     }
     (!hides_commits(player)).then(|| Commits::of(&player.run).known_at(host).0)
 }
 
-/// In focus are the entries that a step names, or else the latest ones, and the selected one.
+/// Decides which entries need their own columns, and which of those should be wide. The selected entry and the entries that the step names
+/// come first, followed by the newest entries.
 fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &FeatureContext<State>) -> Wanted {
     let start = logs.iter().map(|log| log.base).min().unwrap_or(0) + 1;
     let ends = logs.iter().map(|log| log.host.log().last_index().0);
-    // In a story, no empty columns appear when the last server takes a snapshot.
+    // In a scenario that defines its own names, don't add empty columns when the last server takes a snapshot.
     let least = if cx.player.names().are_given() { start.max(MIN_COLUMNS) } else { start + MIN_COLUMNS - 1 };
     let longest = ends.fold(start, u64::max);
     let filled = longest.max(least);
     let last = filled.max(reach.unwrap_or(0));
-    // Empty columns give way first. Beside a card, one that has only the mark of nextIndex stays narrow.
+    // Empty columns are the last to be widened. While the logs show one server's knowledge, a column that only holds the nextIndex mark
+    // stays narrow.
     let empty = longest + 1..=if cx.player.inspection.sight.is_some() { filled } else { last };
     let chosen = cx.player.inspection.cell.and_then(|cell| cell.index).map(|index| index.0);
     let newest = |count: u64| (start..=longest).rev().take(count as usize);
     let is_told = cx.player.has_scenario() || cx.player.has_guests();
     if is_told && last < start + MAX_UNFOLDED {
-        // The commands of a given log mean nothing, and neither do those of a check.
+        // Commands mean nothing in a log that the scenario sets up directly, or in a check of the visitor's own Raft code.
         let letters = |index: u64| {
             let cells =
                 logs.iter().filter_map(|log| Cell::new(log.host, Column::single(index), cx.player, false));
@@ -455,11 +463,12 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
         let has_label = |index: &u64| last < start + 5 || letters(*index) > 0 && !cx.player.has_guests();
         let all = chosen.into_iter().chain(framed.iter().copied()).chain(newest(MAX_UNFOLDED)).chain(empty);
         let (single, narrow) = all.partition(has_label);
-        // A prerendered picture can't know the room, and must not change when the program does. Values need some of it.
+        // Use a fixed width, because a prerendered picture can't know the real width, and must not change when the app starts. State
+        // machine values take up part of that width.
         let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
         let usual = MAX_UNFOLDED - if has_values { 2 } else { 0 };
         let room = if cx.state.room < HALF_A_PHONE { HALF_A_PHONE } else { usual };
-        // A few short commands all get tight columns, so that none is left with a bare number.
+        // If there are only a few short commands, give all of them tight columns, so that no cell shows only its term number.
         let count = last + 1 - start;
         let is_tight = start == 1
             && room == usual
@@ -482,7 +491,7 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
         HALF_A_PHONE..13 => 2,
         13..A_LAPTOP => 3,
         A_LAPTOP.. if last < start + UNFOLDED_ON_A_LAPTOP => UNFOLDED_ON_A_LAPTOP,
-        // The fold takes the room of two.
+        // The column of collapsed entries takes the space of two entries.
         A_LAPTOP.. => UNFOLDED_ON_A_LAPTOP - 2,
     };
     let older = framed.first().copied().filter(|index| index + wide.max(3) <= last);
@@ -493,7 +502,8 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     Wanted { last, focus, single, narrow: Vec::new(), room, is_tight }
 }
 
-/// Whether the cell of an entry has whole words in a scenario. They may be short in one language, but the columns are the same in all.
+/// Whether a scenario labels this entry with full words. The words may be short in one language, but the columns must be the same in all
+/// languages.
 pub(super) fn has_long_words(entry: &raft::Entry) -> bool {
     matches!(entry.command, raft::Command::Configure(_) | raft::Command::OpenSession(_))
 }
@@ -513,7 +523,8 @@ fn harmed(host: &Host, player: &Player) -> Option<u64> {
     player.is_free_play().then_some(entry?.index.0)
 }
 
-/// The end of what a server's disk has. In most lessons a write is over before it matters, so all of the log counts.
+/// The last index to draw as written to disk. In most lessons, a disk write finishes before it matters, so the whole log is drawn as on
+/// disk.
 fn on_disk(host: &Host, player: &Player, has_tools: bool) -> u64 {
     let is_shown = has_tools
         || host.disk_latency().is_some()
@@ -524,7 +535,7 @@ fn on_disk(host: &Host, player: &Player, has_tools: bool) -> u64 {
 fn cell_label(entry: &Entry, host: &Host, player: &Player) -> String {
     let is_long = |host: &Host| host.log().last_index().0 > MIN_COLUMNS;
     match entry.command {
-        // In one of four columns, a phone has no room for *new session*.
+        // With four or more columns, a phone has no room for the label *new session*.
         Command::OpenSession(_)
             if !player.names().are_given() && player.world().hosts().iter().any(is_long) =>
         {
@@ -534,8 +545,8 @@ fn cell_label(entry: &Entry, host: &Host, player: &Player) -> String {
     }
 }
 
-/// The client and the serial number of an entry, if a lesson shows them: *Ana #1* or *add 1 (#1)*. A repeat is a
-/// duplicate once its server has skipped it (§8).
+/// Labels an entry with its client and serial number, such as *Ana #1* or *add 1 (#1)*, if the lesson shows serial numbers. A repeated
+/// command is labeled *duplicate* once the server has skipped it (§8).
 fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
     let Command::Client(command) = &entry.command else { return None };
     if !player.shows(Symbol::Serials) {
@@ -555,7 +566,7 @@ fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
     })
 }
 
-/// A lesson's snapshot with its value, if it has only one: *snapshot (x=5)*.
+/// In a lesson, the label of a snapshot that contains exactly one key, such as *snapshot (x=5)*.
 fn snapshot(host: &Host, player: &Player) -> Option<String> {
     player.current_lesson()?;
     let state = sim::KeyValue::from_bytes(&host.snapshot()?.data)?;
@@ -564,7 +575,8 @@ fn snapshot(host: &Host, player: &Player) -> Option<String> {
     pairs.next().is_none().then(|| tr!("snapshot ({})", format!("{key}={value}")))
 }
 
-/// The state machine beside a log: the value that the step is about, or else all of it. It says so if a question hides it.
+/// The text next to a log: the value that the step is about, or otherwise the whole state machine. Shows `?` while the state machine would
+/// give away the answer to a question.
 fn shown_machine(host: &Host, argument: &Argument, player: &Player) -> String {
     match argument.value_of(host.id()) {
         Some(value) => value.short.clone(),
@@ -573,9 +585,10 @@ fn shown_machine(host: &Host, argument: &Argument, player: &Player) -> String {
     }
 }
 
-/// The values of a state machine, without those that only the entries of a given log have set: `i1`, `i2` and so on.
+/// The contents of a state machine as text. Omits the filler keys `i1`, `i2` and so on, which come from logs that a scenario sets up
+/// directly.
 pub(super) fn machine(host: &Host, names: Names<'_>) -> String {
-    // The column is too narrow for a key and a name, or for the keys that a story isn't about.
+    // If the scenario has a name for its key's value, show only that name. The column is too narrow to add the key, or any other keys.
     if let Some(name) = names.key().and_then(|key| names.value(key, host.key_value().get(key)?)) {
         return name;
     }

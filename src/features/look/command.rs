@@ -1,4 +1,4 @@
-//! What the page shows.
+//! The commands that change what the page shows: the scene, the open panel and the selection.
 
 use player::{Audience, QuizStage, Spotlight};
 use scenario::{AnswerKind, QuizAnswer};
@@ -12,7 +12,7 @@ use crate::features::{files, lesson, loading, server, stage};
 
 commands! {
     "look", "View" {
-        /// Open a server's card with its number, which also moves the focus there.
+        /// Open a server's card with its number key, and move the keyboard focus to that server.
         ChooseServer(ServerId) => SERVERS;
         /// Move the focus into the open card.
         EnterCard = button("enter-card", "", "Move the focus into the open card")
@@ -28,7 +28,7 @@ commands! {
             .help("Show only the text, the cluster and the logs, in large type").keys(&["P"]);
         /// Show everything again.
         EndPresenting = button("present", "", "End the presentation").icon(icon::CLOSE).keys(&["P"]);
-        /// Cancel a long jump through time, or else close what is open: the help, or else the card.
+        /// Cancel a long jump through time. If none is running, close whatever is in front, such as the help or the open card.
         Close = button("close", "", "Close").icon(icon::CLOSE).keys(&["Escape"]).always();
         /// Show another scene.
         Show(Scene) => SCENES;
@@ -36,7 +36,7 @@ commands! {
         Browse(LibraryPage) = button("chapter", "", "Show a list of lessons").always();
         /// Show a cluster without a lesson.
         Play = button("let-me-play", "Let me play", "Play with the cluster").always();
-        /// Show a cluster without a lesson, and a panel.
+        /// Show a cluster without a lesson, and open this panel.
         PlayWith(Tab) = button("play-with", "", "Open free play with a tool").always();
         /// Open the drawer with the tools.
         ShowTools = button("all-tools", "Details", "Show the tools")
@@ -45,17 +45,18 @@ commands! {
         HideTools = button("all-tools", "Details", "Hide the tools").always();
         /// Open a server's card.
         Select(ServerId) = one_of(&["choose-server"]);
-        /// Open a server's card, or close it if the inspector has it.
+        /// Open a server's card, or close the card if the inspector is already showing it.
         Tap(ServerId) = one_of(&["choose-server"]);
-        /// Open a server's card by keyboard. The focus follows unless the card is among the tools.
+        /// Open a server's card with the keyboard. The focus moves into the card, unless the card is shown with the tools.
         OpenMenu(ServerId) = one_of(&["choose-server"]);
         /// Close the open card, and leave the focus where it is.
         Deselect;
         /// Open a message's card.
         SelectMessage(MessageId) = one_of(&["next-message", "previous-message"]);
-        /// Show a panel with its key, which also moves the focus there.
+        /// Show a panel with its keyboard shortcut, and move the focus to the panel.
         OpenByKey(Tab);
-        /// The host page has changed one of its settings. The others are the same as before. With its error, if any.
+        /// The host page changed the setting with this name. All other settings are unchanged. The box contains the full set of
+        /// options, and an error message if there is one.
         Adapt(String, Box<(Options, Option<String>)>);
         /// The visitor's preference for reduced motion has changed.
         ReduceMotion(bool) = IDLE;
@@ -108,7 +109,7 @@ impl CommandHandler<State> for Command {
 
             Command::Present => !cx.player.shows.to_class,
             Command::EndPresenting => cx.player.shows.to_class,
-            // Enter separates the selected servers, even while a card is open.
+            // While servers are selected for a partition, Enter creates the partition, even if a card is open.
             Command::EnterCard => {
                 cx.player.selection().is_some()
                     && cx.view.availability(stage::Command::Part) == Availability::Hidden
@@ -157,7 +158,8 @@ impl CommandHandler<State> for Command {
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let has_card = screen.visible(player).shows(Panel::Card);
-        // A learner's servers run elsewhere, and answer an action later.
+        // Selecting a server normally pauses playback, but not if the servers run the visitor's own Raft code. Such servers run
+        // elsewhere, and respond to an action later.
         let holds_time =
             screen.looks_inside(player) && screen.allowed.allows("pause") && !player.has_guests();
         match self {
@@ -212,7 +214,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
-                // What comes next starts without the tools, too.
+                // Close the tools, so that whatever the visitor opens from this scene also starts without them.
                 screen.shows_tools &= player.shows.host_panels || scene == Scene::Frame;
                 match scene {
                     Scene::Lessons => screen.focus(Focus::Library),
@@ -249,14 +251,15 @@ impl CommandHandler<State> for Command {
     }
 }
 
-/// What a click on a server does on the start page.
+/// The command for a click on a server on the start page: crash the server if it is running, and otherwise restart it.
 fn crash_or_restart(server: ServerId, cx: &ViewContext) -> Option<crate::features::Command> {
     let runs = cx.player.world().server(server).is_some();
     let command = if runs { server::Command::CrashOne(server) } else { server::Command::RestartOne(server) };
     (cx.availability(command.clone()) == Availability::Enabled).then(|| command.into())
 }
 
-/// What a click on a server means at a question about servers. With tools, it opens the server's card.
+/// Turns a click on a server into an answer, if the open question asks for servers. Returns `None` while the tools are open, because a
+/// click then opens the server's card.
 fn answer_with(server: ServerId, cx: &ViewContext) -> Option<lesson::Command> {
     let is_asked =
         |quiz: &player::Quiz| quiz.stage == QuizStage::Open && cx.screen.detail(cx.player) != Detail::Tools;
@@ -303,7 +306,7 @@ fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
     ids.get(index).copied()
 }
 
-/// Whether something is in front of the stage, which closes first.
+/// Whether a dialog, a presentation or a progress bar is covering the stage. *Close* closes these before anything on the stage.
 fn is_covered(cx: &ViewContext) -> bool {
     let ViewContext { player, screen, .. } = cx;
     let is_loading =
@@ -326,7 +329,7 @@ fn has_something_to_close(cx: &ViewContext) -> bool {
         || !cx.player.notices.list().is_empty()
 }
 
-/// Closes what is in front.
+/// Closes the frontmost thing that is open, such as a dialog, a card or the notices.
 fn close(player: &mut Player, screen: &mut Screen) {
     let ends_presenting =
         player.shows.to_class && player.selection().is_none() && player.inspection.cell.is_none();

@@ -1,4 +1,4 @@
-//! The selected message.
+//! The commands that act on the selected message.
 
 use sim::MessageAction;
 
@@ -38,7 +38,7 @@ impl Command {
     /// Delays the selected message.
     pub const DELAY: Command = Command::Do(MessageAction::Delay(EXTRA_DELAY));
 
-    /// The action on the world, or why there is none.
+    /// The simulator action that this command performs, or the reason why there is none.
     fn action(&self, player: &Player) -> Result<sim::Action, Unavailable> {
         let Some(Selected::Message(id)) = player.selection() else {
             return Err(NO_MESSAGE.into());

@@ -1,4 +1,4 @@
-//! Notices for the visitor.
+//! The commands that show and dismiss notices for the visitor.
 
 use super::State;
 use crate::features::prelude::*;
@@ -7,9 +7,9 @@ commands! {
     "look", "View" {
         /// Dismiss a notice.
         Dismiss(u64) = button("dismiss", "", "Dismiss").icon(icon::CLOSE).always();
-        /// Report a failure outside the page's state, such as in the browser.
+        /// Report a failure that happened outside the page's state, for example in a browser API.
         Notify(&'static str) = IDLE;
-        /// Report a success outside the page's state, such as in the browser.
+        /// Report a success that happened outside the page's state, for example in a browser API.
         Inform(&'static str) = IDLE;
     }
 }

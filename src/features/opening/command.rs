@@ -1,4 +1,4 @@
-//! Opening links, and choosing a file.
+//! The commands for opening a shared link or a file.
 
 use player::SessionSource;
 
@@ -10,9 +10,9 @@ commands! {
     "share", "Sharing" {
         /// Let the visitor choose a file to open.
         PickFile = button("pick-file", "Open file", "Open a session, a scenario, or logs from a cluster or your own Raft");
-        /// A file is dragged over the page, or has left it.
+        /// A file has been dragged over the page (`true`), or has left it (`false`).
         Drag(bool) = IDLE;
-        /// Open the fragment of an address, if it is a link. Its content is checked after it is unpacked.
+        /// Open the URL fragment if it contains a shared session. The session is checked after it has been unpacked.
         OpenLink(SessionSource, String) = IDLE;
     }
 }
@@ -27,7 +27,7 @@ impl CommandHandler<State> for Command {
     }
 }
 
-/// Opens the fragment of an address, if it is a link.
+/// Opens the URL fragment if it contains a shared session.
 fn open_link(source: SessionSource, fragment: &str, player: &mut Player, screen: &mut Screen) {
     match SessionLink::read(fragment) {
         Some(Ok(link)) => {

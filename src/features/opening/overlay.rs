@@ -1,4 +1,4 @@
-//! The progress of opening, and the area to drop a file.
+//! The overlay that shows the progress of opening a session or a log, and the drop area for files.
 
 use super::State;
 use crate::features::look;

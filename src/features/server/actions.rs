@@ -12,7 +12,7 @@ use crate::features::shared::draw::{field, icon};
 use crate::features::shared::request;
 use crate::features::{cluster, look, server, stage};
 
-/// The groups behind *More*.
+/// The headings of the groups of actions in the *More* section.
 const GROUPS: [&str; 5] =
     translatable(["Leadership", "Network and clock", "Disk and log", "Other crashes", "Recovery"]);
 
@@ -34,7 +34,7 @@ fn group(command: &Command) -> usize {
     }
 }
 
-/// The actions that are in sight at once.
+/// Draws the common actions on the selected server, which are visible without opening *More*.
 pub(crate) fn common_actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     use server::Command::{Request, TypeRequest};
     let Some(host) = cx.player.selected_host() else { return Html::default() };
@@ -52,7 +52,8 @@ pub(crate) fn common_actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// In a task that needs a cut, the servers whose links a server's card can cut. Beside the logs on a phone, no link can be tapped.
+/// The servers for which the card of server `id` offers a button to cut the link. The buttons only appear in a task that needs a cut,
+/// because links can't be tapped on a phone while the logs are shown.
 fn cuttable(cx: &ViewContext, id: ServerId) -> ServerSet {
     let is_needed = cx.is_task_with(stage::Command::Cut) && !cx.player.has_own_buttons();
     let is_offered =
@@ -80,8 +81,8 @@ pub(crate) fn has_short_menu(cx: &ViewContext, id: ServerId) -> bool {
         || !has_field && commands.len() + requests + cuttable(cx, id).len() as usize <= MAX_BUTTONS
 }
 
-/// The common commands, and whether there is a field for a request. Beginners only crash and restart, and a task has what its
-/// solution uses.
+/// Returns the common commands for a server, and whether to show an input field for a request. Beginners can only crash and restart a
+/// server, and a task offers only the commands that its solution uses.
 fn common_commands(cx: &ViewContext, host: &Host, has_requests: bool) -> (Vec<Command>, bool) {
     use server::Command::{Do, Request};
     let runs = Command::from(Do(if host.server().is_some() { Crash } else { Restart }));
@@ -89,7 +90,7 @@ fn common_commands(cx: &ViewContext, host: &Host, has_requests: bool) -> (Vec<Co
     if cx.screen.detail(cx.player) == Detail::Tools {
         all.push(Do(if host.is_paused() { Resume } else { Pause }).into());
     } else if let Some(mut ids) = cx.controls_of_task() {
-        // What the reader can do, they can take back.
+        // Offer these actions in pairs, so that the reader can reverse each of them.
         for pair in [["crash", "restart"], ["pause-server", "resume-server"]] {
             ids.extend(pair.iter().any(|id| ids.contains(id)).then_some(pair).into_iter().flatten());
         }
@@ -102,7 +103,8 @@ fn common_commands(cx: &ViewContext, host: &Host, has_requests: bool) -> (Vec<Co
     (all, asks)
 }
 
-/// Whether to show an action: a repair only while its fault is there, and a fault only while it isn't.
+/// Whether to show an action. A repair is only shown while the server has the fault, and a fault is only offered while the server doesn't
+/// have it.
 fn is_relevant(action: &ServerAction, host: &Host, world: &World) -> bool {
     match action {
         TimeOut | Crash | Restart => false,
@@ -128,7 +130,7 @@ fn rare(cx: &ViewContext, host: &Host) -> Vec<Command> {
     let actions = actions.filter(|action| is_relevant(action, host, world)).map(Do);
     let own = [HandOver, if is_cut_off { Reconnect } else { CutOff }, Read].into_iter().chain(actions);
     let mut all: Vec<Command> = own.map(Command::from).collect();
-    // A task needs no panel for the members.
+    // Offer membership changes here during a task, so that the reader doesn't need the members panel.
     if cx.player.is_hands_on_task() {
         let (id, members) = (host.id(), membership_for(host, world));
         let changes = match members.is_voter(id) {
@@ -141,7 +143,7 @@ fn rare(cx: &ViewContext, host: &Host) -> Vec<Command> {
     all
 }
 
-/// The less common actions in their groups, behind *More*.
+/// Draws the *More* section, with the less common actions in groups.
 pub(super) fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
     let mut all = rare(&cx.view, host);
     all.push(look::Command::Open(Tab::WhyNot).into());
@@ -172,7 +174,7 @@ pub(super) fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Comman
     }
 }
 
-/// A setting of this server, which *World* has for all of them.
+/// Draws the input field for a setting of this server. The *World* panel has the same setting for all servers.
 fn value(
     cx: &FeatureContext<State>,
     server: ServerId,

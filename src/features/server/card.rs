@@ -12,12 +12,12 @@ use crate::features::shared::card::{card, section};
 use crate::features::shared::dial::WorldSetting;
 use crate::ui::CardFact;
 
-/// The few actions of a beginner or a task.
+/// Draws the short menu of a server, with the few actions that a beginner or a task needs.
 pub(crate) fn menu(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
     draw(cx, host, Html::default(), None, on)
 }
 
-/// The card among the tools. An open decision takes the place of the state.
+/// Draws the full card of a server, as shown with the tools. If a decision is open, the card shows it instead of the server's state.
 pub(crate) fn panel(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
     let state = (!cx.player.shows_decision()).then(|| server_state(cx.player, host));
     let inside = cx.screen.looks_inside(cx.player).then(|| cx.view.feature_view(LazyFeature::Inside, on));
@@ -63,7 +63,7 @@ fn server_state(player: &Player, host: &Host) -> Html {
         section(title, &now)
     };
     match host.server() {
-        // The log of a learner's server has nothing else.
+        // For a server that runs the visitor's own Raft code, the recorded log reveals only these two values.
         Some(server) if player.has_guests() => section(
             translatable("memory"),
             &[
@@ -164,7 +164,7 @@ fn snapshot(snapshot: &Snapshot) -> CardFact {
     CardFact::new(translatable("snapshot"), tr!("up to {}", snapshot.index()))
 }
 
-/// A write that has not reached the disk yet.
+/// Describes a write that has not reached the disk yet.
 fn write(write: &DiskWrite) -> String {
     match write {
         DiskWrite::Vote { term, voted_for: None } => tr!("term {term}"),

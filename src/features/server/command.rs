@@ -1,4 +1,4 @@
-//! The selected server.
+//! The commands that act on the selected server.
 
 use scenario::Statement;
 use sim::{ClusterAction, LinkAction, Links, ServerAction};
@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 use crate::features::shared::dial::WorldSetting;
 
 const NOT_TYPED: &str = translatable("Type a value first");
-/// How far a clock jumps: longer than the usual election timeout.
+/// How far the clock actions move a server's clock. This is longer than the usual election timeout.
 const CLOCK_JUMP: Duration = Duration::from_millis(500);
 
 commands! {
@@ -40,16 +40,16 @@ commands! {
         CrashOne(ServerId) = button("crash", "Crash", "Crash");
         /// Restart this server.
         RestartOne(ServerId) = button("restart", "Restart", "Restart");
-        /// Press a button of a task. It is locked like its statement.
+        /// Press one of a task's buttons, which runs these statements. The button is locked if any of its statements is locked.
         Offer(Vec<Statement>);
-        /// Type a value.
+        /// Edit the text in the input field of a server setting.
         Type(ServerSetting, String);
         /// Edit the request.
         TypeRequest(String);
     }
 }
 
-/// What can be done to a server itself. A row is all that a fault needs for its button, its key and its lock.
+/// The actions on a single server. To give a new fault a button, a shortcut and a lock, add one row here.
 #[rustfmt::skip]
 pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
     (ServerAction::TimeOut, button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
@@ -104,17 +104,17 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
         .help("Delete the corrupt entry and all later ones. Raft does not protect against this")),
 ];
 
-/// A setting of a server itself, which *World* has for all of them.
+/// A setting of a single server. The *World* panel has the same settings for all servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ServerSetting {
-    /// The speed of its clock.
+    /// The speed of the server's clock.
     Clock,
-    /// The latency of its disk.
+    /// The latency of the server's disk.
     Disk,
 }
 
 impl ServerSetting {
-    /// The setting in *World*.
+    /// The corresponding setting of the *World* panel.
     pub(super) fn of(self, server: ServerId) -> WorldSetting {
         match self {
             ServerSetting::Clock => WorldSetting::Clock(server),
@@ -136,14 +136,14 @@ const VALUES: &[(ServerSetting, Control)] = &[
 ];
 
 impl Command {
-    /// The button for such an action, whatever its value.
+    /// The command of the button for this kind of action, ignoring the action's parameters.
     pub(crate) fn like(action: &ServerAction) -> Option<Command> {
         let is_like =
             |known: &&ServerAction| std::mem::discriminant(*known) == std::mem::discriminant(action);
         SERVER_ACTIONS.iter().map(|(known, _)| known).find(is_like).cloned().map(Command::Do)
     }
 
-    /// The action on the world, or why there is none.
+    /// The simulator action that this command performs, or the reason why there is none.
     fn action(&self, player: &Player) -> Result<sim::Action, Unavailable> {
         let server = || player.selected_server().ok_or(Unavailable::Message(NO_SERVER));
         let on_links = |action| {
@@ -165,7 +165,8 @@ impl Command {
             Command::HandOver => {
                 Ok(sim::Action::Cluster(ClusterAction::TransferLeadership { via: None, to: server()? }))
             }
-            // The settings of *World* do that, and a task's button can have several actions.
+            // These have no single action: settings are applied by the code of the *World* panel, and a task's button can run several
+            // actions.
             Command::Set(_) | Command::Offer(_) | Command::Type(..) | Command::TypeRequest(_) => {
                 server().and(Err(NOT_TYPED.into()))
             }
@@ -206,7 +207,7 @@ impl CommandHandler<State> for Command {
                     Ok(_) => player.run_button(statements),
                     Err(refusal) => return player.refuse(refusal),
                 }
-                // The menu would cover what follows.
+                // Close the server's menu, which would hide what happens next.
                 if server.is_some() && !has_tools {
                     screen.then(look::Command::Close);
                 }
@@ -233,7 +234,8 @@ impl CommandHandler<State> for Command {
             (Command::TypeRequest(request), _) => player.request.text = request,
             (command, _) => _ = player.act_if_possible(command.action(player)),
         }
-        // Such a task's main button isn't Play, and nothing follows from an action while time stands still.
+        // In a task with its own buttons, the main button isn't *Play*, so resume playback here. While paused, an action would have no
+        // visible consequences.
         if !has_tools && !player.task_buttons().is_empty() {
             player.set_playing(player.replay_offer().is_none());
         }
@@ -243,11 +245,11 @@ impl CommandHandler<State> for Command {
 player::linked! {
     static EDIT: fn(&mut State, WorldSetting, Option<String>, &mut Player) = edit;
     fn editor();
-    /// Lets the fields for a server's settings work. Only the parts that draw them need that code.
+    /// Registers the code that edits a server's settings. Only the lazy chunks that draw the input fields need this code.
     pub(super) fn link_settings();
 }
 
-/// Stores the text that is being typed for a setting, or else applies it.
+/// Stores the text that is being typed for a setting. If `typed` is `None`, applies the stored text instead.
 fn edit(state: &mut State, setting: WorldSetting, typed: Option<String>, player: &mut Player) {
     match typed {
         Some(text) => state.0.type_in(setting, text, player),

@@ -4,7 +4,7 @@ use raft::{Leader, Pace, Progress};
 
 use crate::features::prelude::*;
 
-/// The table of followers, at a time of the leader's own clock.
+/// Draws the table of a leader's followers. `local` is the current time on the leader's own clock.
 pub(super) fn table(leader: &Leader, local: Time) -> Html {
     html! {
         <table class="followers">
@@ -32,7 +32,7 @@ pub(super) fn table(leader: &Leader, local: Time) -> Html {
 
 fn row(server: ServerId, progress: &Progress, local: Time) -> Html {
     let (pace, in_flight) = match &progress.pace {
-        // Without pipelining, a healthy follower has this pace, too.
+        // Without pipelining, a healthy follower is also in the `Probe` state, so check whether its log matches.
         Pace::Probe { awaiting } => {
             let matches = progress.next_index == progress.match_index.next();
             (

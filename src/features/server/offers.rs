@@ -8,7 +8,8 @@ use sim::{Action, ClusterAction, Operation, ServerAction};
 use crate::features::prelude::*;
 use crate::features::server;
 
-/// The buttons, except the locked ones. For the menu of a server, only the requests, which then go to that server.
+/// Draws the task's buttons, except the locked ones. If `menu` names a server, draws only the buttons that send a request, and addresses
+/// the requests to that server.
 pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Command>) -> Vec<Html> {
     let button = |(mut statements, label): (Vec<Statement>, String)| {
         if let Some(server) = menu {
@@ -16,7 +17,8 @@ pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Co
             *via = Some(Who::Server(server));
         }
         let (command, refusal) = cx.checked_if_visible(server::Command::Offer(statements))?;
-        // The description keeps a screen reader from saying the refusal in the title right after a click has succeeded.
+        // Without `aria-description`, a screen reader would read the title. Right after a successful click, the title says why the button
+        // is disabled, which would sound like a failure.
         Some(html! {
             <button type="button" class="offer" title={refusal.map(Unavailable::sentence)} aria-disabled={refusal.map(|_| "true")}
                 aria-description={label.clone()} onclick={click(command, on)}>{ label }</button>
@@ -25,7 +27,7 @@ pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Co
     cx.player.task_buttons().into_iter().filter_map(button).collect()
 }
 
-/// What a button does first, or why it has to wait.
+/// Returns the actions of a button's first statement, or the reason why the button can't be pressed now.
 pub(super) fn check(statements: &[Statement], player: &Player) -> Result<Vec<Action>, Unavailable> {
     let Some(Statement::Do(instruction)) = statements.first() else { return Ok(Vec::new()) };
     let missing =
@@ -40,7 +42,8 @@ pub(super) fn check(statements: &[Statement], player: &Player) -> Result<Vec<Act
 const NO_LEADER: &str = translatable("There is no leader yet");
 const DONE: &str = translatable("That is already done");
 
-/// Why an action that the world would accept is a slip, such as a second tap, or one that comes too early.
+/// Returns a reason to reject an action that the simulator would accept but that is probably an accident, such as a second tap or a tap
+/// that comes too early.
 fn slip(action: &Action, player: &Player) -> Option<&'static str> {
     match *action {
         Action::Server(server, ServerAction::WipeDisk) => {
@@ -50,7 +53,7 @@ fn slip(action: &Action, player: &Player) -> Option<&'static str> {
             let latest = player.run.operations().latest(client);
             match latest.map(|asked| (asked.operation, asked.end)) {
                 Some((_, None)) => Some(translatable("The previous request is still waiting for an answer")),
-                // It would be refused, and its client would seem to lose what it has.
+                // Repeating a successful swap would be refused, which would look as if the client had lost what it had acquired.
                 Some((before @ Operation::Swap { .. }, Some((_, End::Answered(answer)))))
                     if before == operation && !is_refused(operation, answer) =>
                 {

@@ -1,4 +1,4 @@
-//! Playing, and moving through time.
+//! The commands for playback and for moving through time.
 
 use experiment::{Destination, Landmark};
 use player::{ANSWER_FIRST, Place, Speed};
@@ -8,7 +8,7 @@ use crate::control::{Control, button, icon};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
 
-/// The next or the previous event of a kind.
+/// A jump to the next or the previous event of a given kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Step {
     /// The next event of this kind, however far away.
@@ -35,7 +35,7 @@ commands! {
         To(Step) => STEPS;
         /// Go back to the beginning and pause.
         Beginning = button("beginning", "", "Go to the beginning").icon(icon::BEGINNING).keys(&["Home"]);
-        /// Go to the end, and play on there if time was passing.
+        /// Go to the end of the run, and keep playing from there unless playback was paused.
         End = button("end", "", "Go to the end").icon(icon::END).keys(&["End"]);
         /// Undo the visitor's latest action.
         Undo = button("undo", "", "Undo").icon(icon::UNDO).help("Undo your latest action").keys(&["Ctrl+z"]);
@@ -47,13 +47,13 @@ commands! {
         Slower = button("slower", "Slower", "Slower").keys(&["−", "-", "_"]);
         /// Choose the step size of the step buttons; `None` is one event.
         StepBy(Option<Landmark>) => STEP_SIZES;
-        /// Let the step buttons go by decision again.
+        /// Make the step buttons move from one server decision to the next again.
         StepByDecision = button("step-by-decision", "decision", "Step by decision");
         /// Set the playback speed.
         SetSpeed(Speed) = button("speed", "", "Set the playback speed");
-        /// Go to this time with the next frame and pause, while the visitor drags the timeline.
+        /// The visitor is dragging the timeline: go to this time on the next frame, and pause.
         Scrub(Time) = button("scrub", "", "Drag the timeline");
-        /// Go to a place that the host page has named, and pause.
+        /// Go to a position in the run that the host page requested, and pause.
         Seek(Place) = one_of(&["scrub"]);
         /// Go to a moment in the past and pause.
         GoTo(Moment) = NAVIGATION;
@@ -74,7 +74,7 @@ const STEPS: &[(Step, Control)] = {
         let icon = if let Next(_) = to { icon::FORWARD } else { icon::BACK };
         (to, button(id, "", name).icon(icon).keys(keys))
     }
-    // Lessons have buttons of their own for that.
+    // Lessons have their own buttons for moving to the next and the previous step.
     let next_step =
         button("to-next-sentence", "", "Go to the next step of the lesson").icon(icon::FORWARD).always();
     let previous_step =
@@ -156,7 +156,7 @@ impl Command {
     }
 }
 
-/// Whether there is a card for a decision, whose words the visitor knows.
+/// Whether a server's decisions can be shown: the layout has a card for them, and the visitor knows the vocabulary that the card uses.
 fn shows_decisions(cx: &FeatureContext<State>) -> bool {
     cx.screen.looks_inside(cx.player) && cx.player.has_taught_entries() && !cx.player.has_guests()
 }
@@ -209,7 +209,7 @@ impl CommandHandler<State> for Command {
         }
     }
 
-    /// A page that has locked the steps by event has meant these, too.
+    /// If the host page has locked stepping by event, stepping by decision is locked too.
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         match self {
             Command::NextDecision => cx.screen.allowed.missing(Command::NextEvent.control()),
@@ -220,7 +220,7 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            // The page lets it pass for all features.
+            // The page itself advances time, for all features at once.
             Command::Pass(_) => {}
             Command::Play => player.set_playing(true),
             Command::Pause => player.set_playing(false),
@@ -245,7 +245,7 @@ impl CommandHandler<State> for Command {
             Command::Slower => player.set_speed(player.speed().slower().unwrap_or(player.speed())),
         }
         screen.redraw = match self {
-            // Only the last position before a frame counts.
+            // Skip the redraw while dragging, because only the last position before the next frame matters.
             Command::Scrub(_) => Redraw::Nothing,
             _ if player.is_under_way() => Redraw::Played(0),
             _ => Redraw::All,

@@ -1,4 +1,4 @@
-//! The timeline: a bar with a cursor at the current time. The list of branches has a thin one for each.
+//! The timeline: a bar with a cursor at the current time. The list of branches shows a thin timeline for each branch.
 
 mod branches;
 mod label;
@@ -28,18 +28,18 @@ pub(crate) use rows::TimelineView;
 pub(crate) struct CursorView {
     now: f64,
     end: f64,
-    /// The beginning and the width of what the space–time diagram shows, if that is open.
+    /// The start and the width of the time range that the space–time diagram shows, if the diagram is open.
     window: Option<[f64; 2]>,
 }
 
-/// The current cursor.
+/// Computes the current position of the cursor on the timeline.
 pub(crate) fn cursor(player: &Player, timeline: &TimelineView, window: Option<[Time; 2]>) -> CursorView {
     let rounded = |percent: f64| (percent * 10.0).floor() / 10.0;
     let [now, end] = times(player).map(|at| rounded(timeline.scale.percent(at)));
 
     let window = window.map(|window| {
         let [from, until] = window.map(|at| timeline.scale.percent(at).min(100.0));
-        // The width by itself, because it would change in every frame as the difference of two rounded positions.
+        // Round the width separately. As the difference of two rounded positions, it would change in every frame.
         [from, until - from].map(rounded)
     });
     CursorView { now, end, window }
@@ -60,13 +60,13 @@ pub(crate) struct Here {
     is_playing: bool,
 }
 
-/// The current time for screen readers.
+/// Describes the current time for screen readers.
 pub(crate) fn here(player: &Player) -> Here {
     let [now_millis, end_millis] = times(player).map(|at| millis(at).into());
     Here { now_millis, end_millis, description: description(player).into(), is_playing: player.is_playing() }
 }
 
-/// *12.480 of 16.000 s, term 3, S2 leads*.
+/// Describes the current moment, as in *12.480 of 16.000 s, term 3, S2 leads*.
 fn description(player: &Player) -> String {
     let world = player.world();
     let [now, end] = [world.now(), player.run.end().at].map(text::seconds);
@@ -83,17 +83,17 @@ pub(crate) struct TimelineProps {
     pub(crate) on: Callback<Command>,
 }
 
-/// The width of a timeline until it is measured.
+/// The width in pixels that is assumed for a timeline until it has been measured.
 const WIDTH: u64 = 1_000;
 
-/// The timeline.
+/// The timeline of the current branch, as a slider that the visitor can drag.
 #[component]
 pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &TimelineProps) -> Html {
     let track = use_node_ref();
     let width = use_width(&track, WIDTH);
     let hover = use_state_eq(|| None::<f64>);
     let pointer = pointer(track.clone(), timeline.scale, hover.setter(), on.clone());
-    // A screen reader says each new value of the focused slider, so the value stays while only playback changes it.
+    // A screen reader announces every new value of a focused slider, so freeze the value while the slider has the focus during playback.
     let held = use_stored(|| here.clone());
     if !here.is_playing
         || !track.cast::<Element>().is_some_and(|track| track.matches(":focus").unwrap_or(false))
@@ -102,7 +102,7 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
     }
     let here = held.get();
     let CursorView { now, end, window } = *cursor;
-    // At the end it would be hidden.
+    // Once the cursor is at the end of the run, the overlay for the part ahead would be hidden anyway, so move it out of view.
     let ahead = if now < end { now } else { 100.0 };
     html! {
         <div class="tape" role="group" aria-label={translated("Timeline")}>
@@ -173,7 +173,7 @@ fn tooltip(timeline: &TimelineView, fraction: f64, width: u64) -> Html {
     }
 }
 
-/// The bands and marks of the current branch.
+/// Draws the current branch: a band for each leader, and marks for the events.
 fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
     let shown = &timeline.rows[0];
     html! {
@@ -193,7 +193,7 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
     }
 }
 
-/// How likely an outcome was at earlier moments, as a line from the lower edge to the upper one.
+/// Draws a line chart of how likely an outcome was at earlier moments, from 0% at the lower edge to 100% at the upper edge.
 fn chances(timeline: &TimelineView) -> Html {
     let point = |(at, permille): &(Time, u64)| {
         format!("{},{} ", thousandths(timeline.scale.percent(*at) * 10.0), 1_000 - permille)
@@ -222,7 +222,7 @@ fn draw_band(timeline: &TimelineView, band: &Band, row: &RowView, width: u64) ->
     let until = band.until.map_or(100.0, |until| timeline.scale.percent(until));
     let in_sight = band.until.unwrap_or(row.end).min(row.end);
     let pixels = (timeline.scale.percent(in_sight) - from) * width as f64 / 100.0;
-    // Episodes lie on the bands of the current branch.
+    // On the current branch, episodes are drawn on top of the bands, so label the bands only if there are no episodes.
     let is_bare = timeline.spans.is_empty();
     let forms = [tr!("term {} · {} leads", band.term, band.leader), band.leader.to_string()];
     let words = forms.into_iter().find(|words| is_bare && band.count == 1 && spans::fits(words, pixels));

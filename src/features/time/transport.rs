@@ -1,4 +1,4 @@
-//! The controls of playback: three buttons, and the time, whose menu has all others.
+//! The playback controls: three buttons, and the current time, which opens a menu with all other controls.
 
 use player::Speed;
 
@@ -10,7 +10,8 @@ use crate::features::shared::draw;
 use crate::features::time;
 use crate::ui::{self, Select, drawn};
 
-/// The step back and the step forward. They go by decision, unless the visitor or the host page has asked for other steps.
+/// The commands of the buttons that step back and forward. They move by one server decision, unless the visitor or the host page has asked
+/// for another step size.
 fn step_commands(cx: &FeatureContext<State>) -> [time::Command; 2] {
     let has_size = cx.state.has_chosen_size || cx.screen.allowed.names(time::Command::NextEvent.control().id);
     let choose = |by_decision: time::Command, by_size| {
@@ -26,7 +27,7 @@ fn step_commands(cx: &FeatureContext<State>) -> [time::Command; 2] {
     ]
 }
 
-/// Back, play or pause, and forward.
+/// Draws the three playback buttons: step back, play or pause, and step forward.
 pub(crate) fn buttons(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let [back, forward] = step_commands(cx);
     let (back, refusal) = cx.view.checked(back);
@@ -42,7 +43,7 @@ pub(crate) fn buttons(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     drawn("transport", (back, refusal, play, forward, is_playing), row)
 }
 
-/// The style sheet shows the label of *Step* only while time stands still.
+/// Draws the button that steps forward. The style sheet shows its *Step* label only while playback is paused.
 fn step_forward(command: time::Command, on: &Callback<Command>) -> Html {
     if command != time::Command::NextDecision {
         return button(command, None, on);
@@ -56,11 +57,12 @@ fn step_forward(command: time::Command, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The current time, which changes with every frame, and its menu. What the host page has named stands beside it.
+/// Draws the current time, which changes with every frame, and its menu. Controls that the host page has explicitly listed are shown next
+/// to the time instead of in the menu.
 pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let now = html! {
-        // A screen reader would say every change. The timeline has the time for it.
+        // Hidden from screen readers, which would announce every change. They get the time from the timeline instead.
         <span class="now" data-show="now" aria-hidden="true"><span><b>{ text::seconds(player.world().now()) }</b>{ " s" }</span></span>
     };
     let jump = |command: time::Command, label| {
@@ -92,7 +94,7 @@ pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
     }
 }
 
-/// The choice of the step size, and whether the host page has named one.
+/// Returns whether the host page has explicitly listed a step size, and the menu for choosing the step size.
 fn step_sizes(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
     let sizes = STEP_SIZES.iter().map(|(size, _)| time::Command::StepBy(*size));
     let mut sizes: Vec<Command> =
@@ -102,7 +104,7 @@ fn step_sizes(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(boo
         [_, time::Command::NextDecision] => time::Command::StepByDecision,
         _ => time::Command::StepBy(cx.state.step_by),
     };
-    // A lesson has buttons of its own for its steps, so that size alone is no choice.
+    // Omit the menu if only stepping by lesson step is left, because a lesson has its own buttons for that.
     (1 < sizes.len()).then(|| {
         let is_named = sizes.iter().any(|size| cx.view.keeps_button(size.id()));
         let choices = ui::memo(draw_step_sizes, (sizes, chosen, on.clone()));
@@ -115,7 +117,7 @@ fn draw_step_sizes((sizes, chosen, on): &(Vec<Command>, time::Command, Callback<
     draw::menu("step-by", translatable("Step by"), items.collect(), chosen.clone(), on)
 }
 
-/// The choice of the speed, and whether the host page has named it.
+/// Returns whether the host page has explicitly listed the speed control, and the menu for choosing the playback speed.
 fn speeds(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
     cx.screen.allowed.allows("speed").then(|| {
         let choices = ui::memo(draw_speeds, (cx.player.speed(), on.clone()));

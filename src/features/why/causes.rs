@@ -5,7 +5,7 @@ use player::Cause;
 use crate::features::prelude::*;
 use crate::features::{event_list, look, time, why};
 
-/// The list, if it is open.
+/// Draws the list of causes and effects, if it is open.
 pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
     let Some(story) = player.inspection.spotlight.story() else {
         return Html::default();
@@ -14,7 +14,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
     let here = causes.len() + 1;
     let moments = causes.iter().map(|step| step.moment).chain([Some(story.moment)]);
     let mut all = moments.chain(effects.iter().map(|step| step.moment));
-    // The number of the current moment.
+    // The list number of the item that is at the current moment, if there is one.
     let now = all.position(|moment| moment == Some(player.run.moment())).map(|index| index + 1);
     let go_to = |step: &Cause| step.moment.map(|moment| click(time::Command::GoTo(moment), on));
     html! {
@@ -25,7 +25,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
             </div>
             <ol class="follows">
                 for (step, number) in causes.iter().zip(1..) {
-                    // The list stays open, so that the other events remain visible.
+                    // A click on a cause only moves in time. The list stays open, so that the other events remain visible.
                     { line(step, number, now, go_to(step)) }
                 }
                 <li class="here" aria-current={(now == Some(here)).then_some("step")}>
@@ -43,7 +43,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Opens the causes and effects of an effect, or the card of a message in flight.
+/// The click handler for an effect. It opens the effect's own causes and effects, or the message's card if the message is still in flight.
 fn follow(step: &Cause, on: &Callback<Command>) -> Option<Callback<MouseEvent>> {
     let explain = step.moment.map(|moment| click(event_list::Command::Explain(moment, None), on));
     explain.or_else(|| Some(click(look::Command::SelectMessage(step.message?), on)))

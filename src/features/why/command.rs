@@ -1,4 +1,4 @@
-//! The list of events, and the causes and effects of one of them.
+//! The commands of the event list, and of the causes and effects of one event.
 
 use player::Spotlight;
 
@@ -12,9 +12,9 @@ commands! {
         Routine = button("routine", "heartbeats", "Heartbeats").help("Show heartbeats and other routine events");
         /// Go to the episode with this number, at this moment.
         Visit(u64, Moment) = NAVIGATION;
-        /// Go to a key moment of the episode with this number, and open its decision.
+        /// Go to a key moment of the episode with this number, and show the decision that a server made there.
         VisitKeyMoment(u64, Moment) = NAVIGATION;
-        /// Go back to the end of the run, and play on if time was passing.
+        /// Go back to the end of the run, and resume playback if it was playing before.
         Return = NAVIGATION;
         /// Filter the list.
         Filter(Filter);

@@ -1,4 +1,4 @@
-//! The logs show what a step is about.
+//! Tests that the logs highlight what a lesson step talks about.
 
 use lessons::LESSONS;
 use scenario::Statement;
@@ -15,7 +15,7 @@ fn table(page: &Page) -> Table {
     Table::new(&page.view_context().for_feature())
 }
 
-/// The page at the last step of some statements, which `;` separates, or at their question.
+/// Opens a scenario whose statements are separated by `;`, and plays to its last step or its first question.
 fn at_end(statements: &str) -> Page {
     let options = Options { text: Some(statements.replace("; ", "\n")), ..Options::default() };
     let mut page = Page::new(&options, 1, Vec::new());
@@ -37,7 +37,7 @@ fn each_step(lesson: &str, mut check: impl FnMut(&Page)) {
     }
 }
 
-/// Each pointer after the server into whose log it points.
+/// Lists the pointers as "server: label", where the server is the one whose log is pointed into.
 fn pointed(page: &Page) -> Vec<String> {
     table(page).pointers.iter().map(|pointer| format!("{}: {}", pointer.server, pointer.words)).collect()
 }
@@ -107,7 +107,7 @@ fn a_lesson_that_asks_for_match_index_hides_it_until_the_answer() {
     assert_eq!(seen[..2], ["S2: S1's matchIndex ?", "S2: S1's matchIndex 0"]);
 }
 
-/// The values that a variable of this name can have in a server's row.
+/// The correct values for a pointer to the variable `name` in this server's row.
 fn true_values(name: &str, host: &Host, world: &World) -> Vec<u64> {
     let state = host.server().map(raft::Server::state);
     let leaders = world.hosts().iter().filter_map(Host::leading);
@@ -146,7 +146,7 @@ fn true_values(name: &str, host: &Host, world: &World) -> Vec<u64> {
     }
 }
 
-/// The words such as *commitIndex*. currentTerm and votedFor belong to no entry.
+/// Finds the names of Raft variables in a text, such as *commitIndex*. Skips currentTerm and votedFor, which refer to no log entry.
 fn variables_in(text: &str) -> Vec<&str> {
     let is_variable = |word: &&str| {
         ["Index", "Term", "Applied", "Commit"].iter().any(|end| word.len() > end.len() && word.ends_with(end))
@@ -167,7 +167,8 @@ fn each_variable_that_a_step_of_any_lesson_names_has_a_pointer_with_its_true_val
             let table = table(page);
             let Some(line) = player.current_line() else { return };
             let place = format!("{}:{}", lesson.name, line.number);
-            // A `# focus` comment replaces the sentence, and a question may speak of a leader that is yet to be elected.
+            // Skip steps with a `# focus` comment, which overrides what the sentence names. Also skip questions, which may mention a leader
+            // that hasn't been elected yet.
             let is_plain_step = matches!(line.statement, Statement::Say(_)) && !player.named().has_focus;
             let sentence = line.statement.prose().filter(|_| is_plain_step).map_or("", |text| text.as_str());
             for name in variables_in(sentence) {

@@ -58,7 +58,7 @@ fn a_long_log_is_one_fold_and_its_last_entries_until_a_cell_of_the_fold_is_selec
     assert_eq!((&ends[..5], wide(&opened)[0]), (&[57, 58, 59, 60, last - 3][..], 60));
 }
 
-/// The property test of the folds, while leaders crash, restart and get cut off.
+/// A property test of the collapsed columns, while leaders crash, restart and get cut off.
 #[test]
 #[ignore = "slow"]
 fn each_cell_is_true_of_all_its_entries_and_logs_that_differ_look_different() {

@@ -13,12 +13,12 @@ use crate::features::shared::draw;
 pub(super) struct LabelProps {
     pub(super) branch: BranchId,
     pub(super) name: String,
-    /// Whether it is the current branch.
+    /// Whether this is the current branch.
     pub(super) is_shown: bool,
     pub(super) on: Callback<Command>,
 }
 
-/// The name of a branch.
+/// The name of a branch, with buttons to switch to the branch and to rename it.
 #[component]
 pub(super) fn Label(props: &LabelProps) -> Html {
     let LabelProps { branch, name, is_shown, on } = props;
@@ -53,7 +53,7 @@ pub(super) fn Label(props: &LabelProps) -> Html {
     }
 }
 
-/// The input. Enter accepts the name, and Escape discards it.
+/// Draws the input field for renaming a branch. Enter accepts the new name, and Escape discards it.
 fn edit(props: &LabelProps, field: NodeRef, is_edited: UseStateSetter<bool>) -> Html {
     let LabelProps { branch, name, on, .. } = props;
     let (branch, input, is_open) = (*branch, field.clone(), is_edited.clone());
@@ -67,7 +67,7 @@ fn edit(props: &LabelProps, field: NodeRef, is_edited: UseStateSetter<bool>) -> 
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             event.prevent_default();
-            // Removing the input also takes the focus away from it.
+            // Removing the input fires a blur event, which accepts the name, so restore the old name first.
             if let Some(field) = written.cast::<HtmlInputElement>() {
                 field.set_value(&before);
             }

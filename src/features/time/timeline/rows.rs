@@ -13,11 +13,11 @@ use crate::features::time::timeline::spans::{self, Span};
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct TimelineView {
     pub(crate) scale: Scale,
-    /// How likely the outcome that the visitor traces back was at earlier moments, in thousandths.
+    /// The probability of the outcome that the visitor is investigating, at earlier moments, in thousandths.
     pub(crate) chances: Vec<(Time, u64)>,
     /// The current branch, then the others, oldest first.
     pub(crate) rows: Vec<RowView>,
-    /// The episodes of the current branch.
+    /// The episodes of the current branch, such as elections and requests.
     pub(crate) spans: Vec<Span>,
     /// A summary for screen readers.
     pub(crate) summary: String,
@@ -28,16 +28,16 @@ pub(crate) struct TimelineView {
 /// The maximum length of [`TimelineView::named`].
 const MAX_NAMED: usize = 12;
 
-/// A branch.
+/// One branch of the history, as a row of the timeline.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct RowView {
     pub(crate) branch: BranchId,
     pub(crate) name: String,
-    /// Where it splits off from another row; for the current branch, the beginning of the timeline.
+    /// The time at which this branch splits off from another row; for the current branch, the beginning of the timeline.
     pub(crate) from: Time,
-    /// The end; only approximate for the current branch, because it changes all the time.
+    /// The end of the branch. For the current branch it is rounded down, because the exact end changes all the time.
     pub(crate) end: Time,
-    /// The number of rows up to the one that it splits off from.
+    /// The distance, in rows, up to the branch that this branch splits off from.
     pub(crate) rise: usize,
     pub(crate) bands: Vec<Band>,
     pub(crate) marks: Vec<MarkView>,
@@ -47,22 +47,22 @@ pub(crate) struct RowView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Band {
     pub(crate) from: Time,
-    /// `None` if it continues.
+    /// The end of the period; `None` if the server is still the leader.
     pub(crate) until: Option<Time>,
     pub(crate) leader: ServerId,
     pub(crate) term: Term,
-    /// The number of leaders, if there are too many to draw.
+    /// The number of leaders that this band stands for. It is more than 1 if there are too many leaders to draw separately.
     pub(crate) count: u32,
 }
 
-/// A mark, or several that would overlap.
+/// A mark for one event on the timeline, or for several events whose marks would overlap.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct MarkView {
     pub(crate) category: MarkCategory,
     pub(crate) at: Time,
     pub(crate) until: Time,
     pub(crate) count: u32,
-    /// A description, if it stands for a single event.
+    /// A description of the event, if the mark stands for a single event.
     pub(crate) what: String,
 }
 
@@ -77,7 +77,7 @@ pub(crate) enum MarkCategory {
 }
 
 impl MarkCategory {
-    /// Its class in the style sheet, its width in pixels, and the words for one of them.
+    /// The category's CSS class, the width of its mark in pixels, and the text for a single mark.
     fn about(self) -> (&'static str, u64, &'static str) {
         match self {
             MarkCategory::Request => ("request-mark", 5, translatable("1 request")),
@@ -92,7 +92,7 @@ impl MarkCategory {
         self.about().0
     }
 
-    /// Whether screen readers get each mark of this kind.
+    /// Whether marks of this kind are listed individually for screen readers.
     fn is_named(self) -> bool {
         matches!(self, MarkCategory::Action | MarkCategory::Violation)
     }
@@ -111,7 +111,7 @@ impl MarkCategory {
 }
 
 impl TimelineView {
-    /// The timeline of the current branch. It is short where nothing happens.
+    /// The timeline of the current branch. Long periods without events are compressed.
     pub(crate) fn new(player: &Player, chances: &[Chance]) -> TimelineView {
         let (run, from) = (&player.run, player.beginning().at);
         let mut events: Vec<Time> = Vec::new();
@@ -124,14 +124,14 @@ impl TimelineView {
         TimelineView { spans, chances, ..TimelineView::of(player, &[run.branch()], &events) }
     }
 
-    /// The timelines of all branches, on one even scale.
+    /// The timelines of all branches, on one shared linear scale.
     pub(crate) fn of_all_branches(player: &Player) -> TimelineView {
         let shown = player.run.branch();
         let others = player.run.history().branches().iter().filter(|branch| branch.id() != shown.id());
         TimelineView::of(player, &std::iter::once(shown).chain(others).collect::<Vec<_>>(), &[])
     }
 
-    /// The scale keeps its room around the `events`.
+    /// Builds the rows for the branches in `order`. The scale compresses long gaps between the `events`.
     fn of(player: &Player, order: &[&Branch], events: &[Time]) -> TimelineView {
         let from = player.beginning().at;
         let until = order.iter().map(|branch| branch.end().at).max().unwrap_or(from);
@@ -142,7 +142,7 @@ impl TimelineView {
         TimelineView { scale, chances: Vec::new(), rows, spans: Vec::new(), summary, named }
     }
 
-    /// A description of a time on the current branch, including marks within this distance.
+    /// Describes a time on the current branch, including the marks that are at most `near` away from it.
     pub(crate) fn describe(&self, at: Time, near: Duration) -> String {
         let row = &self.rows[0];
         let mut parts = vec![text::seconds(at) + " s", row.leader(at)];
@@ -165,7 +165,7 @@ impl RowView {
             MarkKind::Leader(leader, term) => {
                 return self.bands.push(Band { from: at, until: mark.until, leader, term, count });
             }
-            // The bands show it.
+            // The leader bands already show the terms.
             MarkKind::Term(_) => return,
             MarkKind::Commit(index) => (MarkCategory::Commit, tr!("entry {index} committed")),
             MarkKind::Request => (MarkCategory::Request, String::new()),
@@ -180,13 +180,13 @@ impl RowView {
             MarkKind::Line(number) => (MarkCategory::Line, tr!("line {number}")),
         };
         let what = if count == 1 { what } else { String::new() };
-        // The last ones are drawn on top.
+        // Keep the marks sorted by category, because later marks are drawn on top.
         let index = self.marks.partition_point(|known| known.category <= category);
         self.marks
             .insert(index, MarkView { category, at, until: mark.until.unwrap_or(at).max(at), count, what });
     }
 
-    /// The leader at a time.
+    /// Describes who was the leader at this time.
     fn leader(&self, at: Time) -> String {
         let holds = |band: &&Band| band.from <= at && band.until.is_none_or(|until| at < until);
         match self.bands.iter().find(holds) {
@@ -218,7 +218,7 @@ impl RowView {
 }
 
 impl MarkView {
-    /// Adds a mark, or merges it with the previous one if that is of the same kind and close.
+    /// Appends a mark, or merges it into the previous mark if both are of the same kind and close together.
     fn join(marks: &mut Vec<MarkView>, mark: &MarkView, is_near: impl Fn(&MarkView) -> bool) {
         match marks.last_mut().filter(|last| last.category == mark.category && is_near(last)) {
             Some(last) => {
@@ -239,8 +239,7 @@ impl MarkView {
     }
 }
 
-/// The branches that lead to a branch, each with the time at which it is left; `None` for the branch
-/// itself.
+/// A branch and all its ancestors. Each ancestor comes with the time at which the path forks off from it; the branch itself has `None`.
 fn path(branches: &[Branch], branch: BranchId) -> Vec<(&Branch, Option<Time>)> {
     let (mut path, mut next, mut left) = (Vec::new(), Some(branch), None);
     while let Some(branch) = next.and_then(|id| branches.iter().find(|branch| branch.id() == id)) {
@@ -269,7 +268,7 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
     };
     let parent_row = parent.filter(|id| !is_on_path(id)).and_then(above).unwrap_or(0);
     let marks = player.run.timeline_of(branch.id()).into_iter().flat_map(Timeline::marks);
-    // All actions up to the end of the branch, latest part first.
+    // All actions up to the end of the branch: its own actions first, then those of its ancestors.
     let actions: Vec<&[TimedAction]> = own_path.iter().map(|(along, _)| along.actions()).collect();
     let mut row = RowView {
         branch: branch.id(),
@@ -286,7 +285,7 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
     row
 }
 
-/// An action in the scenario language. A request is named as its cell is.
+/// Describes an action in the scenario language. A request gets the same label as its cell in the logs.
 fn name(action: &sim::Action) -> String {
     match action {
         sim::Action::Cluster(ClusterAction::Request { operation, .. }) => text::operation(*operation),
@@ -294,7 +293,7 @@ fn name(action: &sim::Action) -> String {
     }
 }
 
-/// The action at this event.
+/// The action that was executed as event number `events`, if that event was an action.
 fn action_at<'a>(actions: &[&'a [TimedAction]], events: u64) -> Option<&'a sim::Action> {
     actions.iter().find_map(|actions| {
         let index = actions.binary_search_by_key(&(events - 1), |timed| timed.moment.events).ok()?;

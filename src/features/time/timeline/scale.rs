@@ -8,18 +8,19 @@ use raft::{Duration, Time};
 pub(crate) struct Scale {
     pub(super) from: Time,
     pub(super) length: Duration,
-    /// The latest stretches that count as only [`MAX_CALM_US`], in order. Each is its beginning and its length, in microseconds after `from`.
+    /// The latest periods without events, in order. Each is compressed to [`MAX_CALM_US`] on the timeline, and stored as its start
+    /// (relative to `from`) and its length, in microseconds.
     calms: [Option<(u64, u64)>; MAX_CALMS],
 }
 
-/// The shortest range.
+/// The shortest time range that the timeline covers, in microseconds.
 const MIN_US: u64 = 500_000;
-/// A stretch in which nothing happens counts as no more than this, so that it doesn't crowd out what the visitor did.
+/// A period without events is compressed to this length, so that it doesn't crowd out the visitor's actions.
 const MAX_CALM_US: u64 = 1_000_000;
 const MAX_CALMS: usize = 8;
 
 impl Scale {
-    /// The range for a run between two times. Long stretches after each of the `events` are shortened.
+    /// The scale for a run between two times. Long gaps after any of the `events` are compressed.
     pub(super) fn new(from: Time, until: Time, events: &[Time]) -> Scale {
         let mut scale = Scale { from, length: Duration::ZERO, calms: [None; MAX_CALMS] };
         for (index, event) in events.iter().enumerate() {
@@ -33,7 +34,7 @@ impl Scale {
         Scale { length: Duration::from_micros(with_room(scale.counted_us(until))), ..scale }
     }
 
-    /// How much of the time up to a moment counts.
+    /// The time from the start of the timeline to `at`, in microseconds, after compressing the periods without events.
     fn counted_us(self, at: Time) -> u64 {
         let us = at.since(self.from).as_micros();
         let skipped = |(start, length): (u64, u64)| {
@@ -64,13 +65,13 @@ impl Scale {
         self.from + Duration::from_micros(us)
     }
 
-    /// The duration of some pixels on a timeline of this width.
+    /// The duration that this many pixels represent on a timeline of this width.
     pub(super) fn pixels(self, pixels: u64, width: u64) -> Duration {
         Duration::from_micros(self.length.as_micros() * pixels / width.max(1))
     }
 }
 
-/// The next step of growth that leaves some room.
+/// Rounds a length up so that it has some room to spare. The result grows in steps of 25%, so that it rarely changes.
 fn with_room(used_us: u64) -> u64 {
     let mut length_us = MIN_US;
     while length_us < used_us + used_us / 32 {

@@ -1,4 +1,4 @@
-//! The episodes on the timeline. Each is a span, which has its name if that fits.
+//! Draws episodes, such as elections and requests, as spans on the timeline. A span shows the episode's name if the name fits.
 
 use player::account::{Account, Episode, Kind};
 
@@ -6,27 +6,28 @@ use super::scale::Scale;
 use crate::features::prelude::*;
 use crate::features::shared::episodes::look_of;
 
-/// In pixels: the least width of a span, and the room around its name.
+/// The minimum width of a span, in pixels. `PADDING` is the space around the span's name.
 const MIN_WIDTH: f64 = 16.0;
 const PADDING: f64 = 6.0;
 
-/// An episode that takes time. Actions and broken guarantees are marks.
+/// An episode that has a duration. Actions and broken guarantees have no duration, and are drawn as marks instead.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Span {
     pub(super) from: Time,
-    /// `None` while it is open.
+    /// The end of the episode; `None` while it is still in progress.
     pub(super) until: Option<Time>,
     pub(super) name: String,
     pub(super) look: Classes,
 }
 
-/// The spans of the branch from a time on, the longest first, so that none hides a shorter one.
+/// The spans of the current branch, starting at `from`. The longest comes first, so that no span is drawn over a shorter one.
 pub(super) fn of(run: &Experiment, from: Time) -> Vec<Span> {
     let episodes = Account::at_end_of(run).into_iter().flat_map(Account::episodes);
     let mut shown: Vec<(&Episode, Time, Option<Time>)> = Vec::new();
     for episode in episodes {
         match &episode.kind {
-            // A server can campaign for a long time beside a working leader, and that is no outage.
+            // Show only the periods without a leader. A server can campaign for a long time while a leader is working, and that is no
+            // outage.
             Kind::Election(election) => {
                 shown.extend(election.gaps.iter().map(|gap| (&**episode, gap.from, gap.until)))
             }
@@ -50,13 +51,13 @@ pub(super) fn of(run: &Experiment, from: Time) -> Vec<Span> {
         .collect()
 }
 
-/// Whether words fit into so many pixels, even in a wide font.
+/// Whether the text fits into this many pixels, even in a wide font.
 pub(super) fn fits(words: &str, pixels: f64) -> bool {
     words.chars().map(|letter| if letter.is_ascii() { 7.2 } else { 12.0 }).sum::<f64>() + PADDING <= pixels
 }
 
-/// Where each span begins and ends, in percent of a timeline of this width, and whether it has room for its name. Each span
-/// lies on those before it. The run has reached `end`.
+/// For each span, returns its start and end in percent of a timeline of this width, and whether its name fits. Later spans are drawn on top
+/// of earlier ones. `end` is the time that the run has reached.
 pub(super) fn arrange<'a>(
     spans: &'a [Span],
     scale: Scale,

@@ -7,7 +7,7 @@ use crate::features::time::timeline::rows::{MarkCategory, MarkView};
 use crate::features::{Command, Page, branches, time};
 use crate::text::letter;
 
-/// A page that has run for this long, at a speed of 1.
+/// Opens a page and plays it for `ms` milliseconds. The query must set the playback speed to 1.
 fn ran(query: &str, ms: u64) -> Page {
     let (options, notices) = Options::parse(query);
     let mut page = Page::new(&options, options.seed.unwrap_or(1), notices);
