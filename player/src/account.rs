@@ -1,7 +1,8 @@
 //! The account of a run: what has happened, why, and how long it took, as a list of [`Episode`]s.
 //!
-//! The headline, *What happened*, figures and screen readers all choose from this list. Nothing else decides what a stretch of a run
-//! is about. The account is a watcher of the run, so it is in every keyframe, and is the same however a moment is reached.
+//! The headline, the *What happened* list, figures and screen readers all take their content from these episodes. No other code decides
+//! what a part of a run is about. The account observes each step of the run and is saved in every keyframe (a checkpoint for seeking), so
+//! the account at a given moment is the same no matter how that moment was reached.
 //!
 //! | module | decides |
 //! | --- | --- |
@@ -10,7 +11,7 @@
 //! | `own_messages` | which messages belong to a write or an election |
 //! | `subject` | which episode the headline is about |
 //! | `steps` | which moments become the steps of a figure |
-//! | [`words`] | how all of that is said |
+//! | [`words`] | the text that describes all of the above |
 
 mod counts;
 mod episode;
@@ -42,30 +43,30 @@ pub use own_messages::Copies;
 
 /// How many closed episodes an account keeps, besides the open ones.
 const MAX_CLOSED: usize = 64;
-/// Only a visitor who holds message after message gets this many open episodes.
+/// How many open episodes an account keeps. The limit is only reached if the visitor holds a great many messages.
 const MAX_OPEN: usize = 128;
 
 /// The episodes of a run up to a moment.
 #[derive(Clone, PartialEq)]
 pub struct Account {
-    /// In the order in which they began. Keyframes share the episodes that haven't changed.
+    /// The episodes, in the order in which they began. The `Arc` lets keyframes share the episodes that haven't changed.
     episodes: Vec<Arc<Episode>>,
     /// How many episodes have begun.
     count: u64,
     /// How many elections have been won.
     wins: u64,
     is_bounded: bool,
-    /// The latest step.
+    /// The moment after the latest step that the account has observed.
     now: Moment,
-    /// All messages before the step that is being read.
+    /// The message totals since the start of the run. Messages sent or lost in the current step are only added at the end of `observe`.
     sent: MessageCounts,
     actions: Actions,
     leaders: Leaders,
-    /// How many violations the judges had found before this step.
+    /// How many violations of Raft's properties had been found before the current step.
     violations: usize,
 }
 
-/// A run is printed with all its watchers, and the episodes would only repeat its events.
+/// Prints only the number of episodes. The debug output of a run includes its account, and the episodes would only repeat the run's events.
 impl std::fmt::Debug for Account {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(formatter, "Account of {} episodes", self.count)
@@ -91,7 +92,7 @@ impl Default for Account {
     }
 }
 
-/// What the rest of the player calls.
+/// The entry points of this module as function pointers, so that the rest of the player can call them without linking this code in.
 #[derive(Clone, Copy)]
 pub(crate) struct Code {
     new: fn() -> Box<dyn Extension>,
@@ -101,32 +102,34 @@ pub(crate) struct Code {
 crate::linked! {
     static CODE: Code = Code { new: || Box::new(Account::default()), subject: Account::subject };
     pub(crate) fn code();
-    /// Lets runs have an account. A lesson needs none until its reader changes the run, so it doesn't download this code.
+    /// Enables accounts for runs. A lesson needs no account until its reader changes the run, so it doesn't download this code up front.
     pub fn link();
 }
 
 impl Account {
-    /// An account that keeps all episodes, for the limited run of a figure.
+    /// An account that never drops old episodes. It is meant for figures, whose runs have a limited length.
     pub fn complete() -> Account {
         Account { is_bounded: false, ..Account::default() }
     }
 
-    /// The account at the cursor of a run. The log of another implementation has none.
+    /// The account up to the run's cursor (its current moment). `None` for a run that replays a trace of another Raft implementation.
     pub fn of(run: &Experiment) -> Option<&Account> {
         run.extension()
     }
 
-    /// The account at the end of the branch, which also has the episodes after the cursor.
+    /// The account at the end of the run's current branch. If the run was rewound, this account also has the episodes after the current
+    /// moment.
     pub fn at_end_of(run: &Experiment) -> Option<&Account> {
         run.extension_at_end().or_else(|| Account::of(run))
     }
 
-    /// A new account for a run with this setup. The log of another implementation lacks the reasons that an account is made from.
+    /// A new account for a run with this setup. Returns `None` if `link` hasn't been called, or if the run replays a trace of another Raft
+    /// implementation: such a trace lacks the `Reason` events that an account is built from.
     pub(crate) fn for_setup(setup: &sim::Setup) -> Option<Box<dyn Extension>> {
         if setup.trace.is_some() { None } else { Some((code()?.new)()) }
     }
 
-    /// Gives a run its account, unless it has one.
+    /// Attaches a new account to the run, unless the run already has an account.
     pub(crate) fn attach_to(run: &mut Experiment) {
         if Account::of(run).is_none()
             && let Some(account) = Account::for_setup(run.world().setup())
@@ -192,9 +195,9 @@ impl Account {
         Arc::make_mut(self.episodes.last_mut().expect("it was just added"))
     }
 
-    /// Lets `change` update each episode that `is_it`. It returns whether the episode ends with this step.
-    fn update(&mut self, is_it: &dyn Fn(&Episode) -> bool, change: &mut dyn FnMut(&mut Episode) -> bool) {
-        for episode in self.episodes.iter_mut().filter(|episode| is_it(episode)) {
+    /// Calls `change` on each episode for which `selects` returns true. If `change` returns true, the episode ends with the current step.
+    fn update(&mut self, selects: &dyn Fn(&Episode) -> bool, change: &mut dyn FnMut(&mut Episode) -> bool) {
+        for episode in self.episodes.iter_mut().filter(|episode| selects(episode)) {
             let episode = Arc::make_mut(episode);
             if change(episode) {
                 episode.close(self.now, self.sent);
@@ -202,13 +205,13 @@ impl Account {
         }
     }
 
-    /// Records something that is over within this step.
+    /// Records an episode that begins and ends in the current step.
     fn record(&mut self, kind: Kind, cause: Cause) {
         let (now, sent) = (self.now, self.sent);
         self.begin(kind, cause).close(now, sent);
     }
 
-    /// Later violations of a property usually follow from its first one.
+    /// Records an episode for only the first violation of each property, because later violations are usually consequences of the first.
     fn note_violations(&mut self, step: &ObservedStep) {
         let violations = step.judges.violations();
         for index in std::mem::replace(&mut self.violations, violations.len())..violations.len() {
@@ -218,11 +221,11 @@ impl Account {
         }
     }
 
-    /// Drops old episodes: first the page's own writes, and then the oldest.
+    /// Drops episodes until the account is within its limits. The example writes that the page sent go first, then the oldest episodes.
     fn drop_oldest(&mut self) {
         for (is_open, max) in [(false, MAX_CLOSED), (true, MAX_OPEN)] {
             while self.episodes().filter(|episode| episode.is_open() == is_open).count() > max {
-                // A lone election can stay open for ever, and must not be forgotten.
+                // An open election is never dropped, although it can stay open forever, for example if its only candidate is cut off.
                 let may_go = |episode: &Episode| {
                     episode.is_open() == is_open && !(is_open && episode.election().is_some())
                 };
@@ -249,7 +252,8 @@ fn is_eventful(event: &EventKind) -> bool {
 }
 
 impl Extension for Account {
-    /// *Step* also stops where a leader sends a new entry, and where a message arrives that the visitor has handled.
+    /// Returns a server if the *Step* button should also stop at this step: a leader has sent a new entry, or a message that the visitor
+    /// handled has arrived.
     fn observe(&mut self, step: &ObservedStep<'_>) -> Option<ServerId> {
         let action = match &step.happened.first()?.kind {
             EventKind::Acted(action) => Some(action),
@@ -283,7 +287,7 @@ impl Extension for Account {
     }
 }
 
-/// The reasons that the servers have given in a step.
+/// The decisions that servers recorded in a step, each as the server and its `Reason`.
 fn reasons<'a>(step: &ObservedStep<'a>) -> impl Iterator<Item = (ServerId, Reason)> + Clone + 'a {
     step.happened.iter().filter_map(|event| match event.kind {
         EventKind::Explained { server, reason } => Some((server, reason)),

@@ -1,14 +1,15 @@
-//! What explains a run. Each statement about it is a value before it becomes words, so that a property test can check it on random runs.
+//! Explanations of a run. Each explanation is computed as a value before it is turned into text, so that a property test can check it on
+//! random runs.
 //!
 //! | module | says |
 //! | --- | --- |
 //! | [`decision`] | what a server has compared in one step, its verdict, and what has changed |
 //! | [`knowledge`], [`belief`] | what one server knows of the others, and a headline about that |
-//! | [`sight`] | the cluster as that server knows it, for the picture |
-//! | [`variables`] | its variables of Figure 2 |
-//! | [`marks`] | what has happened since the step before: deletions, votes and refusals |
+//! | [`sight`] | the cluster from one server's point of view, for the picture |
+//! | [`variables`] | a server's state variables from Figure 2 |
+//! | [`marks`] | what has happened since the previous step: deletions, votes and refusals |
 //! | [`harm`] | which answers the run has proven wrong |
-//! | `situation` | how the cluster stands |
+//! | `situation` | the overall state of the cluster |
 //! | `narrator` | which episode of the [account](crate::account) the headline is about |
 //! | `caption` | what has just happened |
 //! | `spotlight` | what has caused an event, or broken a guarantee |

@@ -20,7 +20,7 @@ pub enum MessageKind {
     VoteReply,
     /// An AppendEntries with entries.
     Entries,
-    /// A reply to AppendEntries that confirms new entries, or refuses.
+    /// A reply to AppendEntries that confirms new entries or rejects the request.
     EntriesReply,
     /// An AppendEntries without entries.
     Heartbeat,
@@ -30,9 +30,9 @@ pub enum MessageKind {
     Snapshot,
     /// The reply to a part of a snapshot.
     SnapshotReply,
-    /// A TimeoutNow, with which a leader hands over.
+    /// A TimeoutNow, which a leader sends to transfer leadership to another server.
     Handover,
-    /// A request of a client.
+    /// A request from a client.
     Request,
     /// The answer to a client.
     Answer,
@@ -80,15 +80,15 @@ impl MessageKind {
     }
 }
 
-/// How many messages were sent, received and lost. The copies that a network makes can be received, but nobody has sent them.
+/// How many messages were sent, received and lost. A duplicate that the network creates can count as received, but never counts as sent.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct MessageCounts {
     by_kind: [u64; MessageKind::ALL.len()],
     by_sender: [u64; Setup::MAX_SERVERS as usize],
     by_receiver: [u64; Setup::MAX_SERVERS as usize],
-    /// How many never arrived.
+    /// How many messages never arrived.
     pub lost: u64,
-    /// How many of the lost ones were dropped by hand.
+    /// How many of the lost messages were dropped manually.
     pub dropped: u64,
 }
 
@@ -123,7 +123,8 @@ impl MessageCounts {
         MessageCounts { lost: self.lost - earlier.lost, dropped: self.dropped - earlier.dropped, ..self }
     }
 
-    /// A message that arrives in a step belongs to the episode that this step ends, such as the deciding vote of an election.
+    /// Counts the messages that arrived in a step. This runs before episodes are updated, so that an arrival counts toward the episode that
+    /// the step ends. For example, the deciding vote counts toward its election.
     pub(super) fn count_received(&mut self, step: &ObservedStep) {
         for event in step.happened {
             if let EventKind::Arrived { packet, .. } = &event.kind
@@ -134,7 +135,8 @@ impl MessageCounts {
         }
     }
 
-    /// A message that is sent or lost in a step belongs to the episode that this step begins.
+    /// Counts the messages that were sent or lost in a step. This runs after episodes are updated, so that these messages count toward an
+    /// episode that the step begins, and not toward an episode that it ends.
     pub(super) fn count_sent_and_lost(&mut self, step: &ObservedStep) {
         for event in step.happened {
             match &event.kind {

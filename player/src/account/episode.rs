@@ -1,4 +1,4 @@
-//! What all episodes have in common. Each module inside has one kind: what it records, and when it begins and ends.
+//! The data that all episodes have in common. Each submodule covers one kind of episode: what it records, and when it begins and ends.
 
 pub(super) mod actions;
 pub(super) mod election;
@@ -19,27 +19,28 @@ use message::HandledMessage;
 use repair::Repair;
 use request::Request;
 
-/// An election can go on for ever, so an episode keeps only its first and its latest key moments.
+/// An election can go on forever, so the number of key moments is limited. An episode keeps its earliest and its latest key moments, and
+/// drops from the middle.
 const MAX_KEY_MOMENTS: usize = 12;
 
-/// A stretch of a run that is about one thing.
+/// A part of a run that is about one thing, such as an election or a client's request.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Episode {
-    /// Its number in the run, from 1.
+    /// The episode's sequence number in the run, starting at 1.
     pub number: u64,
-    /// The step in which it began.
+    /// The step in which the episode began.
     pub start: Moment,
-    /// The step in which it has ended; `None` while it is open.
+    /// The step in which the episode ended; `None` while it is open.
     pub end: Option<Moment>,
-    /// Why it began.
+    /// Why the episode began.
     pub cause: Cause,
-    /// The visitor's latest action that has started, joined or unblocked it.
+    /// The moment of the visitor's latest action that started the episode, changed its course or unblocked it.
     pub last_action: Option<Moment>,
-    /// The few steps that tell its story, in the order of time.
+    /// The most important steps of the episode, in chronological order.
     pub key_moments: Vec<KeyMoment>,
-    /// What it is about, and its outcome.
+    /// What the episode is about, and its outcome.
     pub kind: Kind,
-    /// The term of the leader that a majority heard when it began.
+    /// The term of the leader that a majority could hear when the episode began.
     pub(super) term: Option<Term>,
     pub(super) sent_at_start: MessageCounts,
     pub(super) sent_at_end: Option<MessageCounts>,
@@ -50,13 +51,13 @@ pub struct Episode {
 pub enum Cause {
     /// The servers have just started.
     Start,
-    /// The cluster has done it by itself, after a timer or a message.
+    /// No action was involved: a server reacted to a timer or a message.
     Timer,
-    /// An action.
+    /// An action by the visitor, the scenario or the page.
     Action(Deed),
     /// An earlier episode.
     Episode {
-        /// Its number.
+        /// The `number` of the earlier episode.
         number: u64,
     },
 }
@@ -65,14 +66,14 @@ pub enum Cause {
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Kind {
-    /// The cluster needs a leader, or a server challenges the one that it has.
+    /// The cluster has no leader, or a server challenges the current leader.
     Election(Election),
     /// A client's write or read.
     Request(Request),
     /// A leader brings a follower's log up to date.
     Repair(Repair),
-    /// The leader of a term becomes a follower for this reason. A higher term comes with a message, and its `origin` is the
-    /// server that began it.
+    /// `leader`, which led `term`, becomes a follower because of `reason`. If the reason is a higher term, `message` is the kind of message
+    /// that carried that term, and `origin` is the server that started that term, with its motive.
     StepDown {
         leader: ServerId,
         term: Term,
@@ -84,11 +85,11 @@ pub enum Kind {
     Membership(MembershipChange),
     /// An action on a server, a link or a setting, with its immediate effect.
     Action { action: Action, effect: Effect },
-    /// A message that was held, dropped, delayed, copied or delivered by hand.
+    /// A message that was manually held, dropped, delayed, duplicated or delivered.
     Message(HandledMessage),
-    /// A server stops because of its disk. The event says why.
+    /// A server stops because of a problem with its disk. `event` has the details.
     Failure { server: ServerId, event: EventKind },
-    /// The violation with this index in the judges' list.
+    /// A violation of one of Raft's properties. `index` is its position in the run's list of violations, `judges().violations()`.
     Violation { index: usize },
 }
 
@@ -97,7 +98,7 @@ pub enum Kind {
 pub struct KeyMoment {
     /// The moment after the step.
     pub moment: Moment,
-    /// What has happened in it.
+    /// What happened in the step.
     pub milestone: Milestone,
 }
 
@@ -105,49 +106,49 @@ pub struct KeyMoment {
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Milestone {
-    /// An action has started or joined the episode.
+    /// An action started the episode or changed its course.
     Acted(Action),
     /// A server has decided something.
     Decided { server: ServerId, reason: Reason },
-    /// The votes of this term have split. This key moment moves on with each further vote or refusal in that term.
+    /// The vote in `term` is split. With each further vote or refusal in that term, this key moment moves forward to that later step.
     Tie { term: Term },
     /// The episode has ended.
     Outcome,
 }
 
-/// The time between two moments as the page's clock shows them, in whole milliseconds. So a reader who subtracts the two times gets
-/// the same number.
+/// The time between two moments, each rounded down to whole milliseconds as on the page's clock. The result therefore matches what a reader
+/// gets by subtracting the two displayed times.
 pub(super) fn on_the_clock(from: Time, until: Time) -> Duration {
     Duration::from_millis((until.as_micros() / 1_000).saturating_sub(from.as_micros() / 1_000))
 }
 
 impl Episode {
-    /// Whether its outcome is still to come.
+    /// Whether the episode hasn't ended yet.
     pub fn is_open(&self) -> bool {
         self.end.is_none()
     }
 
-    /// When it ended, or began if it is open.
+    /// The moment at which the episode ended or, if it is still open, the moment at which it began.
     pub fn latest(&self) -> Moment {
         self.end.unwrap_or(self.start)
     }
 
-    /// How long it took, or has taken until `now`.
+    /// How long the episode took or, if it is still open, how long it has lasted up to `now`.
     pub fn duration(&self, now: Time) -> Duration {
         on_the_clock(self.start.at, self.end.map_or(now, |end| end.at))
     }
 
-    /// Its details, if it is an election.
+    /// The details of the election, if the episode is an election.
     pub fn election(&self) -> Option<&Election> {
         if let Kind::Election(election) = &self.kind { Some(election) } else { None }
     }
 
-    /// Its details, if it is a request.
+    /// The details of the request, if the episode is a client's request.
     pub fn request(&self) -> Option<&Request> {
         if let Kind::Request(request) = &self.kind { Some(request) } else { None }
     }
 
-    /// The term whose color it has in the list and on the timeline.
+    /// The term that determines the episode's color in the *What happened* list and on the timeline.
     pub fn term(&self) -> Option<Term> {
         match &self.kind {
             Kind::Election(Election { outcome: Some(ElectionOutcome::Won { term, .. }), .. })
@@ -158,7 +159,7 @@ impl Episode {
         }
     }
 
-    /// Whether it has ended with what it was for.
+    /// Whether the episode reached its goal: the election was won, the request or membership change succeeded, or the repair completed.
     pub fn has_succeeded(&self) -> bool {
         match &self.kind {
             Kind::Election(election) => matches!(election.outcome, Some(ElectionOutcome::Won { .. })),
@@ -169,24 +170,25 @@ impl Episode {
         }
     }
 
-    /// Who has started it, if an action has.
+    /// Who performed the action that started the episode. `None` if no action started it.
     pub fn author(&self) -> Option<Author> {
         if let Cause::Action(deed) = &self.cause { Some(deed.author) } else { None }
     }
 
-    /// Whether it is one of the writes that the page sends so that there is something to see.
+    /// Whether the episode is one of the example writes that the page sends automatically, so that the visitor has something to watch.
     pub fn is_by_page(&self) -> bool {
         self.request().is_some() && self.author() == Some(Author::Page)
     }
 
-    /// Whether it is a repair that ended before the follower had compared or stored any entry. That isn't worth telling.
+    /// Whether the episode is a log repair that was interrupted before the follower had compared or stored any entry. Such a repair isn't
+    /// worth showing.
     pub(super) fn has_come_to_nothing(&self) -> bool {
         let Kind::Repair(repair) = &self.kind else { return false };
         let has_begun = repair.refusals > 0 || repair.stored.is_some() || repair.snapshot.is_some();
         !self.is_open() && !repair.is_complete && !has_begun
     }
 
-    /// Whether it is only a part of an election: the step-down of the old leader, or a repair by the new one.
+    /// Whether the episode is only a side effect of an election: the old leader steps down, or the new leader repairs a log.
     pub fn is_side_effect(&self) -> bool {
         matches!(self.kind, Kind::StepDown { .. } | Kind::Repair(_))
             && matches!(self.cause, Cause::Episode { .. })
@@ -208,7 +210,8 @@ impl Episode {
         self.mark(deed.moment, Milestone::Acted(deed.action.clone()));
     }
 
-    /// A later step can prove the answer to a request wrong. That replaces its outcome, but doesn't make it take longer.
+    /// Ends the episode. A request can be closed a second time if a later step proves its answer wrong. The `Outcome` key moment then moves
+    /// to that step, but `end` stays the same, so the duration doesn't grow.
     pub(super) fn close(&mut self, now: Moment, sent: MessageCounts) {
         self.key_moments.retain(|key| key.milestone != Milestone::Outcome);
         self.mark(now, Milestone::Outcome);

@@ -1,4 +1,4 @@
-//! Who leads, as far as the cluster is concerned.
+//! Tracks which servers consider themselves leaders, and which of them a majority can hear.
 
 use raft::{ServerId, ServerSet, Term};
 use sim::{Host, Setup, Status, World};
@@ -8,11 +8,11 @@ use crate::servers::{index_of, listeners};
 /// Who was leading at some moment.
 #[derive(Clone, Copy, PartialEq, Default, Debug)]
 pub(super) struct Leaders {
-    /// For each server that thinks that it leads, its term.
+    /// For each server, its term if it considers itself the leader, and otherwise `None`.
     terms: [Option<Term>; Setup::MAX_SERVERS as usize],
     /// The leader that a majority hears, with its term.
     pub(super) heard: Option<(ServerId, Term)>,
-    /// The servers that this leader can exchange messages with.
+    /// The servers that the `heard` leader can exchange messages with.
     pub(super) peers: ServerSet,
 }
 
@@ -33,7 +33,7 @@ impl Leaders {
     }
 }
 
-/// The leader whose heartbeats a majority would accept. [`World::leader`] also returns one that is cut off.
+/// The leader whose heartbeats a majority would receive and accept. In contrast, [`World::leader`] can return a leader that is cut off.
 pub(super) fn heard_leader(world: &World) -> Option<&Host> {
     let is_heard = |leader: &&Host| {
         let accepting = world.servers_where(&|host| host.term() <= leader.term());
@@ -44,7 +44,7 @@ pub(super) fn heard_leader(world: &World) -> Option<&Host> {
     world.hosts().iter().filter(is_heard).max_by_key(|leader| leader.term())
 }
 
-/// Whether a server asks for votes, or has a term that would depose the leader.
+/// Whether a running server is a candidate, or has a higher term that would make the leader step down.
 pub(super) fn is_challenger(host: &Host, leader: &Host) -> bool {
     let is_active = host.server().is_some() && !host.is_paused();
     is_active && (host.status() == Status::Candidate || host.term() > leader.term())

@@ -1,7 +1,7 @@
 //! Whether an open episode can finish with the present links and logs, and what would unblock it.
 //!
-//! The outlook isn't stored, because it is about the present. It never promises success: a blocked episode can't finish until
-//! something is done, but one that isn't blocked may still take long.
+//! The outlook is computed on demand, because it depends on the current state of the cluster. It never guarantees success: a blocked
+//! episode can't finish without an intervention, but an episode that isn't blocked may still take a long time.
 
 use experiment::{Experiment, Fate, Receipt};
 use raft::{Body, Flaw, LogIndex, Message, Role, ServerId, ServerSet, Term};
@@ -13,23 +13,23 @@ use crate::explain::situation::has_forgotten;
 use crate::servers::{all_servers, available, has_quorum, is_any_cut, is_unresponsive, listeners};
 use crate::traffic::will_arrive;
 
-/// What stands between an open episode and its end.
+/// What, if anything, keeps an open episode from finishing.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Outlook {
     /// In an election without a leader, the servers whose links and logs allow them to win.
     pub able: ServerSet,
-    /// What is in the way, for each server that it concerns.
+    /// The servers that face an obstacle, each with its obstacle.
     pub hindrances: Vec<Hindrance>,
-    /// What has to be done first; `None` if the episode isn't blocked.
+    /// What has to happen before the episode can finish; `None` if the episode isn't blocked.
     pub remedy: Option<Remedy>,
 }
 
-/// An obstacle of one server.
+/// A server and the obstacle that it faces.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Hindrance {
-    /// The server.
+    /// The server that can't make progress.
     pub server: ServerId,
-    /// What is in its way.
+    /// Why the server can't make progress.
     pub obstacle: Obstacle,
 }
 
@@ -37,39 +37,40 @@ pub struct Hindrance {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Obstacle {
-    /// It can exchange messages with only so many of the voters, including itself.
+    /// The server can exchange messages with only `reached` of the `voters`, counting itself.
     TooFew { reached: u32, voters: u32 },
     /// Too many voters have a newer log (§5.4.1).
     LogBehind { log: StaleLog },
-    /// The voters still hear their leader, so they ignore its requests (thesis 9.6).
+    /// The voters still hear their leader, so they ignore this server's vote requests (thesis 9.6).
     Ignored,
     /// The leader's messages reach a majority, but too few replies can come back.
     NoReplies,
-    /// It is paused.
+    /// The server is paused.
     Paused,
-    /// The leader has the entry, but may not commit it by counting copies, because it is from an earlier term (§5.4.2).
+    /// The leader has the write's entry, but may not commit it by counting replicas, because the entry is from an earlier term (§5.4.2).
     EarlierTerm,
-    /// The leader lacks the entry, and has no entry of its own term that would replace it.
+    /// The leader has neither the write's entry nor an entry from its own term that would replace the write's entry.
     LacksEntry,
     /// The leader can't answer a read until it has committed an entry of its own term (§8).
     NoCommitInTerm,
-    /// It still has an entry that can never be committed, and can't hear the leader that would replace it.
+    /// The server still has an entry that can never be committed, and can't hear the leader that would overwrite the entry.
     KeepsDoomedEntry,
-    /// The follower has lost entries that it had confirmed, and this leader sends those again only in a snapshot (Figure 2).
+    /// The follower has lost entries that it had already acknowledged. The current leader's matchIndex never decreases (Figure 2), so that
+    /// leader only resends them as part of a snapshot.
     LostEntries,
 }
 
-/// How a candidate's log compares with that of a voter who would refuse it (§5.4.1).
+/// Why a voter would reject a candidate's log as less up-to-date than its own (§5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum StaleLog {
-    /// It has no entry, and the voter's log has one.
+    /// The candidate's log is empty, and the voter's log isn't.
     Empty { voter: ServerId },
-    /// Its last term is older than the voter's, so its length doesn't matter.
+    /// The candidate's last term (`own`) is older than the voter's (`theirs`), so the lengths of the logs don't matter.
     OlderTerm { voter: ServerId, own: Term, theirs: Term },
-    /// Both end in this term, and it is shorter.
+    /// Both logs end in `term`, and the candidate's log is shorter.
     Shorter { voter: ServerId, term: Term },
-    /// It is shorter, and a flaw makes the voter compare nothing else.
+    /// The candidate's log is shorter, and a flaw (a deliberate bug) makes the voter compare only the lengths.
     ShorterWithFlaw { voter: ServerId },
 }
 
@@ -102,18 +103,18 @@ pub enum Remedy {
     Heal,
     /// Restarting or resuming a server.
     Restart,
-    /// Either of those might do.
+    /// Either healing a link or restarting a server might be enough.
     HealOrRestart,
     /// Sending a new write.
     Write,
-    /// Another leader.
+    /// Electing a new leader.
     NewLeader,
-    /// Releasing the message.
+    /// Releasing a message that is being held.
     Release,
 }
 
 impl Outlook {
-    /// Whether the episode can't finish until something is done.
+    /// Whether the episode can't finish without an intervention, which `remedy` names.
     pub fn is_blocked(&self) -> bool {
         self.remedy.is_some()
     }
@@ -132,7 +133,7 @@ impl Outlook {
 }
 
 impl Episode {
-    /// Its outlook at the cursor of its run. Nothing is in the way of an episode that has ended.
+    /// The episode's outlook at the run's current moment. An episode that has ended gets an empty outlook.
     pub fn outlook(&self, run: &Experiment) -> Outlook {
         let world = run.world();
         let outlook = match &self.kind {
@@ -174,12 +175,13 @@ fn reconnection(world: &World) -> Remedy {
     }
 }
 
-/// The servers that exchange messages with a server, itself included. Those of another cluster refuse them.
+/// The servers that can exchange messages with `server`, including itself. Servers of another cluster are excluded, because they reject its
+/// messages.
 fn partners(server: ServerId, world: &World) -> ServerSet {
     world.peers(server).difference(world.servers_where(&|host| world.are_in_two_clusters(server, host.id())))
 }
 
-/// The messages that a server is going to get: those on their way, and those that only wait for their sender's disk.
+/// The messages that a server is going to receive: messages in flight, and messages that are only waiting for their sender's disk write.
 fn coming_to(server: ServerId, world: &World) -> impl Iterator<Item = &Message> {
     let flying =
         world.flights().filter(|(_, flight)| will_arrive(flight, world)).filter_map(|(_, flight)| {
@@ -204,7 +206,7 @@ fn too_few(host: &Host, world: &World) -> Obstacle {
 
 // ── Elections ──
 
-/// The servers that can exchange messages with a candidate, and don't refuse it for its log (§5.4.1).
+/// The servers that can exchange messages with a candidate and wouldn't reject its log as out of date (§5.4.1).
 pub(super) fn willing_voters(candidate: &Host, world: &World) -> ServerSet {
     let accepts_log = |voter: &Host| {
         if has_flaw(voter, Flaw::SkipElectionRestriction) {
@@ -218,12 +220,12 @@ pub(super) fn willing_voters(candidate: &Host, world: &World) -> ServerSet {
     partners(candidate.id(), world).intersection(world.servers_where(&accepts_log))
 }
 
-/// Whether a server hasn't given its vote of this term to another candidate (§5.2).
+/// Whether `voter` is still free to vote for `candidate` in `term`: it hasn't moved to a later term or voted for another server (§5.2).
 pub(super) fn may_vote_for(voter: &Host, candidate: ServerId, term: Term) -> bool {
     voter.term() < term || voter.term() == term && voter.vote().is_none_or(|vote| vote == candidate)
 }
 
-/// What keeps a server from winning a new term, whatever the timers do.
+/// What would keep a server from winning an election in a new term, regardless of when the election timers fire.
 pub(super) fn of_candidate(candidate: &Host, world: &World) -> Option<Obstacle> {
     if !candidate.membership().is_quorum(partners(candidate.id(), world)) {
         return Some(too_few(candidate, world));
@@ -237,7 +239,8 @@ pub(super) fn of_candidate(candidate: &Host, world: &World) -> Option<Obstacle> 
     Some(Obstacle::LogBehind { log: StaleLog::of(candidate, voter) })
 }
 
-/// Whether the votes that a candidate has already got, or that are on their way, can still make it win its current term.
+/// Whether a candidate can still win its current term, counting the votes that it has, the votes in flight, and the votes that it can still
+/// get.
 fn has_votes_coming(host: &Host, world: &World) -> bool {
     let Some(Role::Candidate(candidate)) = host.server().map(raft::Server::role) else { return false };
     let may_vote = world.servers_where(&|voter| may_vote_for(voter, host.id(), host.term()));
@@ -250,7 +253,7 @@ fn has_votes_coming(host: &Host, world: &World) -> bool {
     !candidate.is_pre_vote() && host.membership().is_quorum(votes)
 }
 
-/// Whether a server ever asks for votes. One that has been removed may, until its removal is committed (thesis 4.2.2).
+/// Whether a server can start an election. A removed server still can, until its removal is committed (thesis 4.2.2).
 fn may_stand(host: &Host) -> bool {
     let has_timer = host.server().is_some_and(|server| server.deadline().is_some());
     has_timer && !host.is_paused() && !host.is_witness()
@@ -271,13 +274,14 @@ pub(super) fn of_election(world: &World) -> Outlook {
     outlook
 }
 
-/// Beside a working leader, an election goes on for as long as its challengers can neither hear that leader nor disturb it.
+/// The outlook of an election while a majority still hears a leader. Such an election is blocked for as long as the challengers can neither
+/// hear that leader nor disrupt it.
 fn beside_leader(leader: &Host, world: &World) -> Outlook {
     let followers = listeners(world, leader.id());
     let config = world.setup().config;
     let are_loyal = config.pre_vote || config.leader_stickiness || config.sticky_until_timeout;
     let reaches_followers = |host: &Host| !listeners(world, host.id()).intersection(followers).is_empty();
-    // A follower that doesn't hear the leader is the next challenger.
+    // A follower that can't hear the leader will time out, so it counts as a future challenger.
     let mut outsiders = world.hosts().iter().filter(|host| may_stand(host) && !followers.contains(host.id()));
     let challengers = world.hosts().iter().filter(|host| is_challenger(host, leader));
     let needs_no_follower =
@@ -296,7 +300,8 @@ fn beside_leader(leader: &Host, world: &World) -> Outlook {
     }
 }
 
-/// With check-quorum, a leader steps down if by its own clock it hasn't heard a majority for an election timeout (thesis 6.2).
+/// Whether check-quorum may make this leader step down. That happens if, by its own clock, the leader hasn't heard from a majority for an
+/// election timeout (thesis 6.2).
 fn may_give_up(host: &Host, world: &World) -> bool {
     let Some((state, leader)) = host.leading() else { return false };
     let now = host.local_time(world.now());
@@ -309,7 +314,8 @@ fn may_give_up(host: &Host, world: &World) -> bool {
 
 // ── Requests ──
 
-/// Whether a leader can still hear from a majority that has stored the entry at `index`. A read has no entry.
+/// Returns a blocked outlook if the leader is paused or can't get a majority to acknowledge the entry at `index`, and otherwise `None`. For
+/// a read, which has no entry, `index` is `None`.
 fn without_majority(leader: &Host, index: Option<LogIndex>, world: &World) -> Option<Outlook> {
     let id = leader.id();
     let mut confirmers = partners(id, world);
@@ -332,13 +338,14 @@ fn without_majority(leader: &Host, index: Option<LogIndex>, world: &World) -> Op
     }
 }
 
-/// `committed` is the term and the index of the latest committed entry.
+/// The outlook of a request if it is blocked, and otherwise `None`. `committed` is the term and the index of the latest committed entry.
 pub(super) fn of_request(receipt: &Receipt, committed: (Term, LogIndex), world: &World) -> Option<Outlook> {
     let outlook = match receipt.fate {
         Fate::Waiting => of_waiting(receipt, world),
         _ => of_unanswered(receipt, committed, world),
     };
-    // The write that it needs may already be on its way, or about to be redirected.
+    // Don't report that a new write is needed while any client message is in flight: that write may already be on its way, or about to be
+    // redirected.
     let is_client_busy =
         || world.flights().any(|(_, flight)| flight.packet.client().is_some() && will_arrive(flight, world));
     outlook.filter(|outlook| outlook.remedy != Some(Remedy::Write) || !is_client_busy())
@@ -375,7 +382,8 @@ fn of_waiting(receipt: &Receipt, world: &World) -> Option<Outlook> {
         .or(needs_commit.then(|| Outlook::blocked(host.id(), Obstacle::NoCommitInTerm, Remedy::Write)))
 }
 
-/// A write that will get no answer is settled when it is committed, or when no log has it any more.
+/// The outlook of a write that will get no answer. Its episode only ends when its entry is committed, or when no log has the entry any
+/// more.
 fn of_unanswered(receipt: &Receipt, committed: (Term, LogIndex), world: &World) -> Option<Outlook> {
     let Some(leader) = heard_leader(world) else { return Some(Outlook::waiting_for(Remedy::NewLeader)) };
     let holders = world.servers_where(&|host| receipt.entries.iter().any(|entry| entry.is_in(host)));
@@ -385,7 +393,7 @@ fn of_unanswered(receipt: &Receipt, committed: (Term, LogIndex), world: &World) 
         let remedy = if is_unresponsive(world, holder) { Remedy::Restart } else { Remedy::Heal };
         Some(Outlook::blocked(holder, Obstacle::KeepsDoomedEntry, remedy))
     } else if leader.log().last_term() == leader.term() {
-        // The entry that will settle it is already there.
+        // The leader already has an entry from its own term. Committing that entry will decide what becomes of the write.
         without_majority(leader, Some(leader.log().last_index()), world)
     } else if holders.contains(leader.id()) {
         Some(Outlook::blocked(leader.id(), Obstacle::EarlierTerm, Remedy::Write))

@@ -1,4 +1,5 @@
-//! The messages that belong to a write or to an election. Heartbeats belong to neither, and late replies still count.
+//! Counts the messages that belong to a write or to an election. Heartbeats belong to neither. A reply still counts if it is sent after the
+//! episode has ended.
 
 use std::sync::Arc;
 
@@ -8,23 +9,24 @@ use sim::{EventKind, Packet, Setup, World};
 
 use super::{Account, Episode, Kind};
 
-/// The messages with which leaders have copied a write: the first AppendEntries to each follower, and its reply (§5.3).
+/// The messages that replicated a write: the first AppendEntries that carried its entry to each follower, and that follower's reply (§5.3).
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Copies {
     sent_to: ServerSet,
     /// The followers that have received the entry, and are yet to reply.
     owe_reply: ServerSet,
     replied: ServerSet,
-    /// The index of the entry in those messages.
+    /// The log index of the write's entry in the counted AppendEntries messages.
     index: LogIndex,
-    /// Whether one of those messages also carried another entry.
+    /// Whether any of the counted AppendEntries messages also carried another entry.
     pub is_shared: bool,
-    /// The followers whose first copy was lost.
+    /// The followers for which an AppendEntries with the entry was lost before they had received the entry.
     lost_to: ServerSet,
-    /// Whether a leader has sent the write again after such a loss. On a healthy network, a heartbeat can also repeat an entry
-    /// whose reply is still on its way, but that is no more than a heartbeat.
+    /// Whether a leader sent the write again after an AppendEntries with its entry was lost. On a healthy network, a heartbeat can also
+    /// repeat an entry whose reply is still in flight, but that doesn't count as a resend.
     pub has_resends: bool,
-    /// The servers that the leader has failed to reach at some time since the commit. What they get later is a repair of their logs.
+    /// The servers that the leader couldn't reach at some time since the commit. If they get the entry later, those messages count as a log
+    /// repair and not toward this write.
     left_out: ServerSet,
 }
 
@@ -46,7 +48,8 @@ impl Copies {
         }
     }
 
-    /// Whether this reply answers the entry. A reply to an earlier heartbeat can leave the follower after the entry has arrived.
+    /// Whether a follower's reply is the reply to the write's entry. The timing alone doesn't tell, because the follower can send its reply
+    /// to an earlier heartbeat after the entry has arrived.
     fn is_answered_by(&self, follower: ServerId, outcome: AppendOutcome) -> bool {
         self.owe_reply.contains(follower)
             && match outcome {
@@ -56,7 +59,7 @@ impl Copies {
     }
 }
 
-/// The index of the entry in an AppendEntries that belongs to this episode's write, if there is one.
+/// The log index of this episode's write, if `message` is an AppendEntries that carries the write's entry.
 fn index_of_write(episode: &Episode, message: &Message) -> Option<LogIndex> {
     let Body::AppendEntries(request) = &message.body else { return None };
     let receipt = &episode.request()?.receipt;
@@ -130,7 +133,8 @@ impl Account {
         }
     }
 
-    /// Lets `change` update the copies of each write. Keyframes go on sharing the episodes that stay the same.
+    /// Calls `change` on the `Copies` of each request. An episode is only cloned if its `Copies` change, so keyframes keep sharing the
+    /// other episodes.
     fn update_copies(&mut self, change: &dyn Fn(&Episode, &mut Copies)) {
         for episode in &mut self.episodes {
             let Some(before) = episode.request().map(|request| request.copies) else { continue };
@@ -144,7 +148,7 @@ impl Account {
         }
     }
 
-    /// Counts a request for a vote, or a reply to one, for the latest election in which this server has stood.
+    /// Counts a RequestVote or its reply toward the latest election in which `candidate` asked for votes.
     fn count_vote_message(&mut self, candidate: ServerId) {
         let has_stood = |episode: &Episode| {
             episode.election().is_some_and(|election| election.candidates.contains(candidate))

@@ -1,33 +1,33 @@
-//! Which key moments become the steps of a figure: outcomes first, and then what has led to them.
+//! Chooses which key moments become the steps of a figure. Outcomes have priority over the events that led to them.
 
 use raft::{Duration, Reason};
 use sim::{Action, LinkAction, Moment, ServerAction};
 
 use super::{Account, Cause, Commit, Effect, ElectionOutcome, Episode, KeyMoment, Kind, Milestone};
 
-/// Details only fill up a short figure, to this many steps after the first.
+/// Moments of priority `Need::Detail` are only added while a figure has fewer than this many steps after its first step.
 const SHORT: usize = 5;
 
-/// A write or an election takes up to about this long in any case, so a shorter wait doesn't deserve a step.
+/// The shortest wait that gets its own step in a figure. Even a normal write or election can take about this long.
 const MIN_STALL: Duration = Duration::from_millis(100);
 
-/// How much a figure needs a step, the most needed first.
+/// The priority of a moment as a step of a figure, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Need {
-    /// The author has asked for it.
+    /// The figure's author asked for this moment.
     Wanted,
-    /// A guarantee breaks, or a client comes to harm.
+    /// A guarantee is violated, or a request goes wrong, for example because it is lost or runs twice.
     Harm,
-    /// A figure must not break off before its last outcome.
+    /// The last outcome of the run. A figure must not end before this moment.
     Ending,
     ChangeOfLeader,
-    /// The decision that explains harm or a surprising winner, or a stage of a snapshot or of a change of members.
+    /// A turning point: a decision that explains a failed request or a surprising winner, or a stage of a snapshot or a membership change.
     Turn,
     /// Any other outcome, or a commit.
     Outcome,
-    /// The way to an outcome.
+    /// An intermediate step on the way to an outcome.
     Detail,
-    /// It would look like the step before or after it.
+    /// Never shown, because the picture would look the same as in the previous or the next step.
     None,
 }
 
@@ -38,7 +38,7 @@ impl Episode {
             || self.need_of(key) == Need::ChangeOfLeader
     }
 
-    /// The last step before a restart or a healed link has let it go on. That step shows where it was stuck.
+    /// The last key moment before a restart or a healed link let the episode continue. This moment shows where the episode was stuck.
     fn stall(&self) -> Option<&KeyMoment> {
         let is_remedy = |key: &KeyMoment| {
             matches!(
@@ -52,7 +52,7 @@ impl Episode {
         (pair[1].moment.at.since(self.start.at) >= MIN_STALL).then_some(&pair[0])
     }
 
-    /// Its commit, if it is a write that was committed without any trouble.
+    /// The commit of this episode, if it is a write that was committed without any problems.
     fn routine_commit(&self) -> Option<Commit> {
         let request = self.request()?;
         let has_trouble = request.is_harmed()
@@ -64,13 +64,14 @@ impl Episode {
         request.commit.filter(|_| !has_trouble)
     }
 
-    /// Whether both are routine writes of one author at one leader, which a figure shows in one step.
+    /// Whether both episodes are routine writes with the same author and the same leader. A figure combines such writes into one step.
     fn is_similar_write(&self, other: &Episode) -> bool {
         let leader = |episode: &Episode| Some(episode.routine_commit()?.leader);
         leader(self).is_some() && leader(self) == leader(other) && self.author() == other.author()
     }
 
-    /// Whether a server only stands again in vain, and will stand once more.
+    /// Whether a key moment starts a repeated, unsuccessful campaign: the same server has both an earlier and a later campaign in this
+    /// episode.
     fn is_idle_campaign(&self, key: &KeyMoment) -> bool {
         let candidate = |key: &KeyMoment| match key.milestone {
             Milestone::Decided { server, reason: Reason::StartedElection { .. } } => Some(server),
@@ -139,16 +140,16 @@ impl Episode {
 }
 
 impl Account {
-    /// How many similar writes directly follow each other, up to and including this episode.
+    /// The number of consecutive similar writes (see `is_similar_write`) that end with the episode `last`, including `last`.
     pub(super) fn writes_in_a_row(&self, last: &Episode) -> usize {
         let earlier = self.episodes().rev().skip_while(|episode| episode.number != last.number);
         earlier.take_while(|episode| episode.is_similar_write(last)).count()
     }
 
-    /// The key moments after a moment, each with its episode and how much a figure needs it.
+    /// The key moments after `moment`, each with its priority and its episode.
     fn needs_after(&self, moment: Moment) -> Vec<(Need, &Episode, &KeyMoment)> {
         let mut all = Vec::new();
-        // The leaders that a write has been stuck at. Further writes there show nothing new.
+        // The leaders, with their terms, at which a write has already been stuck. Further writes at the same leader show nothing new.
         let mut stuck = Vec::new();
         for (index, episode) in self.episodes.iter().enumerate() {
             let is_like = |index: Option<usize>| {
@@ -161,7 +162,7 @@ impl Account {
             let mut has_refusal = false;
             let mut has_tie = false;
             for key in episode.key_moments.iter().filter(|key| key.moment > moment) {
-                // Of several similar writes, a figure shows how the first one travels, and the commit of the last one.
+                // For a series of similar writes, a figure shows only the replication of the first write and the commit of the last write.
                 let is_commit = episode.routine_commit().is_some_and(|commit| commit.moment <= key.moment);
                 if is_commit && precedes_similar || !is_commit && follows_similar {
                     continue;
@@ -188,8 +189,8 @@ impl Account {
         all
     }
 
-    /// At most `room` moments after the first step of a figure, in the order of time. The author may have `wanted` one. `last_change`
-    /// is the last moment that looks different from the one before it.
+    /// Chooses at most `room` moments as the steps that follow a figure's `first` step, in chronological order. `wanted` is a moment that
+    /// the figure's author asked for. `last_change` is the last moment at which the picture changes.
     pub fn steps_after(
         &self,
         first: Moment,
@@ -199,12 +200,13 @@ impl Account {
     ) -> Vec<Moment> {
         let needs = self.needs_after(first).into_iter().filter(|(need, ..)| *need != Need::None);
         let mut candidates: Vec<(Need, Moment)> = needs.map(|(need, _, key)| (need, key.moment)).collect();
-        // A repair that nobody has caused is only the aftermath of an outcome.
+        // A side effect of an election, or a repair that no action caused, only follows from an earlier outcome. It doesn't count as the
+        // figure's ending.
         let is_aftermath = |episode: &Episode| {
             episode.is_side_effect()
                 || matches!(episode.kind, Kind::Repair(_)) && episode.cause == Cause::Timer
         };
-        // The answer to a routine write only repeats its commit.
+        // The outcome of a routine write is its commit, because the answer to the client shows nothing new.
         let outcome =
             |episode: &Episode| episode.routine_commit().map(|commit| commit.moment).or(episode.end);
         let outcomes =
@@ -228,7 +230,8 @@ impl Account {
         steps
     }
 
-    /// The key moments after a moment that deserve a step, in the order of time, and at most one for each moment.
+    /// The key moments after `moment` that are important enough to be a figure's step, in chronological order. Of several key moments in
+    /// the same step, only the most important is returned.
     pub fn outcomes_after(&self, moment: Moment) -> Vec<(&Episode, &KeyMoment)> {
         let mut all = self.needs_after(moment);
         all.retain(|(need, ..)| *need < Need::Detail);
@@ -241,7 +244,8 @@ impl Account {
     pub fn episode_at(&self, moment: Moment) -> Option<&Episode> {
         let need = |episode: &Episode| {
             let here = episode.key_moments.iter().filter(|key| key.moment == moment);
-            // A client's harm says more than the name of the property, and what an action has done says more than the action.
+            // At equal priority, prefer the more specific episode: a failed request over the violated property, and an action's effect over
+            // the action itself.
             let is_general = matches!(episode.kind, Kind::Violation { .. } | Kind::Action { .. });
             Some((here.map(|key| episode.need_of(key)).min()?, is_general))
         };

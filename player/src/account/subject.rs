@@ -8,12 +8,13 @@ use sim::Moment;
 use super::{Account, Author, ElectionOutcome, Episode, Kind};
 
 impl Episode {
-    /// Whether a guarantee has broken in it, or a client has come to harm.
+    /// Whether the episode is the violation of a guarantee, or a request that went wrong (see `Request::is_harmed`).
     pub fn is_harm(&self) -> bool {
         matches!(self.kind, Kind::Violation { .. }) || self.request().is_some_and(super::Request::is_harmed)
     }
 
-    /// When it has last made news. A write can be harmed before it is settled.
+    /// The moment of the episode's latest notable change. For a request that went wrong, this is when its receipt last changed, because a
+    /// write can go wrong while its episode is still open.
     fn latest_news(&self) -> Moment {
         match self.request() {
             Some(request) if request.is_harmed() => request.receipt.changed,
@@ -21,7 +22,7 @@ impl Episode {
         }
     }
 
-    /// Whether it changes who leads, or has left the cluster without a leader.
+    /// Whether the episode is an election that was won, or an election that currently leaves the cluster without a leader.
     fn changes_leader(&self) -> bool {
         self.election().is_some_and(|election| {
             election.is_leaderless() || matches!(election.outcome, Some(ElectionOutcome::Won { .. }))
@@ -30,30 +31,31 @@ impl Episode {
 }
 
 impl Account {
-    /// The episode to tell now, unless the visitor has selected another one. The first match wins:
+    /// The episode that the headline describes, unless the visitor has selected another episode. The first match wins:
     ///
-    /// 1. Harm since the visitor's last action.
-    /// 2. An open episode that this action has started, joined or unblocked.
-    /// 3. Whichever began or ended last, among the episodes that this action has affected, those that began later, and changes
-    ///    of the leader.
+    /// 1. A violated guarantee or a request that went wrong since the visitor's last action.
+    /// 2. An open episode that the last action started, affected or unblocked.
+    /// 3. The episode that began or ended most recently, out of the episodes that the last action affected, the episodes that began after
+    ///    that action, and changes of leader.
     ///
-    /// While there is no leader, the election takes the place of the second and the third whenever it has newer news.
+    /// While there is no leader, the open election overrides rules 2 and 3, unless the episode that those rules select has changed more
+    /// recently than the election.
     pub fn subject(&self) -> Option<&Episode> {
         let action = self.last_action();
         let is_since_action = |moment: Moment| action.is_none_or(|action| action <= moment);
         let is_affected = |episode: &Episode| action.is_some() && episode.last_action == action;
         let told = || {
-            // The write with which free play begins is told until the visitor acts.
+            // The example write at the start of free play can be the subject only until the visitor's first action.
             let is_told =
                 |episode: &&Episode| !episode.is_side_effect() && (!episode.is_by_page() || action.is_none());
             self.episodes().map(Arc::as_ref).filter(is_told).filter(|episode| !episode.has_come_to_nothing())
         };
 
-        // A client's harm says more than the name of the property that it violates.
+        // A lost write or a stale read tells the visitor more than the name of the violated property, so it ranks higher.
         let harm = told()
             .filter(|episode| episode.is_harm() && is_since_action(episode.latest_news()))
             .max_by_key(|episode| (harm_rank(episode), episode.latest_news()));
-        // An unanswered write waits for the election, so the election comes first.
+        // An unanswered write can't proceed until there is a leader, so the election takes priority.
         let open = || {
             told()
                 .filter(|episode| episode.is_open() && is_affected(episode) && !is_given_up(episode))
@@ -62,13 +64,14 @@ impl Account {
         let latest = || {
             let is_news = |episode: &&Episode| match episode.kind {
                 _ if is_affected(episode) => true,
-                // A candidate that is cut off stands again and again, which is no news.
+                // A candidate that is cut off starts one election after another, which isn't worth a headline.
                 Kind::Election(_) if action.is_some() && episode.author() != Some(Author::Scenario) => {
                     episode.changes_leader() && (episode.is_open() || is_since_action(episode.latest()))
                 }
-                // The visitor handles a message to see what then becomes of the request.
+                // A visitor who holds, drops or delays a message wants to see how that affects the request.
                 Kind::Request(_) if self.actions.is_about_message() => is_since_action(episode.latest()),
-                // An earlier action may have let it through, as when two servers are restarted together.
+                // The request may have been unblocked by an action before the last one, for example when two servers are restarted
+                // together.
                 Kind::Request(_) if episode.last_action > Some(episode.start) => {
                     is_since_action(episode.latest())
                 }
@@ -96,17 +99,19 @@ fn harm_rank(episode: &Episode) -> u8 {
     }
 }
 
-/// Whether it is a write that will get no answer. It can stay open for ever, and must not hide the election that follows.
+/// Whether the episode is a write that will get no answer. Such an episode can stay open forever, and must not hide the election that
+/// follows.
 fn is_given_up(episode: &Episode) -> bool {
     episode.request().is_some_and(|request| request.receipt.fate == Fate::NoAnswer)
 }
 
-/// An election that the last action has joined has been news since then.
+/// When the episode began, ended or was last affected by the visitor, whichever is latest. This makes an old election count as recent once
+/// an action affects it.
 fn latest_of(episode: &Episode) -> Moment {
     episode.latest().max(episode.last_action.unwrap_or(episode.start))
 }
 
-/// Within one step, what an action has done says more than the action.
+/// Breaks ties within one step: the effect of an action is more informative than the action itself.
 fn is_outcome(episode: &Episode) -> bool {
     !matches!(episode.kind, Kind::Action { .. })
 }

@@ -1,7 +1,7 @@
-//! The account says what the raw events say.
+//! Tests that the account agrees with the raw events of a run.
 //!
-//! `record` keeps all events of a run, and `reader` and `elections` compare an account with them. `random` does that on random runs.
-//! `scenes` has runs whose numbers are known, and `sentences` makes the headline say each of its sentences.
+//! `record` collects all events of a run, and `reader` and `elections` compare an account with those events. `random` runs that comparison
+//! on random runs. `scenes` checks runs with known results, and `sentences` checks that every headline sentence appears in some run.
 
 mod elections;
 mod random;
@@ -17,7 +17,7 @@ use sim::Moment;
 
 use crate::Player;
 
-/// A player whose visitor has done what a scenario does. `look` is called after each step.
+/// A player in which the actions of a scenario were replayed as if the visitor had performed them. `look` is called after each step.
 fn played_by_hand(source: &str, look: &mut dyn FnMut(&Player)) -> Player {
     let scenario = Scenario::parse(source).unwrap_or_else(|error| panic!("{source}: {error:?}"));
     let mut scripted = Experiment::new(scenario.clone()).unwrap();

@@ -1,7 +1,7 @@
-//! The account in words. This is the only place that words an episode, so that the headline, *What happened* and figures agree.
+//! Turns the account into text. All text about episodes is produced here, so that the headline, the *What happened* list and figures agree.
 //!
-//! The words of an episode that has ended depend on nothing else, and so stay true. Those of an open one include its outlook.
-//! `present` adds what only holds at the cursor.
+//! The text for an episode that has ended depends only on that episode, so it stays true as the run continues. The text for an open episode
+//! includes its outlook. The `present` module adds facts that are only true at the run's current moment.
 
 pub mod caption;
 mod deeds;
@@ -24,25 +24,25 @@ use sim::{Event, EventKind, World};
 use super::{Episode, Hindrance, Kind, Motive, Obstacle, Outlook, Remedy, StaleLog};
 pub(crate) use present::headline;
 
-/// What is said about an episode.
+/// The text that describes an episode.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Words {
-    /// One sentence, which fits one line of a laptop and two of a phone.
+    /// One sentence that fits on one line on a laptop, and on two lines on a phone.
     pub headline: String,
-    /// The deciding reason, or the outlook.
+    /// The main reason for the outcome or, for an open episode, its outlook.
     pub detail: String,
-    /// How far an open episode has come. This keeps changing, so screen readers don't announce it.
+    /// The progress of an open episode. This text keeps changing, so screen readers don't announce it.
     pub progress: String,
 }
 
-/// Who is spoken to.
+/// The audience that a text is written for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Voice {
     /// The visitor, who has sent the requests and can take advice.
     Visitor,
     /// A visitor who doesn't know terms and logs yet.
     Beginner,
-    /// The reader of a figure, who has done nothing.
+    /// The reader of a figure, who hasn't performed any of the actions.
     Reader,
 }
 
@@ -65,13 +65,13 @@ impl Words {
     }
 }
 
-/// The sentence for an action: what the visitor did, or else what happened.
+/// The sentence for an action. It addresses the visitor ("You crashed S1.") if `is_by_visitor`, and otherwise only says what happened.
 pub fn of_action(action: &sim::Action, is_by_visitor: bool) -> String {
     if is_by_visitor { deeds::you_did(action) } else { deeds::what_happened(action) }
 }
 
 impl Episode {
-    /// What has happened in it and why, or how it stands at the cursor of its run.
+    /// Describes what happened in the episode and why or, if the episode is open, its state at the run's current moment.
     pub fn words(&self, run: &Experiment, voice: Voice) -> Words {
         let speaker = Speaker::new(self, run, voice);
         match voice {
@@ -81,7 +81,7 @@ impl Episode {
     }
 }
 
-/// An episode, with all that is needed to word it.
+/// An episode, with the context that is needed to describe it.
 struct Speaker<'a> {
     episode: &'a Episode,
     run: &'a Experiment,
@@ -134,7 +134,7 @@ impl<'a> Speaker<'a> {
     }
 }
 
-/// *2 of 5 servers*. Learners and removed servers don't count, so where there are any, it says *voters*.
+/// Formats a count as in *2 of 5 servers*. Learners and removed servers don't count, so if there are any, the text says *voters* instead.
 fn share(count: u32, voters: u32, world: &World) -> String {
     if voters as usize == world.hosts().len() {
         tr!("{count} of {voters} servers")
@@ -178,7 +178,7 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
     }
 }
 
-/// The comparison that decides a vote: the last terms, and the lengths only if those are equal (§5.4.1).
+/// Explains why a candidate's log is too old. A voter compares the last terms first, and the lengths only if the terms are equal (§5.4.1).
 fn stale_log(server: ServerId, log: StaleLog) -> String {
     match log {
         StaleLog::Empty { voter } => tr!("{server}'s log is empty, and {voter}'s isn't."),
@@ -205,7 +205,7 @@ fn why_it_stood(server: ServerId, motive: Motive) -> String {
     }
 }
 
-/// Why Raft has gone wrong: the `likely` flaw if it is on, or else any other.
+/// Explains a safety failure by naming a flaw (a deliberate bug) that is switched on: `likely` if it is on, and otherwise any other flaw.
 fn why_broken(likely: Flaw, world: &World) -> String {
     match world.setup().flaws().iter().min_by_key(|flaw| *flaw != likely) {
         Some(flaw) => with_rule_off(flaw),
@@ -217,7 +217,7 @@ fn with_rule_off(flaw: Flaw) -> String {
     tr!("With the rule off, {}.", translated(flaw_does(flaw)))
 }
 
-/// Some sentences as one text, without those that are empty.
+/// Joins sentences into one text, skipping empty strings.
 pub fn joined(sentences: impl IntoIterator<Item = String>) -> String {
     sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(gap())
 }

@@ -1,5 +1,5 @@
-//! The headline about one server: what it takes to be true, and on what grounds. Unlike its knowledge, the headline may say that it
-//! is wrong.
+//! The headline about one server: what the server believes, and on what evidence. Unlike `Knowledge`, the headline may use facts that the
+//! server doesn't know, to point out that its belief is wrong.
 
 use language::tr;
 use raft::{LogIndex, Pace, Role, ServerId, ServerSet, Term};
@@ -10,54 +10,56 @@ use crate::names::entry_name;
 use crate::servers::sides;
 use crate::text;
 
-/// What a server takes itself to be.
+/// What a server believes about its own role and about who leads.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Belief {
-    /// It has crashed.
+    /// The server has crashed.
     Nothing,
-    /// It leads this term, and no later term has a leader.
+    /// The server leads this term, and no later term has a leader.
     Leads(Term),
-    /// It leads this term, and a later term has a leader.
+    /// The server still leads this term, although a later term has a leader.
     StillLeads(Term),
-    /// It is a candidate in this term.
+    /// The server is a candidate in this term.
     Stands(Term),
-    /// It asks for pre-votes.
+    /// The server is asking for pre-votes.
     WouldStand,
-    /// It follows this server, which leads its term.
+    /// The server follows the given server, which really is the leader of the follower's term.
     Follows(ServerId),
-    /// It follows this leader of its term, while the network is split.
+    /// Like `Follows`, but the network is partitioned.
     FollowsInSplit(ServerId),
-    /// It follows this server, which no longer leads its term.
+    /// The server follows the given server, which is no longer the leader of the follower's term.
     StillFollows(ServerId),
-    /// It is a follower without a leader in this term.
+    /// The server is a follower that knows of no leader in this term.
     KnowsNoLeader(Term),
 }
 
-/// What a server has to go on.
+/// The evidence on which a server bases its `Belief`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Grounds {
-    /// It has crashed.
+    /// The server has crashed, so only its disk is left.
     OnlyDisk,
-    /// No follower has confirmed its last entry, and it waits for an earlier answer from each before it sends more.
+    /// No follower has acknowledged the leader's last entry, which has this index. The leader is waiting for each follower to reply to an
+    /// earlier message before it sends that follower more entries.
     HoldsBack(LogIndex),
-    /// Only these followers have confirmed its last entry, which is from its own term and not committed.
+    /// Only these followers have acknowledged the leader's last entry, which has this index. The entry is from the leader's own term and
+    /// isn't committed.
     Confirmed(LogIndex, ServerSet),
-    /// Its last entry is from an earlier term, and it hasn't committed that.
+    /// The leader's last entry, which has this index, is from an earlier term and isn't committed.
     Inherited(LogIndex),
-    /// It hasn't heard these servers lately.
+    /// The server hasn't heard from these servers recently.
     Silent(ServerSet),
-    /// It leads, and has heard all its followers lately.
+    /// The server is a leader and has heard from all its followers recently.
     AllAnswer,
-    /// These other servers have said Yes to it.
+    /// The server is a candidate, and these other servers have granted it their vote or pre-vote.
     Votes(ServerSet),
-    /// It follows a leader that it has heard lately.
+    /// The server is a follower and has heard from its leader recently.
     HearsLeader,
-    /// It has no leader, and this vote.
+    /// The server is a follower that knows of no leader. The value is its votedFor.
     Waits(Option<ServerId>),
 }
 
 impl Belief {
-    /// What a server of a world believes.
+    /// What the server on `host` believes, compared with the real state of `world`.
     pub fn of(host: &Host, world: &World) -> Belief {
         let Some(server) = host.server() else { return Belief::Nothing };
         let term = host.term();
@@ -93,7 +95,7 @@ impl Belief {
 }
 
 impl Grounds {
-    /// What a server with this knowledge has to go on.
+    /// The evidence that the server on `host` has, given its `knowledge`.
     pub fn of(host: &Host, knowledge: &Knowledge) -> Grounds {
         let Some(server) = host.server() else { return Grounds::OnlyDisk };
         let last = host.log().last_index();
@@ -119,7 +121,7 @@ impl Grounds {
         }
     }
 
-    /// The gray line.
+    /// The text for the gray line below the headline.
     pub fn words(self, host: &Host) -> String {
         let s = host.id();
         let name = |index| host.log().entry(index).map_or_else(|| tr!("entry {index}"), entry_name);
@@ -164,7 +166,8 @@ impl Grounds {
     }
 }
 
-/// Whether a leader waits for an answer from each follower. Without pipelining, it sends no entries until then (thesis 10.2.2).
+/// Whether a leader is waiting for a reply from every follower. Without pipelining, it sends a follower no more entries until that follower
+/// replies (thesis 10.2.2).
 pub(super) fn holds_entries_back(host: &Host) -> bool {
     let Some((_, leader)) = host.leading() else { return false };
     leader.followers().next().is_some()

@@ -1,4 +1,4 @@
-//! What has just happened, above the cluster and for screen readers.
+//! Describes what has just happened, in a caption above the cluster and in announcements for screen readers.
 
 mod events;
 
@@ -11,23 +11,23 @@ use crate::text;
 
 pub(crate) use events::{arrived, describe_last_step, headline_at, sentence_at};
 
-/// The caption above the stage, and what is announced.
+/// The state of the caption above the cluster, and of the announcements for screen readers.
 #[derive(Default)]
 pub struct Caption {
-    /// The number of the episode that the visitor has chosen as the subject, and their latest action at that time.
+    /// The number of the episode that the visitor chose for the headline, and the moment of the visitor's latest action at that time.
     pub(crate) chosen_episode: Option<(u64, Option<sim::Moment>)>,
-    /// The episode that the visitor has gone to from the list, and the moment.
+    /// The number of the episode that the visitor jumped to from the list, and the moment that they jumped to.
     pub(crate) visited_episode: Option<(u64, sim::Moment)>,
     /// How much a screen reader announces.
     pub verbosity: Verbosity,
-    /// Whether the visitor has stepped or jumped here, so that the announcement is about that event.
+    /// Whether the visitor reached the current moment by stepping or jumping. If so, the announcement describes the event at this moment.
     pub is_about_step: bool,
-    /// Where the visitor has last stepped or jumped to. Their actions up to there are no news.
+    /// The moment that the visitor last stepped or jumped to. Their actions up to this moment aren't treated as new.
     pub arrived_at: Option<sim::Moment>,
     shown: Option<Sentence>,
-    /// The latest event, if the caption is still about a more important one.
+    /// The sentence for the latest event, if it has to wait because the caption still shows a more important event.
     waiting: Option<Sentence>,
-    /// The wall-clock time since it appeared.
+    /// The wall-clock time since the current caption appeared.
     shown_us: u64,
     spoken: String,
     /// The number of announcements. The same words can be announced twice.
@@ -43,9 +43,9 @@ pub struct Caption {
 /// How much a screen reader announces.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Verbosity {
-    /// Everything in the list.
+    /// Everything in the event list.
     Everything,
-    /// Decisions of Raft's rules, and everything more important.
+    /// The decisions that servers make by Raft's rules, and all events that are more important.
     #[default]
     Decisions,
     /// New leaders, faults, and actions of the visitor.
@@ -55,11 +55,11 @@ pub enum Verbosity {
 }
 
 impl Verbosity {
-    /// All of them, from the most to the least.
+    /// All levels, from the most verbose to the least verbose.
     pub const ALL: [Verbosity; 4] =
         [Verbosity::Everything, Verbosity::Decisions, Verbosity::Changes, Verbosity::Nothing];
 
-    /// Its name, which is also stored as a preference.
+    /// The name of the level, which is also the value that is stored in the preferences.
     pub const fn name(self) -> &'static str {
         translatable(match self {
             Verbosity::Everything => "everything",
@@ -79,9 +79,9 @@ impl Verbosity {
     }
 }
 
-/// The time before a less important caption may replace this one, so that it can be read.
+/// How long a caption stays before a less important caption may replace it, so that the visitor has time to read it.
 const MIN_READING_US: u64 = 1_600_000;
-/// With more frequent announcements a screen reader never finishes a sentence.
+/// The minimum time between announcements. If they came more often, a screen reader would never finish a sentence.
 const MIN_ANNOUNCEMENT_GAP_US: u64 = 3_000_000;
 /// A busy cluster commits all the time, so commits are announced less often.
 const MIN_ROUTINE_GAP_US: u64 = 12_000_000;
@@ -112,7 +112,7 @@ impl Caption {
         self.announcement_count
     }
 
-    /// Processes new feed items; after going back, shows the latest one at that time.
+    /// Processes the new items in the feed. If the run was rewound, shows the latest item at the new moment instead.
     pub(crate) fn sync(&mut self, feed: &Feed) {
         if feed.count() < self.processed {
             self.show_latest(feed);
@@ -139,7 +139,7 @@ impl Caption {
         self.shown_us = MIN_READING_US;
     }
 
-    /// Wall-clock time has passed: captions expire, and the next announcement may be due.
+    /// Advances the wall-clock timers. The caption may become replaceable, and the pending announcement is made if it is due.
     pub(crate) fn tick(&mut self, elapsed_us: u64) {
         self.is_about_step = false;
         self.shown_us += elapsed_us;
@@ -153,8 +153,8 @@ impl Caption {
         }
     }
 
-    /// Time has stopped: nothing has to wait any more. The caption is about the latest event, as after a jump to this
-    /// moment.
+    /// Shows the waiting caption and makes the pending announcement at once, because playback has stopped. The caption then describes the
+    /// latest event, as it would after a jump to this moment.
     pub(crate) fn flush(&mut self) {
         if self.waiting.is_some() {
             (self.shown, self.shown_us) = (self.waiting.take(), MIN_READING_US);
@@ -183,7 +183,7 @@ impl Caption {
         self.silent_us = 0;
     }
 
-    /// Keeps the most important pending announcement, and the latest of equals.
+    /// Makes `sentence` the pending announcement, unless the verbosity excludes it or a more important announcement is already pending.
     fn queue_announcement(&mut self, weight: Weight, sentence: &Sentence) {
         let is_less = |(kept, _): &(Weight, String)| weight < *kept;
         if self.verbosity.admits(weight) && !self.pending.as_ref().is_some_and(is_less) {
@@ -192,8 +192,8 @@ impl Caption {
     }
 }
 
-/// The weight of a sentence for listeners. What a scenario does to messages and links only sets the scene,
-/// so it weighs less.
+/// The importance of a sentence for screen readers. A scenario's actions on messages and links only set up the situation, so they get a
+/// lower weight.
 fn spoken_weight(item: &Item, sentence: &Sentence) -> Weight {
     match &item.news {
         News::Happened(event)
@@ -205,7 +205,7 @@ fn spoken_weight(item: &Item, sentence: &Sentence) -> Weight {
     }
 }
 
-/// The sentence for an item. The text of a lesson has a place of its own.
+/// The sentence for a feed item. `None` for the text of a lesson, which is displayed elsewhere.
 fn sentence(item: &Item) -> Option<Sentence> {
     match item.news {
         News::Line(..) => None,
@@ -225,7 +225,7 @@ mod tests {
         Action::Server(ServerId::new(1), action)
     }
 
-    /// Its caption is of the highest weight: the visitor has just crashed S1.
+    /// A player in which the visitor has just crashed S1, so that the caption has the highest weight.
     fn crashed() -> Player {
         let mut player = Player::new(Setup::default());
         player.act(on_s1(ServerAction::Crash));

@@ -1,6 +1,7 @@
 //! How a server has decided in one step: the message, what it compared, the verdict, and what changed.
 //!
-//! A [`Reason`] names the rule, but lacks many of the numbers. They come from the message, and from the server before the step.
+//! A [`Reason`] names the rule that a server applied, but lacks many of the values that the server compared. This module takes those values
+//! from the message and from the server's state before the step.
 
 mod checks;
 mod comparison;
@@ -24,31 +25,31 @@ pub struct Decision {
     pub moment: Moment,
     /// The server that has decided.
     pub server: ServerId,
-    /// The message that has caused it. A timer, the disk and an action bring none.
+    /// The message that triggered the decision. `None` if the trigger was a timer, the disk or an action.
     pub received: Option<ReceivedMessage>,
-    /// The rules that it has followed, in order. There is at least one.
+    /// The rules that the server applied, in order. There is at least one.
     pub rulings: Vec<Ruling>,
-    /// Its variables that have changed.
+    /// The server's variables that changed in the step.
     pub changes: Vec<Change>,
-    /// Why the message is out of date, if it has ignored one.
+    /// If the server ignored the message as out of date, why the message is out of date.
     pub staleness: Option<scenario::Staleness>,
 }
 
-/// The use of one rule.
+/// One application of a Raft rule by a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Ruling {
-    /// What the server has recorded.
+    /// The reason that the server recorded when it applied the rule.
     pub reason: Reason,
     /// What the rule compares, in order.
     pub checks: Vec<Check>,
-    /// The server's entry that it is about.
+    /// The entry in the server's log that the ruling is about.
     pub entry: Option<Entry>,
-    /// The flaw that has switched a part of the rule off.
+    /// The flaw (a deliberate bug) that disabled a part of the rule, if any.
     pub flaw: Option<Flaw>,
 }
 
 impl Decision {
-    /// The decision of a step, from its record and the worlds around it. `None` if no server gives a reason.
+    /// The decision made in a step, given the step's events and the world before and after the step. `None` if no server recorded a reason.
     pub fn of(before: &World, happened: &[Event], after: &World) -> Option<Decision> {
         let explained = happened.iter().filter_map(|event| match event.kind {
             EventKind::Explained { server, reason } => Some((server, reason)),
@@ -82,7 +83,7 @@ impl Decision {
         })
     }
 
-    /// The decision of the latest step of a run. It replays from a keyframe, so don't ask in every frame.
+    /// The decision made in the latest step of a run. This replays the run from a keyframe, so don't call it in every frame.
     pub fn latest(run: &Experiment) -> Option<Decision> {
         let mut copy = run.clone();
         copy.go(Destination::Back).ok()?;
@@ -99,7 +100,7 @@ impl Decision {
         Decision::of(&before, &happened, world)
     }
 
-    /// The ruling that the step is about. The others prepare it, or follow from it.
+    /// The most important ruling of the step. The other rulings either prepare it or follow from it.
     pub fn main(&self) -> &Ruling {
         let rank = |ruling: &&Ruling| match ruling.reason {
             Reason::LeftCluster { .. } => 8,
@@ -115,7 +116,7 @@ impl Decision {
         self.rulings.iter().rev().max_by_key(rank).expect("a decision has a reason")
     }
 
-    /// The rule that explains one of its rulings.
+    /// The Raft rule that explains one of this decision's rulings.
     pub fn rule_of(&self, ruling: &Ruling) -> Option<raft::Rule> {
         match ruling.reason {
             Reason::IgnoredStaleReply { .. } => self.staleness?.rule(),
@@ -123,24 +124,24 @@ impl Decision {
         }
     }
 
-    /// The flaw that has switched a check of this step off.
+    /// The flaw (a deliberate bug) that disabled a check in this step, if any.
     pub fn flaw(&self) -> Option<Flaw> {
         self.main().flaw.or_else(|| self.rulings.iter().find_map(|ruling| ruling.flaw))
     }
 
-    /// The server whose message it has read.
+    /// The sender of the message that triggered the decision, if the sender is a server.
     pub fn sender(&self) -> Option<ServerId> {
         Some(self.received.as_ref()?.message()?.from)
     }
 
-    /// All that its rules compare.
+    /// The comparisons of all rulings in this decision.
     pub fn comparisons(&self) -> impl Iterator<Item = &Comparison> {
         self.rulings.iter().flat_map(|ruling| &ruling.checks).map(|check| &check.comparison)
     }
 }
 
 impl Ruling {
-    /// The check that has led to a No.
+    /// The first check that failed, not counting checks that a flaw skipped.
     pub fn failed(&self) -> Option<&Check> {
         self.checks.iter().find(|check| !check.is_skipped && !check.comparison.holds())
     }
@@ -152,13 +153,14 @@ impl Ruling {
                 |check: &Check| self.checks.len() > 1 && matches!(check.comparison, Comparison::Terms { .. });
             return self.checks.iter().filter(|check| !goes_without_saying(check)).collect();
         };
-        // Figure 8 surprises only beside its majority.
+        // Keep the replica count even though it passed: a withheld commit (Figure 8) is only surprising if the visitor sees that a majority
+        // has the entry.
         let stays =
             |check: &&Check| check.is_skipped || matches!(check.comparison, Comparison::Copies { .. });
         self.checks.iter().take_while(|check| *check != failed).filter(stays).chain([failed]).collect()
     }
 
-    /// The index in the server's log that it is about.
+    /// The index in the server's log that the ruling is about.
     pub fn index(&self) -> Option<LogIndex> {
         let compared = || self.failed()?.comparison.own_index();
         self.entry.as_ref().map(|entry| entry.index).or_else(compared)

@@ -1,4 +1,5 @@
-//! Answers that the run has proven wrong. Their clients can't know that, so it would look like success.
+//! Detects answers to clients that the run has proven wrong. The clients can't know that, so these answers would otherwise look like
+//! successes.
 
 use experiment::{Experiment, Fate, Receipt, RequestEntry};
 use language::tr;
@@ -9,16 +10,16 @@ use crate::names::{Names, is_refused};
 /// What is wrong with an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Harm {
-    /// The entry of the write is gone, or that of the write which the read has seen.
+    /// The write's entry is gone. For a read, the entry of the write whose value the read returned is gone.
     Lost,
-    /// The read has missed this write, which was done before it.
+    /// The read missed this write, which had completed before the read was sent.
     Stale(Operation),
-    /// The write has run so many times.
+    /// The write was executed more than once. The value is the number of executions.
     Repeated(usize),
 }
 
 impl Harm {
-    /// What the run has proven about a request so far.
+    /// What the run has so far proven to be wrong with a request, if anything.
     pub fn of(receipt: &Receipt, run: &Experiment) -> Option<Harm> {
         if receipt.runs() > 1 {
             return Some(Harm::Repeated(receipt.runs()));
@@ -37,7 +38,7 @@ impl Harm {
         (sources.peek().is_some() && sources.all(|write| is_gone(write, run.world()))).then_some(Harm::Lost)
     }
 
-    /// Its name, in a word or two.
+    /// A label of a few words, such as *✕ lost*.
     pub fn name(self) -> String {
         match self {
             Harm::Lost => tr!("✕ lost"),
@@ -46,7 +47,7 @@ impl Harm {
         }
     }
 
-    /// What a read should have seen: *x was 8*.
+    /// For a stale read, the value that it should have returned, as in *x was 8*.
     pub fn truth(self, names: Names<'_>) -> Option<String> {
         let Harm::Stale(Operation::Set { key, value } | Operation::Swap { key, value, .. }) = self else {
             return None;
@@ -56,7 +57,7 @@ impl Harm {
     }
 }
 
-/// The writes that have run on the key of a read.
+/// The executed writes to the key that `read` asks for.
 fn writes<'a>(read: &'a Receipt, run: &'a Experiment) -> impl DoubleEndedIterator<Item = &'a Receipt> {
     run.chronicle()
         .receipts()
@@ -74,8 +75,9 @@ fn may_explain(write: &Receipt, read: &Receipt) -> bool {
         }
 }
 
-/// A write that was done before a read was sent, and after all that could explain its value. The chronicle looks only at what the
-/// server has applied, which says nothing about a write that is lost.
+/// Finds a write that `read` missed: it completed before the read was sent, and was sent after every write that could explain the read's
+/// value had completed. The chronicle's own check (`Receipt::missed`) only looks at what the server has applied, so it overlooks lost
+/// writes.
 fn missed_lost_write(read: &Receipt, run: &Experiment) -> Option<Operation> {
     if run.judges().violations().is_empty() {
         return None;
@@ -84,16 +86,17 @@ fn missed_lost_write(read: &Receipt, run: &Experiment) -> Option<Operation> {
     let last = writes(read, run).rfind(|write| was_done_before(write, read))?;
     let is_missed =
         writes(read, run).filter(|write| may_explain(write, read)).all(|write| was_done_before(write, last));
-    // The load has no receipts, and may have written the value.
+    // Don't report anything if the background load is on: its writes have no receipts, and one of them may have written the value.
     (is_missed && run.world().setup().load_interval.is_none()).then_some(last.operation)
 }
 
-/// Whether a write has run, and the cluster goes on without its entry: a later leader lacks it, or every server does.
+/// Whether a write was executed, but the cluster has continued without its entry: either a leader of a later term lacks the entry, or every
+/// server lacks it.
 fn is_gone(write: &Receipt, world: &World) -> bool {
     let lacks =
         |host: &Host, entry: &RequestEntry| entry.index > host.log().base_index() && !entry.is_in(host);
     let leader = world.leader().and_then(|leader| world.host(leader));
-    // While all are down, an operator may yet restore a backup.
+    // While all servers are down, the entry doesn't count as gone, because an operator may still restore a backup.
     let is_running = world.hosts().iter().any(|host| host.server().is_some());
     let is_dropped = |entry: &RequestEntry| {
         leader.is_some_and(|leader| leader.term() > entry.term && lacks(leader, entry))

@@ -1,50 +1,52 @@
-//! What one server knows of the others: what it has last learned, even if that is no longer true.
+//! What one server knows about the other servers. This is what it last learned, even if that is no longer true.
 //!
 //! # Invariants
 //!
-//! - Only the server's own events and its own clock change it, so nothing here reads another server or a link.
+//! - A server's knowledge changes only through its own events and its own clock, so this module never reads the state of another server or
+//!   of a link.
 
 use experiment::Experiment;
 use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, Setup, Status};
 
-/// The cluster as one server knows it. Of a server that is in no list, it knows nothing.
+/// The cluster as one server knows it. The server knows nothing about servers that appear in none of these lists.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Knowledge {
     /// The server whose knowledge this is.
     pub server: ServerId,
-    /// Those that it has heard in its term, within the shortest election timeout.
+    /// The servers that this server has heard from in its current term, within the minimum election timeout.
     pub heard: Vec<Peer>,
-    /// Those that it should have heard, and hasn't: its followers, or its leader.
+    /// The servers that this server should have heard from recently, but hasn't. A leader expects to hear from its followers, and a
+    /// follower from its leader.
     pub silent: ServerSet,
-    /// If it leads, what it knows of each follower's log.
+    /// If this server is a leader, what it knows about each follower's log.
     pub followers: Vec<FollowerLog>,
 }
 
-/// Another server, as its messages have shown it.
+/// What a server knows about another server from that server's messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Peer {
-    /// Its name.
+    /// The id of the other server.
     pub id: ServerId,
-    /// Its term.
+    /// The term in the other server's messages.
     pub term: Term,
-    /// Its role, if a message has told that.
+    /// The other server's role, if a message revealed it.
     pub role: Option<Status>,
 }
 
 /// The volatile state on leaders, for one follower (Figure 2).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FollowerLog {
-    /// The follower.
+    /// The id of the follower.
     pub id: ServerId,
-    /// Up to here, it has confirmed the leader's own entries.
+    /// The highest index up to which the follower has confirmed that its log matches the leader's.
     pub match_index: LogIndex,
-    /// The next entry to send. With pipelining, it runs ahead of the answers.
+    /// The index of the next entry to send. With pipelining, this index advances before the follower's replies arrive.
     pub next_index: LogIndex,
 }
 
 impl Knowledge {
-    /// What a server of a run knows now.
+    /// What the server on `host` knows at the run's current moment.
     pub fn of(host: &Host, run: &Experiment) -> Knowledge {
         let others = ServerSet::first(Setup::MAX_SERVERS).without(host.id());
         let heard: Vec<Peer> = others.iter().filter_map(|other| lately_heard(host, other, run)).collect();
@@ -64,7 +66,7 @@ impl Knowledge {
         Knowledge { server: host.id(), heard, silent, followers }
     }
 
-    /// Another server, if it has been heard lately.
+    /// What this server knows about the server `id`, if it has heard from that server recently.
     pub fn peer(&self, id: ServerId) -> Option<Peer> {
         self.heard.iter().copied().find(|peer| peer.id == id)
     }
@@ -79,7 +81,7 @@ fn lately_heard(host: &Host, other: ServerId, run: &Experiment) -> Option<Peer> 
     let server = host.server()?;
     let heard = run.heard(host.id(), other).filter(|heard| heard.term == host.term())?;
     let age = host.local_time(run.world().now()).since(heard.at);
-    // A leader's request for a vote can arrive after its first heartbeat.
+    // Prefer the known leader over the role in the latest message, because a leader's RequestVote can arrive after its first heartbeat.
     let role = if server.leader() == Some(other) { Some(Status::Leader) } else { heard.role };
     (age < server.state().config().election_timeout_min).then_some(Peer { id: other, term: heard.term, role })
 }

@@ -1,5 +1,5 @@
-//! What has happened since the step before, or in free play since the visitor's latest action. The picture marks it, because the state
-//! of the servers doesn't show it.
+//! Recent events that the picture marks explicitly, because the state of the servers doesn't show them. "Recent" means since the previous
+//! step of the lesson or figure or, in free play, since the visitor's latest action.
 
 use experiment::{Experiment, News, Response};
 use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
@@ -8,13 +8,13 @@ use sim::{Host, Moment, Status};
 use crate::servers::has_entry;
 use crate::{Player, Scene};
 
-/// The part of a run that is news.
+/// The recent part of a run, whose events are marked in the picture.
 #[derive(Clone, Copy)]
 pub struct Marks<'a> {
     run: &'a Experiment,
-    /// The number of the first event that is news.
+    /// The number of the first event that counts as recent.
     first_event: u64,
-    /// Whether sentences tell of it. Then a mark stays even when its election is over.
+    /// Whether a lesson or a figure describes these events in text. If so, a mark stays even after its election is over.
     is_told: bool,
     votes: Votes,
 }
@@ -30,14 +30,15 @@ enum Votes {
 /// The entries that a log has lost.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Deleted {
-    /// The index of the first one.
+    /// The index of the first deleted entry.
     pub from: LogIndex,
-    /// By index. Of a great many, only the last ones.
+    /// The deleted entries, in index order. If very many were deleted, only the last ones are included.
     pub entries: Vec<Entry>,
 }
 
 impl Player {
-    /// The moment of the step before the one whose sentence stands. On the way to the next step, that is the one just left.
+    /// The moment of the lesson step that precedes the step whose sentence is displayed. While the run is playing toward the next step,
+    /// this is the step that it has just left.
     pub fn step_before(&self, run: &Experiment) -> Option<Moment> {
         let [last, before] = run.last_prose();
         let is_at_end = !self.has_next_step()
@@ -47,8 +48,8 @@ impl Player {
         if last == Some(run.moment()) || is_at_end { before } else { last }
     }
 
-    /// The marks of the player's run, or of another branch of it. They could answer an open question, so it only keeps those
-    /// of its premise.
+    /// The marks for the player's run, or for another branch of that run. Marks could give away the answer to an open question, so during a
+    /// question there are only marks for the step that sets up the question.
     pub fn marks<'a>(&self, run: &'a Experiment) -> Option<Marks<'a>> {
         let has_premise = || self.follows_sentence_here() && !self.is_question_the_step();
         if self.waits_for_answer() && !has_premise() || self.scene == Scene::Welcome {
@@ -59,7 +60,7 @@ impl Player {
         let first_event = match step_before {
             Some(step) if is_told => step.events + 1,
             None if self.is_figure() => run.moment().events,
-            // What comes before a scenario's last action has only set the scene.
+            // Everything before a scenario's last action only set up the situation, so it isn't marked.
             _ => run.recent().last_action().map_or(0, |action| action.events),
         };
         let votes = match step_before {
@@ -74,20 +75,21 @@ impl Player {
 }
 
 impl Marks<'_> {
-    /// The marks of a figure's step, whose step before was at this moment.
+    /// The marks for a step of a figure. `step_before` is the moment of the previous step.
     pub fn since(run: &Experiment, step_before: Moment) -> Marks<'_> {
-        // The votes of an election that is over would hide the message of a later decision.
+        // Only mark the votes of a finished election in the step in which it is won. Later, they would hide the message of another
+        // decision.
         let is_win = run.chronicle().elections().win.is_some_and(|(won, ..)| won == run.moment());
         let votes = if is_win { Votes::New } else { Votes::None };
         Marks { run, first_event: step_before.events + 1, is_told: true, votes }
     }
 
-    /// Whether something that has happened at a moment is marked.
+    /// Whether an event at `moment` is recent enough to be marked.
     pub fn is_news(self, moment: Moment) -> bool {
         moment.events >= self.first_event
     }
 
-    /// The decisions that are news, the latest first, without routine ones.
+    /// The recent decisions of servers, the latest first. Routine decisions are omitted.
     pub fn decisions(self) -> impl Iterator<Item = (ServerId, Reason)> {
         let items = self.run.feed().latest(false).take_while(move |item| self.is_news(item.moment()));
         items.filter_map(|item| match item.news {
@@ -96,7 +98,7 @@ impl Marks<'_> {
         })
     }
 
-    /// The index and the term of the client's entry that was added, copied or committed last.
+    /// The index and the term of the client entry that was most recently appended, replicated or committed.
     pub fn latest_entry(self) -> Option<(LogIndex, Term)> {
         self.decisions().find_map(|(server, reason)| {
             let (Reason::AppendedCommand { index, .. }
@@ -110,7 +112,7 @@ impl Marks<'_> {
         })
     }
 
-    /// The leader whose entries a server has copied, with the first and the last index.
+    /// The entries that a server recently received from a leader, as `(leader, first index, last index)`.
     pub fn copied(self, host: &Host) -> Option<(ServerId, LogIndex, LogIndex)> {
         let copies = self.decisions().filter_map(|(server, reason)| match reason {
             Reason::AppendedEntries { leader, first, last } if server == host.id() => {
@@ -123,7 +125,7 @@ impl Marks<'_> {
         })
     }
 
-    /// What a server has lost from its log, and hasn't got back.
+    /// The entries that a server recently deleted from its log and hasn't received again.
     pub fn deleted(self, host: &Host) -> Option<Deleted> {
         let deletions = self.run.recent().deletions();
         let mut deleted: Option<Deleted> = None;
@@ -137,7 +139,7 @@ impl Marks<'_> {
             let (Some(first), Some(last)) = (entries.first(), entries.last()) else { continue };
             let from = if entries.len() == deletion.entries.len() { deletion.from } else { first.index };
             let next = last.index.next();
-            // A log can be cut back in several steps.
+            // A log can be truncated in several steps, so merge this deletion with an adjacent earlier deletion.
             entries.extend(
                 deleted
                     .filter(|earlier| earlier.from == next)
@@ -149,7 +151,7 @@ impl Marks<'_> {
         deleted
     }
 
-    /// The other server that has this one's vote, while their election is open or is news.
+    /// The other server that `host` voted for, as long as that election is undecided or recent enough to be marked.
     pub fn vote(self, host: &Host) -> Option<ServerId> {
         let candidate = host.vote().filter(|vote| *vote != host.id() && host.server().is_some())?;
         let is_new_win = self
@@ -166,7 +168,8 @@ impl Marks<'_> {
         (is_marked || self.is_contested(host.term())).then_some(candidate)
     }
 
-    /// The candidates that a server has voted for in its term, if its votedFor doesn't say so. That takes a flaw.
+    /// All candidates that a server voted for in its current term, if any of them differs from its votedFor. This only happens with a flaw
+    /// (a deliberate bug).
     pub fn forgotten_votes(self, host: &Host) -> Option<ServerSet> {
         let votes = self.run.recent().responses().iter().filter(|response| is_current_vote(response, host));
         let candidates: ServerSet = votes.map(|response| response.asker).collect();
@@ -178,9 +181,10 @@ impl Marks<'_> {
         .then_some(candidates)
     }
 
-    /// Whether a term has a candidate and no leader, or in a story more than one server that wants to lead it.
+    /// Whether a term is contested: it has a candidate and no leader, or it has several leaders. In a lesson or a figure, a term with one
+    /// leader also counts while it still has a candidate.
     fn is_contested(self, term: Term) -> bool {
-        // A pre-candidate has no vote for itself.
+        // This excludes servers that only ask for pre-votes, because they haven't voted for themselves.
         let stands = |host: &Host| host.term() == term && host.vote() == Some(host.id());
         let count =
             |status| self.run.world().servers_where(&|host| stands(host) && host.status() == status).len();
@@ -191,7 +195,8 @@ impl Marks<'_> {
         }
     }
 
-    /// The refusals of a server that no later event has made pointless. Those about logs come first, and then the latest.
+    /// A server's recent refusals that no later event has made irrelevant. Refusals because of a log come first. Within each group, the
+    /// latest refusal comes first.
     pub fn refusals(self, host: &Host) -> Vec<Response> {
         let still_matters = |response: &Response| match response.reason {
             Reason::RefusedVote { term, .. } | Reason::RefusedStaleLeader { term, .. }
@@ -203,7 +208,7 @@ impl Marks<'_> {
                 self.run.world().leader() != Some(response.asker) || !matches!(self.votes, Votes::None)
             }
             Reason::RefusedVote { because: Refusal::AlreadyVoted { .. }, term, .. } => {
-                // While the election is open, its votes say the same.
+                // While the election is undecided, the marked votes already show that this server voted for another candidate.
                 let adds_something =
                     !self.is_contested(term) && self.has_status(response.asker, Status::Candidate);
                 term == host.term() && (self.is_told || adds_something)
@@ -236,7 +241,7 @@ impl Marks<'_> {
         [first, rest].concat()
     }
 
-    /// Whether a server has told a client in a scenario that it doesn't lead, and still doesn't.
+    /// Whether, in a scenario, a server recently refused a client's request because it isn't the leader, and is still a follower.
     pub fn has_redirected(self, host: &Host) -> bool {
         self.is_told_of(host, &|reason| matches!(reason, Reason::RefusedCommand { .. }))
     }
@@ -247,7 +252,7 @@ impl Marks<'_> {
             && self.latest().any(|response| response.server == host.id() && is_it(response.reason))
     }
 
-    /// Whether a server now has the entry for whose lack it has refused a leader.
+    /// Whether a server that rejected an AppendEntries because it lacked the preceding entry has since received that entry.
     pub fn is_repaired(self, refusal: Response) -> bool {
         let Reason::RefusedMismatch { prev_log_index, prev_log_term, .. } = refusal.reason else {
             return false;
@@ -266,7 +271,7 @@ impl Marks<'_> {
         self.latest().find(is_it).map(|response| response.asker)
     }
 
-    /// Whether a server has started again in a scenario. A visitor knows what they have just done.
+    /// Whether a server recently restarted in a scenario. Free play needs no such mark, because visitors know what they have just done.
     pub fn has_restarted(self, host: &Host) -> bool {
         self.is_told
             && host.server().is_some()

@@ -7,24 +7,24 @@ use crate::account::words::{Voice, Words, headline};
 use crate::account::{Account, Episode};
 
 impl Player {
-    /// The account of the run up to the cursor. The log of another implementation has none.
+    /// The account of the run up to its current moment. `None` for a run that replays a trace of another Raft implementation.
     pub fn account(&self) -> Option<&Account> {
         Account::of(&self.run)
     }
 
-    /// Gives the run its account, if the [code for that](crate::account::link) has arrived since the run began.
+    /// Attaches an account to the run if the [code for accounts](crate::account::link) was loaded after the run began.
     pub fn attach_account(&mut self) {
         if !self.is_under_way() {
             Account::attach_to(&mut self.run);
         }
     }
 
-    /// When the visitor has acted last. The page's own writes don't count.
+    /// The moment of the visitor's latest action. The example writes that the page sends don't count.
     pub fn last_action(&self) -> Option<Moment> {
         self.account()?.last_action()
     }
 
-    /// Goes to a moment of the episode with this number, which is the subject for as long as the cursor stays there.
+    /// Jumps to a moment of the episode with this number. The headline describes that episode for as long as the run stays at that moment.
     pub fn visit_episode(&mut self, number: u64, moment: Moment, opens_decision: bool) {
         self.deselect();
         if opens_decision {
@@ -35,19 +35,19 @@ impl Player {
         self.caption.visited_episode = Some((number, moment.max(self.beginning())));
     }
 
-    /// Leaves the choice of the subject to the account again.
+    /// Undoes the selection made by `visit_episode`, so that the account chooses the headline's episode again.
     pub fn end_visit(&mut self) {
         self.caption.visited_episode = None;
     }
 
-    /// Makes the request with this [number](experiment::Receipt::number) the subject, until the visitor acts again.
+    /// Makes the headline describe the request with this [number](experiment::Receipt::number), until the visitor acts again.
     pub fn tap_receipt(&mut self, number: u64) {
         let episode = self.account().and_then(|account| account.request(number));
         self.caption.chosen_episode = episode.map(|episode| (episode.number, self.last_action()));
         self.end_visit();
     }
 
-    /// The episode that the headline, the tally and the frames in the logs are about.
+    /// The episode that the page currently focuses on. The headline, the tally and the frames drawn in the logs all refer to this episode.
     pub fn subject(&self) -> Option<&Episode> {
         let account = self.account()?;
         let chosen = self.caption.chosen_episode.filter(|(_, action)| *action == account.last_action());
@@ -58,7 +58,8 @@ impl Player {
             .or_else(|| (crate::account::code()?.subject)(account))
     }
 
-    /// The request that is the subject, if one is.
+    /// The receipt of the request that the headline describes. `None` if the headline is about something else, or about one of the page's
+    /// example writes.
     pub fn subject_receipt(&self) -> Option<&experiment::Receipt> {
         Some(&self.subject().filter(|episode| !episode.is_by_page())?.request()?.receipt)
     }

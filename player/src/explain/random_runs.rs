@@ -1,4 +1,4 @@
-//! Runs for the property tests: the taps of free play, and among them every rarer action, option and flaw.
+//! Random runs for the property tests. They mix the button presses of free play with every rarer action, option and flaw.
 
 use experiment::{Experiment, Fate, Receipt};
 use raft::{Change, Dice, Duration, Flaw, ServerId, ServerSet, Time};
@@ -18,7 +18,7 @@ pub(crate) fn free_play(setup: &Setup) -> Player {
     player
 }
 
-/// The run at the end of some statements, which `;` separates.
+/// Runs scenario statements, separated by `;`, and returns the finished run.
 pub(crate) fn after(statements: &str) -> Experiment {
     let mut run = Experiment::new(Scenario::parse(&statements.replace("; ", "\n")).unwrap()).unwrap();
     run.run(Time::from_micros(60_000_000), 100_000, |run| run.director().has_ended());
@@ -34,12 +34,12 @@ fn any_server(world: &World, dice: &mut Dice) -> ServerId {
     pick(&Vec::from_iter(all_servers(world).iter()), dice)
 }
 
-/// How long the visitor watches between two taps.
+/// A random time for which the visitor watches between two button presses.
 pub(crate) fn pause(dice: &mut Dice) -> Duration {
     Duration::from_millis(pick(&[0, 15, 40, 120, 350], dice))
 }
 
-/// Presses a button of free play.
+/// Presses a random button of free play.
 pub(crate) fn tap(player: &mut Player, dice: &mut Dice) {
     let any = any_server(player.world(), dice);
     let other = any_server(player.world(), dice);
@@ -80,7 +80,8 @@ pub(crate) fn tap(player: &mut Player, dice: &mut Dice) {
 /// How many families [`rare_actions`] has.
 pub(crate) const FAMILIES: u64 = 10;
 
-/// Actions that need *Details*. A run keeps to one family, because all at once would soon leave no working cluster.
+/// Random actions of one family, out of the actions that are only available under *Details*. Each run uses only one family, because mixing
+/// all families would soon leave no working cluster.
 pub(crate) fn rare_actions(family: u64, world: &World, dice: &mut Dice) -> Vec<Action> {
     use ServerAction::*;
     let server = any_server(world, dice);
@@ -164,8 +165,8 @@ fn any_option(dice: &mut Dice) -> Setting {
     pick(&all, dice)
 }
 
-/// Plays a run with the seed's family of actions, some options and, for an odd seed, a flaw. Then it calls `look` after each step of
-/// that run, with the world from before.
+/// Plays a random run with some options and with the family of rare actions that the seed selects. An odd seed also switches on a flaw.
+/// Then replays the run and calls `look` after each step, with the world as it was before that step.
 pub(crate) fn each_step(seed: u64, look: &mut dyn FnMut(&World, &Experiment)) {
     let dice = &mut Dice::new(seed);
     let config = if seed.is_multiple_of(3) { raft::Config::complete() } else { raft::Config::default() };
@@ -191,7 +192,7 @@ pub(crate) fn each_step(seed: u64, look: &mut dyn FnMut(&World, &Experiment)) {
     }
 }
 
-/// The name of a variant.
+/// The name of an enum value's variant, taken from its `Debug` output.
 pub(crate) fn kind(value: &dyn std::fmt::Debug) -> String {
     format!("{value:?}").split(['(', ' ']).next().unwrap().to_owned()
 }

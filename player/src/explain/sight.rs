@@ -1,4 +1,5 @@
-//! The cluster as one server knows it. The stage, the logs and the headline draw this instead of the real cluster.
+//! The cluster from one server's point of view. The picture of the cluster, the logs and the headline show this view instead of the real
+//! state.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -17,28 +18,28 @@ use crate::account::words::Voice;
 use crate::account::{Episode, Kind};
 use crate::names::entry_name;
 
-/// What the picture shows clearly. All else is quiet.
+/// One server's view of the cluster. The picture emphasizes what is in this view, and tones down everything else.
 #[derive(PartialEq, Debug)]
 pub struct Sight {
     /// What the server knows of the others.
     pub knowledge: Knowledge,
-    /// When the card was opened.
+    /// The moment at which the card that shows this view was opened.
     pub opened: Moment,
     /// What the server believes, or has decided.
     pub headline: String,
-    /// The reason.
+    /// The explanation below the headline.
     pub detail: String,
     /// What a screen reader hears after the headline.
     pub spoken: String,
-    /// The copies of an entry that a leader knows of.
+    /// For a leader, how many replicas of an entry it knows of.
     pub count: Option<Count>,
-    /// The message of the open decision.
+    /// The message that triggered the displayed decision.
     pub message: Option<Message>,
-    /// The sender's entries that it tells of.
+    /// The entries of the sender's log that `message` mentions.
     pub quoted: Vec<EntryId>,
-    /// The cells that the open decision is about.
+    /// The log cells that the displayed decision is about.
     pub cells: Vec<ComparedCell>,
-    /// What it has changed.
+    /// The variables that the displayed decision changed.
     pub changes: Vec<Change>,
 }
 
@@ -47,9 +48,9 @@ pub struct Sight {
 pub struct ComparedCell {
     /// The server whose log has the cell.
     pub server: ServerId,
-    /// Its index.
+    /// The log index of the cell.
     pub index: LogIndex,
-    /// What the card calls it. It may be empty.
+    /// The label that the card uses for the cell, such as *my last*. May be empty.
     pub label: String,
 }
 
@@ -58,16 +59,16 @@ pub struct ComparedCell {
 pub struct Count {
     /// The entry's term.
     pub term: Term,
-    /// What its cell says.
+    /// The text in the entry's log cell.
     pub name: String,
-    /// The full dots, and all dots.
+    /// The count as a row of dots: `(filled dots, total dots)`.
     pub share: (u32, u32),
     /// The count in words.
     pub words: String,
 }
 
 impl Sight {
-    /// What a server knows, or has compared for a decision.
+    /// The view of the server on `host`: what it compared for `decision` or, without a decision, what it currently knows.
     pub fn of(host: &Host, decision: Option<&Decision>, opened: Moment, player: &Player) -> Sight {
         let mut knowledge = Knowledge::of(host, &player.run);
         let Some(decision) = decision else {
@@ -88,7 +89,7 @@ impl Sight {
             };
         };
         let message = decision.received.as_ref().and_then(|received| received.message());
-        // It has just heard the sender, if only in another term.
+        // The server has just heard from the sender, so show the sender as known even if the message is from another term.
         if let Some(message) = message.filter(|message| knowledge.peer(message.from).is_none()) {
             let Heard { term, role, .. } = Heard::of(message, Time::ZERO);
             knowledge.heard.push(Peer { id: message.from, term, role });
@@ -108,7 +109,8 @@ impl Sight {
         }
     }
 
-    /// The sight of a figure's step, if its author has chosen one. It takes a replay, so the `earlier` one stays for its moment.
+    /// The view for a figure's step, if the figure's author chose a server's point of view. Computing a view requires a replay, so
+    /// `earlier` is reused if it is for the same moment and server.
     pub fn of_figure(player: &Player, earlier: Option<Rc<Sight>>) -> Option<Rc<Sight>> {
         let host = player.world().host(player.viewpoint()?)?;
         let now = player.run.moment();
@@ -120,7 +122,8 @@ impl Sight {
     }
 }
 
-/// If the step has brought a message that the visitor has handled, *Step* says what *Play* says about it.
+/// If this step delivered a message that the visitor handled manually, returns the headline and the detail of that message's episode. This
+/// makes the *Step* button show the same text as the *Play* button.
 fn handled_message(decision: &Decision, player: &Player) -> Option<(String, String)> {
     let is_it = |episode: &&Arc<Episode>| {
         matches!(episode.kind, Kind::Message(_)) && episode.end == Some(decision.moment)
@@ -133,7 +136,7 @@ fn count(copies: &Comparison, leader: &Host) -> Option<Count> {
     let Comparison::Copies { index, members, .. } = copies else { return None };
     let entry = leader.log().entry(*index)?;
     let committed = if *index <= leader.last_commit_index() { translated(", committed") } else { "" };
-    // One row of dots would suggest one majority.
+    // A joint configuration needs two majorities. A single row of dots would suggest that one is enough, so show no dots.
     let dots = if members.is_joint() { 0 } else { members.voters.len() };
     let is_saving = copies.counted().is_empty() && leader.disk().writing() > 0;
     let words = if is_saving {
@@ -144,7 +147,7 @@ fn count(copies: &Comparison, leader: &Host) -> Option<Count> {
     Some(Count { term: entry.term, name: entry_name(entry), share: (copies.counted().len(), dots), words })
 }
 
-/// The cells that the server has compared or counted, or else the one that its decision is about.
+/// The log cells that the server compared or counted. If there are none, the cell of the entry that the decision is about.
 fn cells(decision: &Decision) -> Vec<ComparedCell> {
     let ruling = decision.main();
     let plain = |server, index: LogIndex| ComparedCell { server, index, label: String::new() };
@@ -168,7 +171,7 @@ fn cells(decision: &Decision) -> Vec<ComparedCell> {
     cells
 }
 
-/// The comparisons and the verdict.
+/// The text for screen readers: the comparisons of a decision, followed by its verdict.
 fn spoken(decision: &Decision) -> String {
     let mut sentences = Vec::new();
     for check in decision.main().deciding_checks() {

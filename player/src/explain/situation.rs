@@ -1,5 +1,5 @@
-//! How the cluster stands, in a headline and one more line. It is read from the run, so it is the same however the visitor has
-//! reached the moment.
+//! The overall state of the cluster, as a headline and a detail line. It is computed from the run's current state, so it is the same no
+//! matter how the visitor reached this moment.
 
 use language::{tr, translated};
 use raft::{LogIndex, ServerId, ServerSet, Term};
@@ -11,38 +11,38 @@ use crate::text;
 /// The most important fact about a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Situation {
-    /// So many of all servers run, which are no majority.
+    /// Too few servers are running to form a majority. The fields are the number of running servers and the total number of servers.
     TooFew(u32, u32),
-    /// A majority runs, but no side of a partition has one.
+    /// A majority of the servers is running, but no side of the partition has a majority.
     NoMajoritySide,
-    /// A leader hasn't heard of a later one, which has this term.
+    /// An old leader hasn't heard about a newer leader. The fields are the old leader, the new leader and the new leader's term.
     TwoLeaders(ServerId, ServerId, Term),
     /// These candidates can reach a majority, and no leader of a later term exists.
     Election(ServerSet),
     /// The leader is paused.
     PausedLeader(ServerId),
-    /// The leader's side has no majority.
+    /// The leader's side of the partition has no majority.
     Outnumbered(ServerId),
     /// The leader's messages reach a majority, but too few answers can come back.
     Unanswered(ServerId),
-    /// The leader's side has a majority, but its own messages don't reach one.
+    /// The leader's side of the partition has a majority, but the leader's messages don't reach a majority.
     Unheard(ServerId),
-    /// No server leads, and these have crashed.
+    /// There is no leader. The field is the set of crashed servers.
     NoLeader(ServerSet),
-    /// A server leads this term, and its side has a majority.
+    /// This server leads this term, and its side of any partition has a majority.
     Led(ServerId, Term, Remark),
 }
 
 /// What else there is to say about a cluster that works.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Remark {
-    /// This follower can hear the leader, and has another entry than the leader at this index (§5.3).
+    /// This follower can hear the leader, and its entry at this index conflicts with the leader's entry (§5.3).
     Conflict(ServerId, LogIndex),
     /// This follower can hear the leader, and lacks entries that are committed.
     Behind(ServerId),
-    /// This follower has lost entries that it had confirmed, so this leader never sends them again.
+    /// This follower has lost entries that it had already acknowledged, so the current leader never resends them.
     Forgetful(ServerId),
-    /// This follower has entries, but no commit index, although the leader has one.
+    /// This follower has entries, but its commit index is still 0, although the leader's commit index isn't.
     Unaware(ServerId),
     /// These servers have crashed.
     Crashed(ServerSet),
@@ -83,7 +83,7 @@ impl Situation {
         }
     }
 
-    /// The fact, without a period.
+    /// The situation as a short sentence, without a final period.
     pub fn headline(self) -> String {
         match self {
             Situation::TooFew(0, _) => tr!("No server is running"),
@@ -104,7 +104,7 @@ impl Situation {
         }
     }
 
-    /// What follows from it, or the next fact.
+    /// The line below the headline: a consequence of the situation, or the next most important fact.
     pub fn detail(self) -> String {
         let timers = || tr!("The first server whose timer runs out asks for votes.");
         match self {
@@ -150,7 +150,8 @@ impl Situation {
     }
 }
 
-/// Only who runs and who leads, for lessons: what follows from it would answer their questions.
+/// Describes only which servers are running and which lead. Lessons use this text, because stating the consequences would give away the
+/// answers to their questions.
 pub fn roles(world: &World) -> String {
     let split = if sides(world).is_empty() { "" } else { translated("The network is split. ") };
     crashes(world) + split + &candidates_in_words(world).unwrap_or_else(|| leaders_in_words(world))
@@ -179,7 +180,7 @@ pub fn cuts_in_words(world: &World) -> Option<String> {
     (!links.is_empty()).then(|| tr!("Cut links: {}.", links.join(translated("; "))))
 }
 
-/// Who leads. A single server needs no leader.
+/// A sentence that names the leaders. Empty if there is only one server, because a single server needs no leader.
 pub fn leaders_in_words(world: &World) -> String {
     let leaders = world.servers_where(&|host| host.status() == Status::Leader);
     match leaders.len() {
@@ -201,7 +202,7 @@ fn crashes(world: &World) -> String {
     have_crashed(world.servers_where(&|host| host.status() == Status::Crashed))
 }
 
-/// The beginning of a text, if servers have crashed.
+/// A sentence that names the crashed servers, followed by a gap so that more text can be appended. Empty if `servers` is empty.
 pub(crate) fn have_crashed(servers: ServerSet) -> String {
     match (servers.len(), text::servers(servers)) {
         (0, _) => String::new(),
@@ -217,7 +218,7 @@ pub(crate) fn has_forgotten(follower: &Host, leader: &Host) -> bool {
 }
 
 fn remark(leader: &Host, crashed: ServerSet, world: &World) -> Remark {
-    // One entry is only on its way.
+    // A follower that lacks just one committed entry doesn't count as behind, because that entry is only in flight.
     let lacks_entries = |host: &&Host| host.log().last_index().0 + 1 < leader.last_commit_index().0;
     let is_served = |host: &&Host| {
         let (one, other) = (leader.id(), host.id());
@@ -328,7 +329,7 @@ mod tests {
         }
     }
 
-    /// Whether a remark is true now, and what it promises happens if no more goes wrong.
+    /// Whether a remark is true now, and whether its prediction comes true if there are no further faults.
     fn is_true_remark(remark: Remark, leader: ServerId, world: &World) -> bool {
         let mut later = world.clone();
         later.run_until(world.now() + Duration::from_millis(1_000), &mut Vec::new());
@@ -356,7 +357,8 @@ mod tests {
         }
     }
 
-    /// Whether a situation is true, by the roles now, and by what becomes of a request if no more goes wrong.
+    /// Whether a situation is true, judging by the servers' current roles and by what happens to a new request if there are no further
+    /// faults.
     fn is_true(situation: Situation, world: &World) -> bool {
         let is = |server, status| world.host(server).is_some_and(|host| host.status() == status);
         let term = |server| world.host(server).map(Host::term);
@@ -404,7 +406,8 @@ mod tests {
         }
     }
 
-    /// The property test of the headline, with a planted mistake: a leader is always said to have its majority.
+    /// The property test of the headline. It also checks that the oracle rejects a deliberate error: the claim that an outnumbered leader
+    /// has a majority.
     #[test]
     fn each_situation_under_random_faults_is_true_and_a_false_comfort_is_noticed() {
         let (mut kinds, mut noticed) = (Vec::new(), 0);
@@ -438,7 +441,8 @@ mod tests {
                 kinds.extend((!kinds.contains(&kind)).then_some(kind));
             }
         }
-        // No server is paused, and no link is cut one way: the narrator's property test has those.
+        // Only 7 kinds of situation occur, because this test never pauses a server or cuts a link in only one direction. The test
+        // `the_headline_has_the_most_important_fact` covers those cases.
         assert!(0 < noticed && kinds.len() == 7, "{noticed} {kinds:?}");
     }
 }

@@ -1,4 +1,4 @@
-//! What is explained: the causes and effects of an event, or the evidence of a broken guarantee.
+//! The explanation that is currently displayed: the causes and effects of an event, or the evidence that a guarantee was violated.
 
 mod evidence;
 mod highlight;
@@ -14,29 +14,32 @@ pub use evidence::{broken, broken_later, moment_of};
 pub use highlight::Highlight;
 pub use story::{Cause, Story};
 
-/// The most events to replay for the evidence. No snapshot of the run is further away.
+/// The maximum number of events to replay when collecting evidence. There is always a snapshot of the run within this distance.
 const MAX_EVENTS: u64 = 20_000;
 
-/// What is explained.
+/// The explanation that is currently displayed.
 #[derive(Default)]
 pub enum Spotlight {
-    /// Nothing.
+    /// No explanation is displayed.
     #[default]
     Off,
-    /// An event.
+    /// The causes and effects of an event.
     Story(Box<Story>, Collector),
-    /// The guarantee that breaks at this moment, once the cursor is there: the violation with this index, or the latest one.
+    /// Waits for the run to reach this moment, and then shows the evidence for a violation. The `Option` is the index of the violation, and
+    /// `None` means the latest violation.
     Awaited(Moment, Option<usize>, Collector),
     /// Why a guarantee is broken on this branch.
     Evidence(Box<Evidence>, BranchId, Highlight),
 }
 
-/// The code that collects an explanation. The value brings it along, so only the parts that explain have it.
+/// A pointer to the function that collects an explanation. It is stored in the `Spotlight` value so that only the lazy chunks that create
+/// explanations include that code.
 #[derive(Clone, Copy)]
 pub struct Collector(fn(&mut Spotlight, &Experiment));
 
 impl Spotlight {
-    /// The evidence of the guarantee that breaks at this moment, once the cursor is there.
+    /// A spotlight that shows the evidence for a violation as soon as the run reaches `moment`. `index` selects the violation, and `None`
+    /// means the latest violation.
     pub fn awaiting(moment: Moment, index: Option<usize>) -> Spotlight {
         Spotlight::Awaited(moment, index, Collector(Spotlight::collect))
     }
@@ -46,12 +49,12 @@ impl Spotlight {
         if let Spotlight::Story(story, _) = self { Some(story) } else { None }
     }
 
-    /// The open evidence.
+    /// The evidence that is currently displayed, if any.
     pub fn evidence(&self) -> Option<&Evidence> {
         if let Spotlight::Evidence(found, ..) = self { Some(found) } else { None }
     }
 
-    /// The servers and messages that take part.
+    /// The servers and messages that are involved in the explanation.
     pub fn highlight(&self) -> &Highlight {
         static NOTHING: Highlight = Highlight::NOTHING;
         match self {
@@ -61,7 +64,7 @@ impl Spotlight {
         }
     }
 
-    /// Collects what is explained when the cursor has reached it, and goes off on another branch.
+    /// Collects the explanation once the run reaches its moment. Turns the spotlight off if the run has switched to another branch.
     pub(crate) fn sync(&mut self, run: &Experiment) {
         match *self {
             Spotlight::Story(_, Collector(collect)) | Spotlight::Awaited(.., Collector(collect)) => {
@@ -92,8 +95,8 @@ impl Spotlight {
 }
 
 impl Player {
-    /// Shows the causes and effects of an event. The number is the one in the feed, if known. The effects are only known
-    /// later, so this comes before going there.
+    /// Shows the causes and effects of an event. `number` is the event's number in the feed, if known. Call this before rewinding to the
+    /// event, because its effects are only known at a later moment.
     pub fn explain(&mut self, moment: Moment, number: Option<u64>) {
         let story = Box::new(Story::new(&self.run, moment, number));
         self.inspection.spotlight = Spotlight::Story(story, Collector(Spotlight::collect));
@@ -105,8 +108,8 @@ impl Player {
         self.go_to_moment(moment);
     }
 
-    /// The event above the cluster. If the visitor has gone to one in the list, it is that one, because others may have
-    /// happened at the same moment.
+    /// The sentence about an event that is shown above the cluster. If the visitor jumped to an event in the list, that event takes
+    /// priority over other events at the same moment.
     pub fn headline(&self) -> Option<&Sentence> {
         let chosen = self.inspection.spotlight.story().filter(|story| story.moment == self.run.moment());
         chosen.and_then(|story| story.sentence.as_ref()).or_else(|| self.caption.shown())

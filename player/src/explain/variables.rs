@@ -1,4 +1,4 @@
-//! The variables of Figure 2, with a server's role and the leader that it knows.
+//! A server's state variables from Figure 2, plus its role and the leader that it knows of.
 
 use language::{tr, translated};
 use raft::{LogIndex, ServerId, Term};
@@ -6,12 +6,13 @@ use sim::{Host, HostLog, Status};
 
 use crate::text;
 
-/// What identifies an entry (§5.3). Of two last entries, the greater one is more up-to-date (§5.4.1).
+/// The term and the index, which together identify an entry (§5.3). If you compare the last entries of two logs, the greater `EntryId`
+/// belongs to the more up-to-date log (§5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct EntryId {
-    /// Its term.
+    /// The term in which the entry was created.
     pub term: Term,
-    /// Its index. An empty log ends at 0.
+    /// The entry's index. The last index of an empty log is 0.
     pub index: LogIndex,
 }
 
@@ -45,11 +46,11 @@ pub enum Value {
     Number(u64),
     /// A server, or none.
     Server(Option<ServerId>),
-    /// A log, by its last entry.
+    /// A log, represented by its last entry.
     Log(EntryId),
 }
 
-/// A variable that has another value after a step.
+/// A variable whose value changed in a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "the names say all")]
 pub struct Change {
@@ -59,7 +60,7 @@ pub struct Change {
 }
 
 impl Variable {
-    /// Its value, if the server has one. A crashed server has only its disk.
+    /// The variable's value on `host`, if it has one. A crashed server only has the variables that are stored on its disk.
     pub fn of(self, host: &Host) -> Option<Value> {
         let progress = |id| Some(host.leading()?.1.followers().find(|(follower, _)| *follower == id)?.1);
         Some(match self {
@@ -75,7 +76,7 @@ impl Variable {
         })
     }
 
-    /// Whether it belongs on the disk, and the disk has another value.
+    /// Whether the variable is persistent state, and its current value hasn't been written to the disk yet.
     pub fn is_unsaved(self, host: &Host) -> bool {
         let disk = host.disk().held();
         match self {
@@ -86,7 +87,7 @@ impl Variable {
         }
     }
 
-    /// Its name in Figure 2, if it has one.
+    /// The variable's display name, which is its name in Figure 2 if it appears there.
     pub fn name(self) -> String {
         match self {
             Variable::Role => tr!("role"),
@@ -103,7 +104,7 @@ impl Variable {
 }
 
 impl Value {
-    /// In a word. A log gives its length.
+    /// The value as a single word or number. A log is shown as its length.
     pub fn words(self) -> String {
         match self {
             Value::Role(role) => translated(role.name()).to_owned(),
@@ -115,14 +116,14 @@ impl Value {
 }
 
 impl Change {
-    /// How one variable differs between two states of a server, if both have it.
+    /// How a variable differs between two states of a server. `None` if it is unchanged, or if either state lacks the variable.
     pub fn of(variable: Variable, before: &Host, after: &Host) -> Option<Change> {
         let old = variable.of(before)?;
         let new = variable.of(after)?;
         (old != new).then_some(Change { variable, old, new })
     }
 
-    /// All that differs, causes before their effects.
+    /// All variables that differ between two states of a server, ordered so that causes come before their effects.
     pub(super) fn all(before: &Host, after: &Host) -> Vec<Change> {
         let mut variables = vec![Variable::Role, Variable::CurrentTerm, Variable::VotedFor, Variable::Log];
         for follower in after.membership().all().iter() {
@@ -132,7 +133,7 @@ impl Change {
         variables.into_iter().filter_map(|variable| Change::of(variable, before, after)).collect()
     }
 
-    /// *3 → 4*.
+    /// Formats the change, as in *3 → 4*.
     pub fn words(self) -> String {
         match (self.old, self.new) {
             (Value::Log(old), Value::Log(new)) if old.index == new.index => {

@@ -1,4 +1,4 @@
-//! Actions: who has done them, which of them are episodes, and which one is the cause of a later change.
+//! Tracks actions: who performed them, which actions get their own episode, and which action caused a later change.
 
 use experiment::{ObservedStep, is_decision};
 use raft::{DiskWrite, Reason, ServerId, ServerSet, Term};
@@ -16,32 +16,32 @@ use crate::servers::{all_servers, available, cut, index_of, listeners};
 /// An action with its moment and its author.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Deed {
-    /// The moment after it.
+    /// The moment after the action.
     pub moment: Moment,
     /// What was done.
     pub action: Action,
-    /// Who has done it.
+    /// Who performed the action.
     pub author: Author,
 }
 
-/// Who has done an action.
+/// Who performed an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Author {
-    /// The visitor, or the host page for them.
+    /// The visitor, or the host page on the visitor's behalf.
     Visitor,
     /// A line of the scenario.
     Scenario,
-    /// The page, which sends a few writes so that there is something to see.
+    /// The page itself, which sends a few example writes so that the visitor has something to watch.
     Page,
 }
 
-/// What an action has done at once.
+/// The immediate effect of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Effect {
-    /// There is nothing to add to the action itself.
+    /// The action had no further effect that is worth describing.
     None,
-    /// A server has decided something because of it.
+    /// The action caused a server to make a decision.
     Decided { server: ServerId, reason: Reason },
     /// These followers can't hear the leader, although a majority can.
     CannotHear { followers: ServerSet, leader: ServerId },
@@ -62,16 +62,16 @@ pub enum Effect {
 pub(crate) struct Actions {
     /// The latest action.
     latest: Option<Deed>,
-    /// When the visitor has acted last.
+    /// The moment of the visitor's latest action.
     by_visitor: Option<Moment>,
-    /// The latest request. If its client is busy, its episode begins later.
+    /// The latest action that submitted a request. It is kept because the request's episode begins later if the client is still busy.
     pub(crate) latest_request: Option<Deed>,
     connections: [Connections; Setup::MAX_SERVERS as usize],
-    /// The term and the candidate of the vote that each server has last asked its disk to write.
+    /// For each server, the term and the candidate of the latest vote that it started writing to its disk.
     votes: [Option<(Term, ServerId)>; Setup::MAX_SERVERS as usize],
 }
 
-/// How a server takes part in the cluster, and which action has last changed that.
+/// Whether a server is running and which servers it can reach, with the action that last changed any of this.
 #[derive(Clone, PartialEq, Default, Debug)]
 struct Connections {
     is_down: bool,
@@ -88,17 +88,17 @@ impl Deed {
 }
 
 impl Actions {
-    /// Whether the latest action has handled a single message.
+    /// Whether the latest action applied to a single message, for example by holding or dropping it.
     pub(crate) fn is_about_message(&self) -> bool {
         self.latest.as_ref().is_some_and(|deed| matches!(deed.action, Action::Message(..)))
     }
 
-    /// The action of this step, if it is one.
+    /// The cause of what happens in the step `now`: the action if the step is an action, and otherwise `Cause::Timer`.
     pub(crate) fn cause_of_step(&self, now: Moment) -> Cause {
         self.latest.clone().filter(|deed| deed.moment == now).map_or(Cause::Timer, Cause::Action)
     }
 
-    /// The action that has last stopped or started a server, changed its links, or taken or restored its majority.
+    /// The latest action that stopped or started the server, changed its links, or changed whether it can reach a majority.
     pub(crate) fn last_to_change(&self, server: ServerId) -> Cause {
         self.connections[index_of(server)].changed_by.clone().map_or(Cause::Timer, Cause::Action)
     }
@@ -144,7 +144,7 @@ impl Actions {
         }
     }
 
-    /// Whether a button has recorded this action besides its own (`taps.rs`).
+    /// Whether this is a secondary action that a button recorded together with its main action (see `taps.rs`).
     fn is_part_of_tap(&self, action: &Action, step: &ObservedStep) -> bool {
         let now = step.world.now();
         let same_instant = self.latest.as_ref().filter(|latest| latest.moment.at == now);
@@ -165,7 +165,7 @@ impl Actions {
 }
 
 impl Account {
-    /// When the visitor has acted last.
+    /// The moment of the visitor's latest action.
     pub fn last_action(&self) -> Option<Moment> {
         self.actions.by_visitor
     }
@@ -175,7 +175,8 @@ impl Account {
         self.actions.latest.as_ref().filter(|deed| deed.by_visitor().is_some())
     }
 
-    /// Returns the action as a deed, unless it only sets the scene or belongs to the action before it.
+    /// Records an action and returns it as a `Deed`. Returns `None` if the action only sets up a server's state, or is a secondary action
+    /// of a button press.
     pub(crate) fn note_action(&mut self, action: &Action, step: &ObservedStep) -> Option<Deed> {
         let sets_scene = matches!(action, Action::Server(_, ServerAction::SetState(_)));
         if sets_scene || self.actions.is_part_of_tap(action, step) {
@@ -187,7 +188,7 @@ impl Account {
         let has_changed_members =
             || reasons(step).any(|(_, reason)| matches!(reason, Reason::ChangedMembership { .. }));
         match action {
-            // These have episodes of their own kinds.
+            // Requests, accepted membership changes and actions on messages have their own kinds of episode, so they get no `Kind::Action`.
             Action::Cluster(ClusterAction::Request { .. }) => {
                 self.actions.latest_request = Some(deed.clone())
             }

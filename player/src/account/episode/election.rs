@@ -1,7 +1,7 @@
 //! Elections and step-downs.
 //!
-//! An election opens when no majority hears a leader, or when a server asks for votes. It closes with a win, or when the leader has
-//! prevailed: a majority hears it, and nobody challenges it any more.
+//! An election episode begins when no majority hears a leader, or when a server asks for votes. It ends when a candidate wins, or when the
+//! existing leader prevails: a majority hears that leader, and no server challenges it any more.
 
 use experiment::ObservedStep;
 use raft::{Duration, ElectionCause, Reason, Refusal, ServerId, ServerSet, Term, Time};
@@ -13,15 +13,15 @@ use crate::account::leadership::{Leaders, heard_leader, is_challenger};
 use crate::account::outlook::{self, Obstacle};
 use crate::account::{Account, MessageKind, reasons};
 
-/// How many rounds and gaps an election keeps. Its totals include the earlier ones.
+/// How many of its latest rounds and gaps an election keeps. The election's totals still include the rounds and gaps that were dropped.
 const MAX_ROUNDS: usize = 6;
 
 /// An election, which can take several terms.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub struct Election {
-    /// Its latest rounds.
+    /// The latest rounds of the election, one for each term.
     pub rounds: Vec<Round>,
-    /// In how many terms a server has asked for votes.
+    /// The number of terms in which a server asked for votes.
     pub terms: u32,
     /// How often a server has asked for votes, not counting pre-votes.
     pub campaigns: u32,
@@ -29,49 +29,49 @@ pub struct Election {
     pub pre_votes: u32,
     /// How many rounds were ties.
     pub ties: u32,
-    /// The server that has last asked for votes or pre-votes.
+    /// The server that most recently asked for votes or pre-votes.
     pub last_candidate: Option<ServerId>,
-    /// The latest campaign that couldn't win because of its log.
+    /// The latest campaign that couldn't succeed because the candidate's log was out of date.
     pub stale_campaign: Option<Campaign>,
     /// The servers that have asked for votes or pre-votes.
     pub candidates: ServerSet,
-    /// How many requests for votes and pre-votes were sent, and replies to them.
+    /// The number of vote and pre-vote messages that were sent, counting both requests and replies.
     pub vote_messages: u64,
-    /// The leader that has stepped down for one of its terms.
+    /// The leader that stepped down because it saw a higher term during this election.
     pub deposed: Option<ServerId>,
-    /// The server that began that term, and why.
+    /// The server that started the term that made the `deposed` leader step down, and why it did so.
     pub deposer: Option<(ServerId, Motive)>,
-    /// `None` while it is open.
+    /// How the election ended; `None` while it is open.
     pub outcome: Option<ElectionOutcome>,
-    /// Its latest times without a leader.
+    /// The latest periods of this election in which no majority heard a leader.
     pub gaps: Vec<Gap>,
-    /// The length of the earlier ones.
+    /// The total length of the older gaps that were dropped from `gaps`.
     earlier_gaps: Duration,
-    /// Whether it was blocked after the latest action.
+    /// Whether the election's outlook was blocked after the latest action.
     was_blocked: bool,
 }
 
-/// A time in which no majority heard a leader. It begins when the leader crashes, steps down or loses its majority.
+/// A period in which no majority heard a leader. The period begins when the leader crashes, steps down or loses its majority.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Gap {
-    /// When it began.
+    /// When the gap began.
     pub from: Time,
-    /// When it ended; `None` while it lasts.
+    /// When the gap ended; `None` if it hasn't ended yet.
     pub until: Option<Time>,
 }
 
 /// Why a server has asked for votes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Motive {
-    /// It is no longer a member, so the leader sent it no heartbeats (thesis 4.2.3).
+    /// The server is no longer a member, so the leader stopped sending it heartbeats (thesis 4.2.3).
     Removed,
     /// The link from the leader was cut.
     CutOff,
-    /// An action made it time out.
+    /// An action forced the server to time out.
     Forced,
-    /// The leader handed over to it (thesis 3.10).
+    /// The leader transferred leadership to the server (thesis 3.10).
     Handover,
-    /// Its timer ran out for any other reason.
+    /// The server's election timer ran out for any other reason.
     TimedOut,
 }
 
@@ -79,18 +79,18 @@ pub enum Motive {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum ElectionOutcome {
-    /// The leader has counted these votes, its own included, among so many voters.
+    /// `leader` won `term` with `votes`, which include its own vote. `voters` is the total number of voters.
     Won { leader: ServerId, term: Term, votes: ServerSet, voters: u32 },
-    /// The leader of this term has stayed.
+    /// No candidate won, and `leader` remained the leader of `term`.
     Prevailed { leader: ServerId, term: Term },
 }
 
 /// The campaigns of one term.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Round {
-    /// The term.
+    /// The term in which the campaigns took place.
     pub term: Term,
-    /// In the order in which they began.
+    /// The campaigns, in the order in which they began.
     pub campaigns: Vec<Campaign>,
     /// Whether at least two candidates could have won, and the votes have split so that none can (§5.2).
     pub is_tie: bool,
@@ -101,15 +101,15 @@ pub struct Round {
 pub struct Campaign {
     /// The server that asks for votes.
     pub candidate: ServerId,
-    /// Why it asks.
+    /// Why the candidate started the campaign.
     pub motive: Motive,
-    /// What kept it from winning when it began, whatever the timers do.
+    /// The obstacle, at the start of the campaign, that kept the candidate from winning regardless of timing.
     pub obstacle: Option<Obstacle>,
-    /// The length of its election timeout, if that is what has started the campaign.
+    /// The length of the candidate's election timeout, if that timeout started the campaign.
     pub timeout: Option<Duration>,
-    /// The servers that have voted for it, including itself.
+    /// The servers that voted for the candidate, including the candidate itself.
     pub granted: ServerSet,
-    /// The servers that have refused because its log is behind (§5.4.1).
+    /// The servers that refused their vote because the candidate's log is behind (§5.4.1).
     pub refused_for_log: ServerSet,
     /// The servers that have refused because they had already voted in this term.
     pub refused_for_vote: ServerSet,
@@ -122,7 +122,7 @@ impl Gap {
 }
 
 impl Round {
-    /// Whether all candidates have the same number of votes. Otherwise a split vote isn't called a tie.
+    /// Whether all candidates have the same number of votes. The page only calls a split vote a "tie" in that case.
     pub fn has_equal_counts(&self) -> bool {
         let counts = || self.campaigns.iter().map(|campaign| campaign.granted.len());
         counts().all(|count| Some(count) == counts().max())
@@ -134,7 +134,7 @@ impl Election {
         Election { gaps: vec![Gap { from: since, until: None }], ..Election::default() }
     }
 
-    /// For how long no majority has heard a leader, until `now` if that is still so.
+    /// The total time during this election in which no majority heard a leader. A gap that hasn't ended counts up to `now`.
     pub fn leaderless(&self, now: Time) -> Duration {
         let gaps: u64 = self.gaps.iter().map(|gap| gap.length(now).as_micros()).sum();
         Duration::from_micros(self.earlier_gaps.as_micros() + gaps)
@@ -164,7 +164,8 @@ impl Election {
         }
     }
 
-    /// The server that began a term, and why. Several can begin the same term, and then `messenger` is the one that matters.
+    /// The server that started `term`, and why. If several servers started the same term, this prefers `messenger`, the server whose
+    /// message carried the term to the leader.
     fn origin_of(&self, term: Term, messenger: ServerId) -> Option<(ServerId, Motive)> {
         let campaigns = &self.rounds.iter().find(|round| round.term == term)?.campaigns;
         let campaign = campaigns.iter().min_by_key(|campaign| campaign.candidate != messenger)?;
@@ -176,7 +177,7 @@ impl Election {
         round.campaigns.iter_mut().find(|campaign| campaign.candidate == candidate)
     }
 
-    /// Returns whether it is the first campaign of its term.
+    /// Records a new campaign. Returns whether it is the first campaign in its term.
     fn add_campaign(
         &mut self,
         candidate: ServerId,
@@ -203,7 +204,7 @@ impl Election {
         }
         let index = self.rounds.partition_point(|round| round.term < term);
         if let Some(round) = self.rounds.get_mut(index).filter(|round| round.term == term) {
-            // A server that has lost its term can stand in it again.
+            // A server that has forgotten its current term can campaign in the same term again. Keep only its new campaign.
             round.campaigns.retain(|earlier| earlier.candidate != candidate);
             round.campaigns.push(campaign);
             return false;
@@ -243,7 +244,7 @@ fn is_open_election(episode: &Episode) -> bool {
     episode.is_open() && episode.election().is_some()
 }
 
-/// Whether a server has stood, voted or refused to vote in this term.
+/// Whether, in this step, any server started an election, granted a vote or refused a vote for `voting_term`.
 fn has_vote_in(voting_term: Term, step: &ObservedStep) -> bool {
     reasons(step).any(|(_, reason)| match reason {
         Reason::StartedElection { term, .. }
@@ -253,7 +254,7 @@ fn has_vote_in(voting_term: Term, step: &ObservedStep) -> bool {
     })
 }
 
-/// Whether an event can change who leads, or which servers count.
+/// Whether an event can change who leads, or which servers count toward a majority.
 fn may_change_leader(event: &EventKind) -> bool {
     use Reason::*;
     match event {
@@ -339,7 +340,8 @@ impl Account {
         }
     }
 
-    /// Without a leader, every fault and repair matters to the election. Beside a working leader, only those do that change its outlook.
+    /// Adds an action to the open election if it is relevant. While there is no leader, every fault and every fix is relevant. While there
+    /// is a working leader, only forced timeouts and actions that block or unblock the election are.
     fn join_election(&mut self, deed: &Deed, world: &World) {
         let Some(election) = self.open_election().and_then(Episode::election) else { return };
         let joins = match deed.action {
@@ -360,14 +362,15 @@ impl Account {
         }
     }
 
-    /// Records it if a leader has stepped down, and returns that as the cause of what follows.
+    /// If `reason` made a leader step down, records a `StepDown` episode and returns that episode as the cause of what follows.
     fn note_step_down(&mut self, server: ServerId, reason: Reason, step: &ObservedStep) -> Option<Cause> {
         use Reason::{HigherTerm, LeftCluster, LostQuorum, Resigned};
         if !matches!(reason, HigherTerm { .. } | LostQuorum { .. } | LeftCluster { .. } | Resigned { .. }) {
             return None;
         }
         let term = self.leaders.take_term(server)?;
-        // A leader that was cut off long ago isn't deposed by the election that happens to be going on.
+        // Only link the step-down to the open election if this server was the latest working leader. A leader that was cut off long ago has
+        // nothing to do with the current election.
         let was_latest = self.leaders.heard.is_none_or(|(heard, _)| heard == server);
         let election = self.open_election().filter(|_| was_latest).map(|episode| episode.number);
         let origin = match reason {
@@ -426,7 +429,7 @@ impl Account {
             }
             Reason::BecameLeader { term, voters: votes, of: voters, .. } => {
                 self.wins += 1;
-                // Late votes can make a second winner, of an earlier term, after the election has closed.
+                // Delayed votes can let another candidate win an earlier term after the election episode has ended.
                 if self.open_election().is_none() {
                     self.begin_election(self.actions.cause_of_step(now), None, world);
                 }
@@ -457,7 +460,7 @@ impl Account {
             (ElectionCause::Transfer { .. }, _) => Motive::Handover,
             (_, Some(leader)) if !leader.membership().all().contains(candidate) => Motive::Removed,
             (_, Some(leader)) if world.link(leader.id(), candidate).cut => Motive::CutOff,
-            // A server whose link has healed still stands because it was cut off.
+            // If a candidate retries after its link has healed, the reason is still that it was cut off.
             (ElectionCause::NoWinner { .. }, _)
                 if earlier.is_some_and(|earlier| earlier.motive == Motive::CutOff) =>
             {

@@ -1,4 +1,5 @@
-//! Changes of the members (§6, thesis 4.1), from the leader's first entry until the last one is committed.
+//! Membership changes (§6, thesis 4.1). An episode lasts from when the leader appends the first configuration entry of a change until the
+//! last such entry is committed.
 
 use experiment::ObservedStep;
 use raft::{Change, LogIndex, Membership, Reason, ServerId, Term};
@@ -8,16 +9,17 @@ use super::actions::Deed;
 use super::{Cause, Episode, Kind, Milestone};
 use crate::account::{Account, reasons};
 
-/// A change that a leader has accepted.
+/// A membership change that a leader has accepted.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MembershipChange {
-    /// What was asked for.
+    /// The requested change.
     pub change: Change,
-    /// The leader that has appended its latest entry.
+    /// The leader that appended the latest configuration entry of this change.
     pub leader: ServerId,
-    /// The configuration in that entry.
+    /// The configuration in the latest entry of this change.
     pub membership: Membership,
-    /// Whether its last entry is committed. It also ends if another entry is committed in that place.
+    /// Whether the final configuration entry is committed. The episode also ends, with this still false, if another entry is committed in
+    /// its place.
     pub is_committed: bool,
     pub(in crate::account) index: LogIndex,
     term: Term,
@@ -42,7 +44,7 @@ impl Account {
                         MembershipChange { change, leader, membership, is_committed: false, index, term };
                     self.begin(Kind::Membership(change), Cause::Action(deed.clone())).mark(now, decided);
                 }
-                // The second half of a joint change follows by itself.
+                // In joint consensus, the leader appends the second configuration entry automatically, without an action.
                 _ => self.update(&is_open_change, &mut |episode| {
                     let Kind::Membership(change) = &mut episode.kind else { return false };
                     if change.membership.without_outgoing() == membership {
@@ -68,7 +70,7 @@ impl Account {
         });
     }
 
-    /// The change that has made a leader leave the cluster.
+    /// The cause of the latest membership change, which is the change that made a leader leave the cluster.
     pub(crate) fn cause_of_removal(&self) -> Cause {
         let change = self.episodes().rfind(|episode| matches!(episode.kind, Kind::Membership(_)));
         change.map_or(Cause::Timer, |episode| episode.cause.clone())

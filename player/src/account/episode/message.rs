@@ -1,5 +1,5 @@
-//! Messages that the visitor holds, drops, delays, copies or delivers. Each is followed until it arrives or is lost, even if its
-//! receiver then changes nothing.
+//! Messages that the visitor holds, drops, delays, duplicates or delivers. Each such message is tracked until it arrives or is lost, even
+//! if it has no effect on its receiver.
 
 use experiment::{ObservedStep, is_decision};
 use raft::{LogIndex, Reason, ServerId};
@@ -9,18 +9,18 @@ use super::actions::{Author, Deed};
 use super::{Cause, Episode, Kind};
 use crate::account::{Account, MessageKind};
 
-/// A message that was handled by hand.
+/// A message that was manually held, dropped, delayed, duplicated or delivered.
 #[derive(Clone, PartialEq, Debug)]
 pub struct HandledMessage {
-    /// Its id. After it has been duplicated, this is the id of the copy.
+    /// The id of the message. If the message was duplicated, this is the id of the duplicate.
     pub id: MessageId,
-    /// Its content.
+    /// The content of the message.
     pub packet: Packet,
-    /// Its kind, when it was first handled.
+    /// The kind of the message, as determined when it was first handled.
     pub kind: MessageKind,
-    /// What was last done to it.
+    /// The latest action on the message.
     pub action: MessageAction,
-    /// `None` while it is on its way.
+    /// What became of the message; `None` while it is in flight.
     pub delivery: Option<Delivery>,
 }
 
@@ -28,15 +28,15 @@ pub struct HandledMessage {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Delivery {
-    /// It never arrived.
+    /// The message never arrived.
     Lost { cause: LossCause },
-    /// Its receiver has decided something because of it.
+    /// The message caused its receiver to make a decision.
     Decided { server: ServerId, reason: Reason },
-    /// It is from an earlier term or election, so its receiver has ignored it.
+    /// The message was from an earlier term or election, so its receiver ignored it.
     Ignored { server: ServerId },
-    /// The follower already had all that it brought. Its log still ends at `last`.
+    /// The follower already had everything in the message, up to index `matched`. The follower's log still ends at `last`.
     NothingNew { server: ServerId, matched: LogIndex, last: LogIndex },
-    /// It has arrived, and no server had anything to decide.
+    /// The message arrived, and no server had to make a decision.
     Arrived,
 }
 
@@ -49,7 +49,8 @@ fn open_message(episode: &Episode) -> Option<&HandledMessage> {
 }
 
 impl Account {
-    /// Returns the server at which a handled message has just arrived or got lost. For an answer, that is its sender.
+    /// Updates the episodes of manually handled messages. If such a message has just arrived or been lost, returns its receiver or, if the
+    /// receiver is a client, its sender.
     pub(crate) fn note_messages(&mut self, deed: Option<&Deed>, step: &ObservedStep) -> Option<ServerId> {
         if let Some(deed) = deed {
             self.note_handling(deed, step);
@@ -70,7 +71,7 @@ impl Account {
 
     fn note_handling(&mut self, deed: &Deed, step: &ObservedStep) {
         let Action::Message(id, action) = deed.action else { return };
-        // A scenario drops many messages only to choose the winner of an election.
+        // Scenarios drop many messages only to control who wins an election, so these drops get no episodes.
         if deed.author == Author::Scenario && action == MessageAction::Drop {
             return;
         }
@@ -116,7 +117,8 @@ fn delivery(message: &HandledMessage, step: &ObservedStep) -> Delivery {
         return Delivery::Lost { cause };
     }
     let Endpoint::Server(server) = message.packet.to() else { return Delivery::Arrived };
-    // A server that resumes reads several messages in one step. The reasons of each follow its arrival.
+    // A server that resumes after a pause handles several messages in one step. The reasons for one message are the events between its
+    // arrival and the next arrival.
     let is_arrival = |event: &sim::Event| matches!(event.kind, EventKind::Arrived { .. });
     let is_own_arrival =
         |event: &sim::Event| matches!(event.kind, EventKind::Arrived { id, .. } if id == message.id);
@@ -125,7 +127,7 @@ fn delivery(message: &HandledMessage, step: &ObservedStep) -> Delivery {
         EventKind::Explained { reason, .. } => Some(reason),
         _ => None,
     });
-    // A new term or a new leader only prepares the decision about the message itself.
+    // Adopting a new term or a new leader is only a preliminary step, so prefer the decision about the message itself.
     let is_preparation =
         |reason: &Reason| matches!(reason, Reason::HigherTerm { .. } | Reason::FollowsLeader { .. });
     if let Some(reason) = own.clone().filter(is_decision).min_by_key(is_preparation) {

@@ -1,7 +1,7 @@
 //! Repairs of logs (§5.3, §7).
 //!
-//! A repair runs from when a leader can reach a follower that has missed entries, until the follower has all entries that the leader
-//! had then. Sending the newest entry to a follower that keeps up isn't a repair.
+//! A repair begins when a leader can reach a follower that has missed entries. It ends when the follower has all entries that the leader
+//! had at the beginning. Sending the newest entry to a follower that is otherwise up to date isn't a repair.
 
 use std::ops::RangeInclusive;
 
@@ -19,9 +19,9 @@ use crate::servers::has_entry;
 pub struct Repair {
     /// The server whose log is repaired.
     pub follower: ServerId,
-    /// The server that repairs it.
+    /// The leader that repairs the follower's log.
     pub leader: ServerId,
-    /// How often the follower has refused, because the entry before the new ones didn't match.
+    /// How many AppendEntries the follower rejected because the entry before the new entries didn't match.
     pub refusals: u32,
     /// The entries that the follower has deleted.
     pub deleted: Option<RangeInclusive<LogIndex>>,
@@ -29,7 +29,7 @@ pub struct Repair {
     pub stored: Option<RangeInclusive<LogIndex>>,
     /// The last index of the snapshot that the follower has installed.
     pub snapshot: Option<LogIndex>,
-    /// Whether the follower has caught up. A repair also ends if the leader steps down, or can no longer reach it.
+    /// Whether the follower has caught up. A repair ends incomplete if the leader steps down or can no longer reach the follower.
     pub is_complete: bool,
     /// The term and the index of the leader's last entry when the repair began.
     target: (Term, LogIndex),
@@ -37,7 +37,7 @@ pub struct Repair {
 }
 
 impl Repair {
-    /// Reads one decision of the follower. Returns whether it is a key moment.
+    /// Updates the repair with one decision of the follower. Returns whether that decision is a key moment.
     fn note(&mut self, reason: Reason) -> bool {
         let extend = |range: &mut Option<RangeInclusive<LogIndex>>, first: LogIndex, last: LogIndex| {
             let earlier = range.take().unwrap_or(first..=last);
@@ -70,13 +70,14 @@ fn open_repair(episode: &Episode) -> Option<&Repair> {
 }
 
 impl Account {
-    /// `before` says who was leading before this step.
+    /// Begins, updates and ends repairs for the current step. `before` says who was leading before this step.
     pub(in crate::account) fn note_repairs(&mut self, before: &Leaders, step: &ObservedStep) {
         let world = step.world;
         let is_same_leader = before.heard == self.leaders.heard;
         let newly_reached =
             if is_same_leader { self.leaders.peers.difference(before.peers) } else { self.leaders.peers };
-        // A lost message, or a new entry that conflicts with an old one, shows itself only in the follower's decision.
+        // A repair can also be needed after a lost message, or when a new entry conflicts with an old entry. Only the follower's decision
+        // reveals these cases.
         for (server, reason) in reasons(step) {
             if matches!(
                 reason,
@@ -102,7 +103,8 @@ impl Account {
         }
     }
 
-    /// Begins a repair if the follower needs one, or `is_under_way` because it has just refused or replaced entries.
+    /// Begins a repair if the follower lacks the leader's last entry, or if `is_under_way` is set, which means that the follower has just
+    /// rejected or replaced entries.
     fn begin_repair(&mut self, follower: ServerId, cause: Cause, is_under_way: bool, world: &World) {
         let Some((leader, leader_term)) = self.leaders.heard else { return };
         let Some((source, host)) = world.host(leader).zip(world.host(follower)) else { return };

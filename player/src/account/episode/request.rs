@@ -1,4 +1,4 @@
-//! The requests of clients. The chronicle decides the fate of each, and the episode adds how it got there.
+//! Client requests. The run's `chronicle` determines the result (`Fate`) of each request, and the episode records the steps that led to it.
 
 use experiment::{Fate, ObservedStep, Receipt};
 use raft::{LogIndex, ReadProof, Reason, ServerId, ServerSet};
@@ -8,7 +8,7 @@ use super::actions::Deed;
 use super::{Cause, Episode, Kind, Milestone};
 use crate::account::{Account, Copies, outlook, reasons};
 
-/// A client that retries by itself can fill a log, so a request keeps only its latest retries.
+/// A client that retries automatically can add any number of entries to a log, so a request keeps only this many of its latest retries.
 const MAX_RETRIES: usize = 8;
 
 /// A write or a read.
@@ -16,34 +16,34 @@ const MAX_RETRIES: usize = 8;
 pub struct Request {
     /// What was asked, and what has become of it.
     pub receipt: Receipt,
-    /// The first commit of one of its entries.
+    /// The first commit of an entry for this request. A request that was retried can have several entries.
     pub commit: Option<Commit>,
-    /// Its further entries that were committed, because the client had asked again.
+    /// The additional entries that were committed for this request because the client retried it.
     pub retries: Vec<Retry>,
-    /// Its own messages between the servers.
+    /// The messages between servers that replicated this request.
     pub copies: Copies,
-    /// The followers that its leader has sent the entry to.
+    /// The followers to which the leader has sent the request's entry.
     pub sent_to: ServerSet,
-    /// How often its leader has sent the entry to a follower again, before it was committed.
+    /// How many times the leader resent the entry to a follower before the entry was committed.
     pub resends: u32,
     /// The servers that have stored the entry at some time.
     pub stored_by: ServerSet,
-    /// The leader that has replaced the entry with one of its own log.
+    /// The leader that overwrote the request's entry with an entry from its own log.
     pub replaced_by: Option<ServerId>,
-    /// How the leader that has answered a read knew that it still led.
+    /// For a read, how the leader confirmed that it was still the leader before it answered.
     pub confirmation: Option<Confirmation>,
-    /// Whether it was blocked after the latest step.
+    /// Whether the request's outlook was blocked after the latest step.
     was_blocked: bool,
 }
 
-/// How a leader has made sure that it still leads, before it answers a read (§8).
+/// How a leader confirmed that it was still the leader before it answered a read (§8).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Confirmation {
-    /// These followers have replied to a message that it sent after the read had arrived.
+    /// These followers replied to a message that the leader sent after the read had arrived.
     Replies(ServerSet),
-    /// Its lease was still valid (thesis 6.4.1).
+    /// The leader's lease was still valid (thesis 6.4.1).
     Lease,
-    /// It hasn't, because of a flaw.
+    /// The leader skipped the check because of a flaw (a deliberate bug).
     Skipped,
 }
 
@@ -64,31 +64,31 @@ impl Confirmation {
 /// How a write was committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Commit {
-    /// When that was.
+    /// When the write was committed.
     pub moment: Moment,
-    /// The leader that has committed it.
+    /// The leader that committed the write.
     pub leader: ServerId,
-    /// The index of its entry.
+    /// The index of the write's entry.
     pub index: LogIndex,
-    /// The voters that the leader knew to have it.
+    /// The voters that the leader knew had stored the entry.
     pub holders: ServerSet,
-    /// The number of all voters.
+    /// The total number of voters.
     pub voters: u32,
 }
 
-/// A further entry of a write, once a state machine has reached it.
+/// A duplicate log entry that was created by retrying a write. It is recorded once a state machine reaches the entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Retry {
-    /// When that was.
+    /// When the first state machine reached the entry.
     pub moment: Moment,
     /// The index of the entry.
     pub index: LogIndex,
-    /// Whether the write ran again. With sessions, a state machine skips it (§8).
+    /// Whether the write was executed again. With client sessions, the state machine skips the duplicate (§8).
     pub has_run: bool,
 }
 
 impl Request {
-    /// The retries that a state machine is the first to reach in this step.
+    /// The duplicate entries of this request that a state machine reached for the first time in this step.
     fn new_retries(&self, step: &ObservedStep) -> Vec<Retry> {
         let mut retries = Vec::new();
         let Some((commit, receipt)) = self.commit.zip(step.chronicle.receipt(self.receipt.number)) else {
@@ -111,7 +111,8 @@ impl Request {
         retries
     }
 
-    /// Whether something has happened to it that a client would mind: it was lost, overwritten, out of date, or ran twice.
+    /// Whether the request went wrong from the client's point of view: it was lost, was overwritten, returned stale data, or ran more than
+    /// once.
     pub fn is_harmed(&self) -> bool {
         let receipt = &self.receipt;
         matches!(receipt.fate, Fate::Lost | Fate::Stale | Fate::Overwritten)
@@ -119,12 +120,12 @@ impl Request {
             || self.was_replaced_after_majority()
     }
 
-    /// Whether a majority had it, and yet a leader has replaced it, as in Figure 8.
+    /// Whether a leader overwrote the request's entry even though a majority had stored the entry, as in Figure 8.
     pub fn was_replaced_after_majority(&self) -> bool {
         self.receipt.has_lost_majority() && self.receipt.runs() == 0
     }
 
-    /// A write without an answer may still be committed, unless no log has ever had it.
+    /// Whether the request's result is final. A write that got no answer may still be committed, unless it never reached any log.
     fn is_settled(&self) -> bool {
         match self.receipt.fate {
             Fate::Waiting => false,
@@ -133,7 +134,7 @@ impl Request {
         }
     }
 
-    /// Reads one decision. Returns whether it is a key moment.
+    /// Updates the request with one decision of a server. Returns whether that decision is a key moment.
     fn note(&mut self, server: ServerId, reason: Reason, now: Moment, step: &ObservedStep) -> bool {
         let Some(host) = step.world.host(server) else { return false };
         let entries = || self.receipt.entries.iter();
@@ -172,7 +173,7 @@ impl Request {
                 self.replaced_by = host.server().and_then(raft::Server::leader).or(self.replaced_by);
                 is_first
             }
-            // A read that is served in the same step hasn't waited.
+            // If the read is answered in the same step in which it began, it didn't wait, so its beginning isn't a key moment.
             Reason::BeganRead { .. }
                 if reasons(step).any(|(_, reason)| matches!(reason, Reason::ServedRead { .. })) =>
             {
@@ -204,7 +205,8 @@ impl Account {
         })
     }
 
-    /// Returns the leader, if it has sent the entry of a request to a follower for the first time.
+    /// Begins and updates the episodes of requests. If a leader sent a request's entry to a follower for the first time in this step,
+    /// returns that leader.
     pub(crate) fn note_requests(&mut self, deed: Option<&Deed>, step: &ObservedStep) -> Option<ServerId> {
         let now = self.now;
         let latest = step.chronicle.receipts().next_back()?;
@@ -213,7 +215,7 @@ impl Account {
         if is_new {
             self.begin_request(latest);
         }
-        // An action that begins no request repeats one, or waits behind it.
+        // If a request action didn't start a new request, it either retries the client's pending request or is queued behind that request.
         let repeater = match deed.map(|deed| &deed.action) {
             Some(Action::Cluster(ClusterAction::Request { client, .. })) if !is_new => Some(*client),
             _ => None,
@@ -235,7 +237,7 @@ impl Account {
         sender
     }
 
-    /// A retry can be committed long after its request was answered.
+    /// Records new retries, even for episodes that have ended, because a retry can be committed long after its request was answered.
     fn note_retries(&mut self, step: &ObservedStep) {
         if !step.happened.iter().any(|event| matches!(event.kind, EventKind::Applied { .. })) {
             return;
@@ -281,7 +283,7 @@ impl Account {
     }
 }
 
-/// Brings a request up to date with a step. Returns whether it is settled.
+/// Updates a request's episode with the events of a step. Returns whether the request's result is final.
 fn update_request(
     episode: &mut Episode,
     deed: Option<&Deed>,
@@ -291,7 +293,7 @@ fn update_request(
 ) -> bool {
     let now = Moment::of(step.world);
     let Kind::Request(request) = &mut episode.kind else { return false };
-    // The chronicle has dropped it, so nothing more will be known.
+    // If the chronicle has discarded the request's receipt, there will be no more updates, so end the episode.
     let Some(receipt) = step.chronicle.receipt(request.receipt.number) else { return true };
     request.receipt.clone_from(receipt);
     let mut milestones = Vec::new();
@@ -310,7 +312,7 @@ fn update_request(
     let is_unblocked = std::mem::replace(&mut request.was_blocked, is_blocked) && !is_blocked;
     let is_repeated = repeater == Some(receipt.client) && receipt.is_open(step.world);
     for milestone in milestones {
-        // A leader withholds a commit again with each confirmation.
+        // A leader reports `WithheldCommit` again for each acknowledgment, so keep only the first report of each leader.
         let is_repetition = |earlier: &Milestone| match (earlier, &milestone) {
             (
                 Milestone::Decided { server, reason: Reason::WithheldCommit { .. } },

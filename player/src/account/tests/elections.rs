@@ -1,4 +1,5 @@
-//! The elections of a record, read in one go, without the account's helpers.
+//! An oracle for elections. It derives them from the recorded steps of a run in a single pass, without using the account's helper
+//! functions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +9,7 @@ use sim::{Host, Moment, Status, World};
 use super::record::Step;
 use crate::account::{Account, ElectionOutcome, Episode, Obstacle, Round};
 
-/// What both the account and the record know of an election.
+/// The facts about an election that can be derived from both the account and the recorded steps, so that the two can be compared.
 #[derive(PartialEq, Debug)]
 struct Summary {
     start: Moment,
@@ -96,7 +97,7 @@ fn read(steps: &[Step]) -> Vec<Summary> {
     closed
 }
 
-/// Where the elections of an account differ from those in the steps up to its moment.
+/// Lists the differences between the account's elections and the elections in `steps`, which must end at the account's moment.
 pub(super) fn errors(account: &Account, steps: &[Step]) -> Vec<String> {
     let now = steps[steps.len() - 1].moment;
     let told: Vec<Summary> = account.episodes().filter_map(|episode| Summary::of(episode, now)).collect();
@@ -158,7 +159,7 @@ fn has_begun(step: &Step, candidate: ServerId, term: Term) -> bool {
     })
 }
 
-/// Whether a server reaches a majority, but too many of those have a newer log (§5.4.1).
+/// Whether a candidate can reach a majority, but can't win because too many of the reachable servers have a newer log (§5.4.1).
 fn has_stale_log(candidate: ServerId, world: &World) -> bool {
     let Some(host) = world.host(candidate) else { return false };
     let not_newer = world.servers_where(&|voter| voter.log().end() <= host.log().end());
@@ -168,7 +169,8 @@ fn has_stale_log(candidate: ServerId, world: &World) -> bool {
     host.membership().is_quorum(voters) && !host.membership().is_quorum(voters.intersection(not_newer))
 }
 
-/// The plainest tie: all servers are connected, have the same log and have voted in this term, and no candidate has a majority.
+/// Detects the clearest case of a split vote: all servers are connected, have the same log and have voted in this term, and no candidate
+/// has a majority.
 fn has_split(world: &World, term: Term) -> bool {
     let hosts = world.hosts();
     let votes_for = |candidate: &Host| world.servers_where(&|voter| voter.vote() == Some(candidate.id()));

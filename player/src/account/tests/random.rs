@@ -1,4 +1,4 @@
-//! The property test: random runs with all actions, options and flaws.
+//! A property test of the account, on random runs with all actions, options and flaws.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,8 +19,8 @@ const TURNS: u64 = 50;
 /// The family of [`rare_actions`] that switches options.
 const OPTIONS: u64 = 3;
 
-/// Plays a run with the seed's family of actions and, for an odd seed, a flaw. Now and then the visitor goes back and does something
-/// else, which starts a branch. `look` is called after each turn.
+/// Plays a random run. The seed selects a family of rare actions, and an odd seed also switches on a flaw. Occasionally the visitor rewinds
+/// and does something else, which starts a new branch. `look` is called after each turn.
 pub(super) fn play(seed: u64, look: &mut dyn FnMut(&Player)) -> Player {
     let dice = &mut Dice::new(seed);
     let config = if seed.is_multiple_of(3) { Config::complete() } else { Config::default() };
@@ -51,7 +51,7 @@ pub(super) fn play(seed: u64, look: &mut dyn FnMut(&Player)) -> Player {
     player
 }
 
-/// Some runs begin in a situation that random taps seldom reach.
+/// For some seeds, sets up a situation that random button presses rarely reach.
 fn prepare(seed: u64, player: &mut Player) {
     let wait =
         |player: &mut Player| player.run.run_until(player.world().now() + Duration::from_millis(700), 5_000);
@@ -88,7 +88,7 @@ fn account_of(run: &Experiment) -> &Account {
     Account::of(run).expect("the player has attached it")
 }
 
-/// The kinds, outcomes and obstacles that an episode has.
+/// The names of an episode's kind, outcome and obstacles. They are used to check that the random runs cover every case.
 fn traits(episode: &Episode, run: &Experiment) -> Vec<String> {
     let outcome = match &episode.kind {
         Kind::Election(election) if election.ties > 0 => Some("Tie".to_owned()),
@@ -109,17 +109,19 @@ const ALL_TRAITS: &str = "Election Request Repair StepDown Membership Action Mes
     MessageLost MessageDecided MessageIgnored MessageNothingNew MessageArrived \
     TooFew LogBehind Ignored NoReplies Paused EarlierTerm LacksEntry NoCommitInTerm KeepsDoomedEntry LostEntries";
 
-/// Whether an episode that was blocked has got what it was waiting for.
+/// Whether an episode that was reported as blocked has nevertheless succeeded in the `later` run.
 fn has_succeeded(blocked: &Episode, outlook: &Outlook, later: &Experiment) -> bool {
     let Some(episode) = account_of(later).episode(blocked.number) else { return false };
     let had_leader = blocked.election().is_some_and(|election| !election.is_leaderless());
     let is_hindered = |server| outlook.hindrances.iter().any(|hindrance| hindrance.server == server);
     match &episode.kind {
-        // Beside a working leader, only the challengers are blocked. They may give up, or that leader may hand over.
+        // While there is a working leader, only the challengers are blocked. The election may still end because they give up or because the
+        // leader hands over, so only a win by a blocked server counts.
         Kind::Election(election) if had_leader => {
             matches!(election.outcome, Some(ElectionOutcome::Won { leader, .. }) if is_hindered(leader))
         }
-        // A write that is stuck at one leader may be committed by the next, but then that one has the credit.
+        // A write that is stuck at one leader may be committed by the next leader. That doesn't contradict the outlook, so only an answer
+        // from the blocked server counts.
         Kind::Request(request) => request.receipt.fate == Fate::Done && is_hindered(request.receipt.server),
         Kind::Membership(change) => change.is_committed && later.world().leader().is_some_and(is_hindered),
         Kind::Repair(repair) => repair.is_complete && repair.snapshot.is_none(),
@@ -127,11 +129,12 @@ fn has_succeeded(blocked: &Episode, outlook: &Outlook, later: &Experiment) -> bo
     }
 }
 
-/// Tries the outlooks in copies of the run: what is blocked must not succeed, and exactly the able servers can win.
+/// Checks the outlooks by running copies of the run forward. A blocked episode must not succeed, the servers in `able` must be able to win
+/// an election, and the servers with an obstacle must not.
 fn false_outlooks(run: &Experiment) -> Vec<String> {
     let mut errors = Vec::new();
     let world = run.world();
-    // From the past, the copy would repeat the later actions.
+    // Skip a run that was rewound, because its copy would replay the actions that were recorded later.
     if !run.is_at_end() || account_of(run).open_episodes().next().is_none() {
         return errors;
     }
@@ -143,7 +146,8 @@ fn false_outlooks(run: &Experiment) -> Vec<String> {
         if outlook.is_blocked() && has_succeeded(episode, &outlook, &later) {
             errors.push(format!("{} wasn't blocked: {}", kind(&episode.kind), said()));
         }
-        // Messages on their way can still change the logs, and a full disk is about to stop its server.
+        // Only check who can win if no message is in flight and no disk is full. A message can still change the logs, and a full disk is
+        // about to stop its server.
         let is_quiet = world.flights().next().is_none() && !world.hosts().iter().any(sim::Host::is_disk_full);
         if !is_quiet || !episode.election().is_some_and(|election| election.is_leaderless()) {
             continue;
@@ -160,7 +164,7 @@ fn false_outlooks(run: &Experiment) -> Vec<String> {
     errors
 }
 
-/// Small lies about one episode, each with its name.
+/// Copies of an episode that each contain one deliberate error, with the name of that error. The oracle must detect these errors.
 fn lies(episode: &Episode, steps: &[Step]) -> Vec<(&'static str, Episode)> {
     let mut lies = Vec::new();
     let mut lie = |name, change: &dyn Fn(&mut Episode) -> Option<()>| {
@@ -225,7 +229,7 @@ struct Findings {
     /// The first case of each kind of error.
     errors: BTreeMap<String, String>,
     met: BTreeSet<String>,
-    /// Each kind of lie, with the kind of episode that it was told about.
+    /// The deliberate errors that have been tested, each as the error's name and the kind of episode that it was planted in.
     planted: BTreeSet<(&'static str, String)>,
 }
 
@@ -248,7 +252,7 @@ impl Findings {
             seen.push((run.branch().id(), run.moment(), account.clone(), player.narration(Voice::Visitor)));
         });
 
-        // An account that is attached only now, and keeps everything, against the events.
+        // Attach a new account that keeps all episodes to the finished run, and compare that account with the events.
         let mut run = player.run.clone();
         run.attach(Box::new(Account::complete()));
         let mut accounts = Vec::new();
@@ -264,7 +268,8 @@ impl Findings {
         }
         self.plant_lies(seed, complete, &steps);
 
-        // The same moments again, in random order and across branches.
+        // Revisit the recorded moments in random order and across branches. The account and the headline must be the same as on the first
+        // visit.
         let (mut player, dice) = (player, &mut Dice::new(seed));
         for _ in 0..10 {
             let (branch, moment, account, words) = pick(&seen, dice);

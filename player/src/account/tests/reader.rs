@@ -1,4 +1,4 @@
-//! Compares an account with the record of its run. Each check looks both ways: nothing false is told, and nothing is left out.
+//! Compares an account with the recorded steps of its run. The checks go both ways: the account contains nothing false, and omits nothing.
 
 use std::ops::RangeInclusive;
 
@@ -16,7 +16,7 @@ use crate::account::{
 };
 use crate::names::operation_in;
 
-/// Where a complete account differs from the steps up to its moment.
+/// Lists the differences between an account that has kept all its episodes and `steps`, which must end at the account's moment.
 pub(super) fn errors(account: &Account, steps: &[Step]) -> Vec<String> {
     let mut errors = elections::errors(account, steps);
     for episode in account.episodes() {
@@ -31,7 +31,7 @@ pub(super) fn errors(account: &Account, steps: &[Step]) -> Vec<String> {
     errors
 }
 
-/// What a step has done that no episode tells.
+/// Returns an error if something happened in `step` that should have an episode but has none.
 fn omission(account: &Account, before: &Step, step: &Step) -> Option<&'static str> {
     let now = step.moment;
     let is_told = |is_it: &dyn Fn(&Kind) -> bool| {
@@ -100,7 +100,7 @@ impl Reader<'_> {
         &self.steps[moment.events as usize]
     }
 
-    /// The steps from the first of the episode to its last.
+    /// The steps of the episode, including its first and its last step.
     fn during(&self) -> &[Step] {
         let last = self.episode.end.map_or(self.steps.len() - 1, |end| end.events as usize);
         &self.steps[self.episode.start.events as usize..=last]
@@ -176,7 +176,7 @@ impl Reader<'_> {
             })
     }
 
-    /// What is sent in the step of the outcome already belongs to what follows.
+    /// Checks the episode's message counts. Messages sent in the episode's last step don't count, because they belong to whatever follows.
     fn has_counts(&self) -> bool {
         let steps = self.during().iter().filter(|step| Some(step.moment) != self.episode.end);
         let lost =
@@ -219,7 +219,7 @@ impl Reader<'_> {
                 == count(|body| matches!(body, Body::AppendEntriesReply(_)))
     }
 
-    /// No two writes of these runs have the same value, so the value identifies a write's entries.
+    /// Checks the commit of a write. No two writes in the test runs have the same value, so the value identifies a write's entries.
     fn has_commit(&self, request: &Request) -> bool {
         let write = request.receipt.operation;
         let commits_it = |step: &Step| {
@@ -238,7 +238,7 @@ impl Reader<'_> {
         write.is_read() || seen == request.commit.map(|commit| (commit.moment, commit.leader, commit.holders))
     }
 
-    /// Each follower that is said to have confirmed a read has got a message through to a leader during that read.
+    /// Checks that a message from each follower listed as confirming a read really arrived during that read.
     fn has_confirmation(&self, request: &Request) -> bool {
         let Some(Confirmation::Replies(followers)) = request.confirmation else { return true };
         followers.iter().all(|follower| {

@@ -1,4 +1,4 @@
-//! All that has happened in a run, unread: the events of each step, and the world after it.
+//! The raw record of a run: the events of each step, and the state of the world after that step.
 
 use experiment::Experiment;
 use raft::{Reason, ServerId};
@@ -8,7 +8,7 @@ pub(super) struct Step {
     pub moment: Moment,
     pub events: Vec<Event>,
     pub world: World,
-    /// How many violations the judges have found so far.
+    /// How many violations of Raft's properties have been found so far.
     pub violations: usize,
 }
 
@@ -34,8 +34,8 @@ impl Step {
     }
 }
 
-/// Replays a run from its very start up to its cursor. The step at index *n* is the one with *n* events, so the first is empty.
-/// `look` is called after each step.
+/// Replays a run from its very start up to its cursor. The step at index *n* is the step whose `moment.events` is *n*, so the step at index
+/// 0 is the initial state and has no events. `look` is called after each step.
 pub(super) fn record(run: &Experiment, look: &mut dyn FnMut(&Experiment)) -> Vec<Step> {
     let mut copy = run.clone();
     copy.seek(Moment { events: 0, at: raft::Time::ZERO });

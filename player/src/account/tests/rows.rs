@@ -1,5 +1,5 @@
-//! The numbers and the order of *What happened*. The expected values are those of the paper: a round of RPCs to n − 1 servers takes
-//! 2(n − 1) messages.
+//! Tests the numbers and the order of the rows in *What happened*. The expected values follow from the paper: a round of RPCs to n − 1
+//! servers takes 2(n − 1) messages.
 
 use super::played_by_hand;
 use crate::Player;
@@ -14,7 +14,7 @@ fn headlines(player: &Player) -> Vec<String> {
     rows(&player.run).into_iter().map(|row| row.headline).collect()
 }
 
-/// The numbers of each row whose headline has these words.
+/// The `numbers` of each row whose headline contains `words`.
 fn numbers(player: &Player, words: &str) -> Vec<Vec<String>> {
     rows(&player.run).into_iter().filter(|row| row.headline.contains(words)).map(|row| row.numbers).collect()
 }

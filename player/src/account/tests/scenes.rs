@@ -1,4 +1,4 @@
-//! Runs whose accounts are known, from `tests/scenes/account`.
+//! Tests on the scenarios in `tests/scenes/account`, whose expected episodes are known.
 
 use super::played_by_hand;
 use crate::Player;
@@ -21,7 +21,7 @@ fn said(player: &Player) -> String {
     format!("{} {}", words.headline, words.gray_line()).trim_end().to_owned()
 }
 
-/// The different headlines of a scene, in their order.
+/// The headlines that appear while a scene plays, in order and without consecutive duplicates.
 fn headlines(name: &str) -> Vec<String> {
     let mut all = Vec::new();
     played_by_hand(&source(name), &mut |player| all.push(player.narration(Voice::Visitor).headline));

@@ -1,4 +1,4 @@
-//! Each sentence that the headline can say is said in some run.
+//! Tests that every sentence that the headline can show appears in at least one run.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,8 @@ const SOURCES: [&str; 6] = [
     include_str!("../words/request.rs"),
 ];
 
-/// Statements after the first election of five servers, which S3 wins, and words that the headline then has.
+/// Pairs of scenario statements and text that the headline must contain afterward. The statements run on five servers, after S3 has won the
+/// first election.
 const CASES: &[(&str, &str)] = &[
     ("crash S2; wipe S2; restart S2; wait 2s", "S2 lost entries that it had confirmed."),
     ("crash S2; remove S2; wait 300ms", "A majority is now 3 of 4."),
@@ -75,7 +76,7 @@ const CASES: &[(&str, &str)] = &[
     ("compact S1", "S1 takes a snapshot up to entry 1."),
 ];
 
-/// Runs with rare sentences on the way.
+/// Scenarios that show rare sentences at some point while they play.
 const OTHER_RUNS: [&str; 6] = [
     "servers 2; timeout S1; timeout S2; wait 60ms; timeout S1; until a leader",
     "servers 3; elect S1; timeout S2; crash S2",
@@ -105,7 +106,7 @@ fn the_headline_names_the_cause() {
     }
 }
 
-/// The templates of all `tr!` in a source file.
+/// The format strings of all `tr!` calls in a source file.
 fn templates(source: &str) -> impl Iterator<Item = &str> {
     source.split("tr!(").skip(1).filter_map(|call| call.split('"').nth(1))
 }
@@ -121,7 +122,8 @@ fn each_sentence_that_the_headline_can_say_is_said_in_some_run() {
     let mut said = BTreeSet::new();
     let mut listen = |player: &Player| {
         said.extend([Voice::Visitor, Voice::Beginner].map(|voice| text(player, voice)));
-        // The visitor can select any episode, and a figure words it for a reader.
+        // Also collect the text of recent episodes, because the visitor can select any episode, and a figure describes it with
+        // `Voice::Reader`.
         for episode in player.account().unwrap().episodes().rev().take(4) {
             for voice in [Voice::Visitor, Voice::Reader] {
                 let words = episode.words(&player.run, voice);

@@ -1,4 +1,4 @@
-//! What the caption of a figure's step says about its picture.
+//! The captions for the steps of a figure.
 
 use experiment::{Experiment, Fate};
 use language::{tr, translated};
@@ -14,7 +14,8 @@ use crate::servers::all_servers;
 use crate::text::{operation, servers};
 use crate::{Remark, Situation};
 
-/// Texts about the cursor of a run, the most important first. `decision` is the one that is made at this very moment, if any.
+/// Sentences about the run's current moment, the most important first. `decision` is the decision that a server makes at this moment, if
+/// any.
 pub fn about_cursor(run: &Experiment, decision: Option<&Decision>) -> Vec<String> {
     let account = Account::of(run);
     let key_episode = account.and_then(|account| account.episode_at(run.moment()));
@@ -23,14 +24,14 @@ pub fn about_cursor(run: &Experiment, decision: Option<&Decision>) -> Vec<String
         (None, Some(decision)) => <[String; 2]>::from(decision.sentence()).into(),
         (None, None) => Vec::new(),
     };
-    // Without a key moment, a step is about what is still going on.
+    // If the step isn't a key moment, describe an episode that is still open, or else the state of the cluster.
     if key_episode.is_none() || texts.is_empty() {
         let open = account.and_then(|account| {
             account.open_episodes().max_by_key(|episode| episode.outlook(run).is_blocked())
         });
         let standing =
             open.map_or_else(|| how_it_stands(run.world()), |episode| episode.words(run, Voice::Reader));
-        // What stands in the way matters more than the numbers of a routine decision.
+        // If an episode is blocked, its obstacle matters more than the details of a routine decision, so drop those details.
         if open.is_some_and(|episode| episode.outlook(run).is_blocked()) {
             texts.clear();
         }
@@ -46,7 +47,7 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
     let Some(last) = here().next_back() else { return Vec::new() };
     let Words { headline, detail, .. } = speaker.words();
     match (&last.milestone, &episode.kind) {
-        // The caption begins with what was done, so this only adds what follows from it.
+        // The caption already begins with the action, so only add the action's consequence.
         (Milestone::Outcome, Kind::Action { .. }) => Vec::from_iter((!detail.is_empty()).then_some(detail)),
         (Milestone::Outcome, Kind::Election(_)) => {
             [headline, detail].into_iter().chain(old_leader(run.world())).collect()
@@ -97,7 +98,8 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
     }
 }
 
-/// The stages of a change of members: the joint configuration, the new one, and its commit (§6).
+/// The caption for each stage of a membership change: the joint configuration, the new configuration, and the commit of the new
+/// configuration (§6).
 fn about_members(
     change: &MembershipChange,
     milestone: &Milestone,
@@ -128,7 +130,7 @@ fn about_members(
     }
 }
 
-/// A tie from the moment when it is certain. That can be before all servers have voted.
+/// The text for a split vote, from the moment when no candidate can win any more. That can be before all servers have voted.
 fn new_tie(round: &Round, world: &World) -> Words {
     let cast: u32 = round.campaigns.iter().map(|campaign| campaign.granted.len()).sum();
     if cast >= world.servers_where(&|host| host.server().is_some()).len() {
@@ -143,7 +145,7 @@ fn new_tie(round: &Round, world: &World) -> Words {
     )
 }
 
-/// The situation, with its detail unless that predicts something or speaks to a visitor.
+/// Describes the state of the cluster. The detail line is omitted if it would make a prediction or address an interactive visitor.
 fn how_it_stands(world: &World) -> Words {
     let situation = Situation::of(world);
     let detail = match situation {
@@ -158,7 +160,7 @@ fn how_it_stands(world: &World) -> Words {
     Words::new(tr!("{}.", situation.headline()), detail)
 }
 
-/// A sentence for each rule that is off now.
+/// A sentence for each Raft rule that a flaw (a deliberate bug) currently switches off.
 pub fn rules_off(world: &World) -> Vec<String> {
     let sentence = |flaw| {
         let having = world.servers_where(&|host| world.setup().of(host.id()).config.flaws.has(flaw));

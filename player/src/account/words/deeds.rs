@@ -1,4 +1,4 @@
-//! Actions in words: what the visitor did, apart from what followed.
+//! Text that describes actions themselves, without their consequences.
 
 use language::tr;
 use raft::ServerSet;
@@ -12,7 +12,8 @@ pub(super) fn what_happened(action: &Action) -> String {
     change_of_setting(action).unwrap_or_else(|| Words::of_event(EventKind::Acted(action.clone())).headline)
 }
 
-/// The sentence for an action that changes a setting. The list of events has only its statement.
+/// The sentence for an action that changes a setting. It is needed because the event list shows such an action only as a scenario
+/// statement.
 pub(super) fn change_of_setting(action: &Action) -> Option<String> {
     let is_narrated = matches!(
         action,
@@ -97,7 +98,7 @@ fn switched(setting: Setting) -> Option<String> {
     Some(if is_on { tr!("You switched on {name}.") } else { tr!("You switched off {name}.") })
 }
 
-/// Some links as the object of a sentence: *the link S1–S2*.
+/// Names a set of links so that it can be the object of a sentence, as in *the link S1–S2*.
 fn name_of(Links { from, to, both_ways }: Links) -> String {
     let name = |ends: ServerSet| if ends == Links::ALL.to { tr!("the others") } else { servers(ends) };
     let is_one = from.len() == 1 && to.len() == 1;

@@ -1,4 +1,4 @@
-//! Elections in words.
+//! Text that describes elections.
 
 use language::tr;
 use raft::{Role, ServerId, ServerSet, Term};
@@ -50,7 +50,7 @@ impl Speaker<'_> {
         Words::new(headline, reason)
     }
 
-    /// The deciding reason. Timers get the credit only if nothing else has decided.
+    /// The main reason why `leader` won. The text only credits the election timers if nothing else decided the election.
     fn why_won(
         &self,
         election: &Election,
@@ -97,7 +97,8 @@ impl Speaker<'_> {
         Some(joined([why_it_stood(candidate, motive), tr!("That made the leader {deposed} step down.")]))
     }
 
-    /// Whether the leader was deposed by a server that was removed or cut off. That explains more than the server's old log.
+    /// Whether the leader was deposed by a server that was removed or cut off. If so, that is a better explanation than the server's
+    /// outdated log.
     fn is_disrupted(&self) -> bool {
         let deposer = self.episode.election().and_then(|election| election.deposer);
         matches!(deposer, Some((_, Motive::Removed | Motive::CutOff)))
@@ -126,7 +127,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// The candidates that are running, of the highest term among these servers.
+    /// The running candidates in `among` that have the highest term, and that term.
     fn candidates_among(&self, among: ServerSet) -> (ServerSet, Term) {
         let stands = |host: &Host| {
             among.contains(host.id()) && host.status() == Status::Candidate && !host.is_paused()
@@ -136,7 +137,7 @@ impl Speaker<'_> {
         (self.world.servers_where(&|host| stands(host) && host.term() == term), term)
     }
 
-    /// The candidates that can win, with their term, and those that can't.
+    /// Returns `((candidates that can win, their term), candidates that can't win)`.
     pub(super) fn candidates(&self) -> ((ServerSet, Term), ServerSet) {
         let hindered: ServerSet = self.outlook.hindrances.iter().map(|hindrance| hindrance.server).collect();
         let hopeless = self
@@ -145,7 +146,7 @@ impl Speaker<'_> {
         (self.candidates_among(self.world.servers_where(&|host| !hindered.contains(host.id()))), hopeless)
     }
 
-    /// The latest round, while it is a tie that all its candidates are still in.
+    /// The latest round, if it is a split vote and at least two candidates that could win are still campaigning in its term.
     pub(super) fn tie<'e>(&self, election: &'e Election) -> Option<&'e Round> {
         let ((candidates, term), _) = self.candidates();
         election.standing_tie().filter(|round| round.term == term && candidates.len() > 1)
@@ -206,7 +207,7 @@ impl Speaker<'_> {
         Words::new(headline, self.hindrances_of(ServerSet::first(sim::Setup::MAX_SERVERS)))
     }
 
-    /// An election without a leader, which some server can win.
+    /// The text for an election in which there is no leader yet, but some server can win.
     pub(super) fn under_way(&self) -> Words {
         let ((candidates, term), hopeless) = self.candidates();
         let is_behind = |hindrance: &&Hindrance| matches!(hindrance.obstacle, Obstacle::LogBehind { .. });
@@ -229,13 +230,13 @@ impl Speaker<'_> {
             if let Some(step_down) = self.causing_step_down() {
                 return Words::new(step_down.headline, joined([step_down.detail, next]));
             }
-            // A figure's caption begins with the crash.
+            // A figure's caption already begins with the crash, so don't mention crashed servers again for `Voice::Reader`.
             let is_untold = |host: &Host| host.server().is_none() && self.voice != Voice::Reader;
             Words::new(self.no_leader(), have_crashed(self.world.servers_where(&is_untold)) + &next)
         }
     }
 
-    /// The words about the step-down that has left the cluster without a leader, until the visitor does something else.
+    /// The text of the step-down that left the cluster without a leader. `None` if the visitor has acted since that step-down.
     fn causing_step_down(&self) -> Option<Words> {
         let Cause::Episode { number } = self.episode.cause else { return None };
         let account = Account::of(self.run)?;
@@ -291,7 +292,7 @@ pub(super) fn in_vain(candidates: ServerSet) -> String {
     }
 }
 
-/// The votes of a term, as in *2 for S1 and 2 for S2*.
+/// Lists the vote counts of a round, as in *2 for S1 and 2 for S2*.
 pub(super) fn shares(round: &Round) -> String {
     let share = |campaign: &Campaign| tr!("{} for {}", campaign.granted.len(), campaign.candidate);
     let candidates: ServerSet = round.campaigns.iter().map(|campaign| campaign.candidate).collect();

@@ -1,4 +1,4 @@
-//! What the list of episodes adds to their words: the cause, the numbers, and a sentence for each key moment.
+//! The extra details that the list of episodes shows for an episode: its cause, its statistics, and a sentence for each key moment.
 
 use experiment::Experiment;
 use language::tr;
@@ -14,7 +14,7 @@ use crate::account::{
 use crate::text::{self, duration, operation, servers};
 
 impl Episode {
-    /// Its cause and its numbers, one line each.
+    /// The episode's cause and statistics, with one line for each fact.
     pub fn facts(&self, account: &Account, run: &Experiment) -> Vec<String> {
         let mut facts = Vec::from_iter(self.cause_in_words(account, run));
         match &self.kind {
@@ -35,13 +35,13 @@ impl Episode {
 
     fn cause_in_words(&self, account: &Account, run: &Experiment) -> Option<String> {
         let cause = match (&self.cause, &self.kind) {
-            // These are their own cause.
+            // Each of these episodes describes the action that caused it, so a separate cause would only repeat the headline.
             (_, Kind::Action { .. } | Kind::Request(_) | Kind::Message(_) | Kind::Membership(_)) => {
                 return None;
             }
             (Cause::Start | Cause::Timer, _) => return None,
             (Cause::Action(deed), _) => Words::new(deeds::what_happened(&deed.action), String::new()),
-            // The outcome of that election comes only later.
+            // Don't quote the election's headline: it describes the election's outcome, which came after the step-down.
             (Cause::Episode { .. }, Kind::StepDown { .. }) => {
                 return Some(tr!("Cause: another server began an election."));
             }
@@ -69,7 +69,8 @@ impl Episode {
         [self.delay_of_copies(), committed, stored, sent_again].into_iter().flatten()
     }
 
-    /// How long an entry has waited in the leader's log, which explains why two equal writes take different times.
+    /// A sentence on how long the leader waited between appending the entry and sending it. This delay explains why two identical writes
+    /// can take different amounts of time.
     fn delay_of_copies(&self) -> Option<String> {
         let time_of = |is_it: fn(&Reason) -> bool| {
             let key = self
@@ -83,7 +84,7 @@ impl Episode {
         (delay.as_millis() > 0).then(|| tr!("The leader sent the entry {} after appending it. By default, a leader waits for a follower's reply before sending it more.", duration(delay)))
     }
 
-    /// One sentence about one of its key moments.
+    /// One sentence that describes a key moment of this episode.
     pub fn key_moment_in_words(&self, key: &KeyMoment, run: &Experiment, voice: Voice) -> String {
         match key.milestone {
             Milestone::Acted(Action::Cluster(ClusterAction::Request {
@@ -113,7 +114,8 @@ impl Episode {
     }
 }
 
-/// The list of events names a client and a serial number here, which the visitor has never seen.
+/// A sentence for a server's decision about this request. It replaces the sentence from the event list, which mentions a client id and a
+/// serial number that the visitor has never seen.
 fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<String> {
     let write = operation(request.receipt.operation);
     Some(match reason {

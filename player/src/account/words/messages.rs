@@ -1,4 +1,4 @@
-//! The kinds of messages and their counts in words.
+//! Text for the kinds of messages and their counts.
 
 use language::{tr, translatable, translated};
 use raft::ServerSet;
@@ -7,7 +7,8 @@ use crate::account::{MessageCounts, MessageKind};
 use crate::text::thousands;
 
 impl MessageCounts {
-    /// The rows of a table, each with a name and a count: the kinds that were sent, the losses, and the share of each server.
+    /// The rows of the message table, each as a label and a value. They list the kinds of messages that were sent, then the lost messages,
+    /// then how many messages each server sent and received.
     pub fn rows(&self, servers: ServerSet) -> Vec<(String, String)> {
         let kinds = MessageKind::ALL.map(|kind| (kind.plural(), self.of(kind)));
         let losses =
@@ -24,7 +25,7 @@ impl MessageCounts {
 }
 
 impl MessageKind {
-    /// What a sentence calls one such message.
+    /// The name for a single message of this kind, for use in a sentence.
     pub(super) fn name(self) -> &'static str {
         match self {
             MessageKind::PreVoteRequest => translated("pre-vote request"),

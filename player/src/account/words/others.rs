@@ -1,4 +1,4 @@
-//! Repairs, step-downs, changes of members, actions and messages in words.
+//! Text for log repairs, step-downs, membership changes, actions and manually handled messages.
 
 use std::ops::RangeInclusive;
 
@@ -22,7 +22,7 @@ impl Speaker<'_> {
         if self.outlook.is_blocked() {
             return Words::new(tr!("{leader} can't repair the log of {follower}."), self.obstacle());
         }
-        // A figure's step can show the very moment at which a repair becomes possible.
+        // A figure's step can show the exact moment at which a repair becomes possible, before any of its messages have arrived.
         let is_before_messages =
             self.episode.start == self.run.moment() && refusals == 0 && repair.deleted.is_none();
         if self.episode.is_open() && self.voice == Voice::Reader && is_before_messages {
@@ -56,7 +56,7 @@ impl Speaker<'_> {
             (_, None) => String::new(),
         };
         let snapshot = snapshot.unwrap_or_default();
-        // A caption may have room for only one of these, and deleted entries matter most.
+        // A caption may only have room for one of these sentences. Deleted entries matter most, so they come first.
         let detail = match repair.deleted {
             Some(_) => joined([entries, refused, snapshot]),
             None => joined([refused, snapshot, entries]),
@@ -228,7 +228,7 @@ pub(super) fn step_down(
     }
 }
 
-/// An option that is switched on or off.
+/// The text for switching an option on or off. `None` if the setting isn't an on/off option.
 fn switch(setting: Setting) -> Option<Words> {
     let (kind, value) = setting.parts()?;
     let option = Some(kind.description()).filter(|option| option.unit == SettingUnit::Switch)?;
@@ -241,7 +241,7 @@ fn switch(setting: Setting) -> Option<Words> {
     })
 }
 
-/// A message as the subject of a sentence.
+/// Names a message so that it can be the subject of a sentence, as in *The heartbeat from S1 to S2*.
 fn name_of(HandledMessage { packet, kind, .. }: &HandledMessage) -> String {
     match (packet.from(), packet.to()) {
         (Endpoint::Server(from), Endpoint::Server(to)) => tr!("The {} from {from} to {to}", kind.name()),

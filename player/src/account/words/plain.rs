@@ -1,4 +1,4 @@
-//! Episodes for beginners and for the start page, without terms, logs and times.
+//! Simplified text about episodes, for beginners and for the start page. It avoids Raft terms, logs and durations.
 
 use experiment::Fate;
 use language::tr;
@@ -54,7 +54,7 @@ impl Speaker<'_> {
                 tr!("The vote is split, so there is no winner."),
                 tr!("The servers will try again."),
             ),
-            // Only votes that were sent before a crash can still make a majority.
+            // Too few servers are running for a majority, so a candidate can only win with votes that were sent before a crash.
             None if !candidates.is_empty() && matches!(Situation::of(self.world), Situation::TooFew(..)) => {
                 only(tr!("{}.", Situation::Election(candidates).headline()))
             }
@@ -74,7 +74,8 @@ impl Speaker<'_> {
         }
     }
 
-    /// Leader Completeness (§5.4), if there is a write to keep. By Log Matching, the last committed entry is enough.
+    /// A sentence saying that the new leader has every saved write (Leader Completeness, §5.4). Empty if nothing is committed yet or the
+    /// claim may be false. Because of Log Matching, it is enough to check the last committed entry.
     fn has_all(&self, leader: ServerId) -> String {
         let (term, index) = self.run.chronicle().committed();
 

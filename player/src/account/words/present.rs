@@ -1,4 +1,4 @@
-//! The headline: the words of one episode, and what else is worth knowing at the cursor.
+//! Builds the headline from the text of one episode, plus other facts that are worth knowing at the run's current moment.
 
 use experiment::{Experiment, Fate};
 use language::{tr, width};
@@ -8,10 +8,10 @@ use super::{Speaker, Voice, Words, joined};
 use crate::account::{Account, Author, ElectionOutcome, Episode, Kind, Obstacle};
 use crate::{Remark, Situation};
 
-/// How many letters fit into the gray line.
+/// How many characters fit on the gray line below the headline.
 const MAX_DETAIL: usize = 140;
 
-/// The words above the cluster. Without a subject, they say how the cluster stands.
+/// The text above the picture of the cluster. If there is no `subject` episode, the text describes the current state of the cluster.
 pub(crate) fn headline(subject: Option<&Episode>, run: &Experiment, voice: Voice) -> Words {
     let situation = Situation::of(run.world());
     let Some(episode) = subject else {
@@ -45,7 +45,7 @@ fn how_it_stands(situation: Situation, voice: Voice) -> String {
     if voice == Voice::Beginner && is_about_logs { String::new() } else { situation.detail() }
 }
 
-/// An action that has started no episode has left the cluster as it was.
+/// The detail line after an action that started no other episode. Such an action changed little, so the line describes the cluster's state.
 fn after_action(situation: Situation, voice: Voice) -> String {
     match situation {
         Situation::Led(.., Remark::Crashed(_)) => {
@@ -58,7 +58,8 @@ fn after_action(situation: Situation, voice: Voice) -> String {
     }
 }
 
-/// What the visitor could miss beside an episode that has ended.
+/// A reminder of something that the visitor could overlook while the headline shows a finished episode, such as a request that is still
+/// waiting.
 fn reminder(subject: &Episode, run: &Experiment, voice: Voice) -> Option<String> {
     if voice == Voice::Beginner {
         return None;
@@ -111,7 +112,7 @@ fn about_leaders(subject: &Episode, run: &Experiment) -> Option<String> {
     }
 }
 
-/// That a leader of an earlier term hasn't noticed the latest one.
+/// A sentence about a leader of an earlier term that hasn't heard about the latest term yet, if there is such a leader.
 pub(super) fn old_leader(world: &World) -> Option<String> {
     let latest = world.leader()?;
     let is_old = |host: &&Host| {

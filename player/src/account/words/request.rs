@@ -1,4 +1,4 @@
-//! Requests in words.
+//! Text that describes client requests.
 
 use experiment::{Fate, Receipt};
 use language::tr;
@@ -12,10 +12,10 @@ use crate::names::is_refused;
 use crate::text::{operation, servers};
 
 impl Speaker<'_> {
-    /// The request as the subject of a sentence.
+    /// Names the request so that it can be the subject of a sentence, as in *Your read*.
     pub(super) fn name(&self, request: Operation) -> String {
         let is_own = self.voice != Voice::Reader && self.episode.author() == Some(Author::Visitor);
-        // Beginners see values as the picture shows them.
+        // For beginners, format a write as `x=1`, which is how the picture shows values.
         let write = match request {
             Operation::Set { key, value } if self.voice == Voice::Beginner => format!("{key}={value}"),
             _ => operation(request),

@@ -1,6 +1,6 @@
-//! The rows of *What happened*: one for each thing that happened, in that order, and on the clock of the run.
+//! The rows of the *What happened* list: one row for each thing that happened, in chronological order and with the run's virtual time.
 //!
-//! Each number on a row says what it measures. A row counts only its own messages (`own_messages.rs`).
+//! Each number in a row is labeled with what it measures. A row counts only the messages that belong to its episode (`own_messages.rs`).
 
 use experiment::{Experiment, Fate};
 use language::tr;
@@ -14,41 +14,42 @@ use crate::account::{
 };
 use crate::text::{duration, operation, thousands};
 
-/// A preset changes at least this many settings at once.
+/// If at least this many settings change at once, they are treated as a preset and get a single row.
 const MIN_PRESET: usize = 3;
 
-/// When the thing in a row happened.
+/// When a row's event happened, relative to the cursor (the run's current moment).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum When {
     /// At this moment, which is at or before the cursor.
     Past(Moment),
-    /// It is going on at the cursor.
+    /// The row's episode is still in progress at the cursor.
     Now,
     /// At this moment after the cursor. The visitor has rewound the run.
     Later(Moment),
 }
 
-/// A row of the list.
+/// A row of the *What happened* list.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Row<'a> {
-    /// Its episode.
+    /// The episode that the row belongs to.
     pub episode: &'a Episode,
-    /// Its position among the rows of that episode.
+    /// The row's position among the rows of the same episode.
     pub part: usize,
     /// The index of the entry, if the row is about a retry.
     retry: Option<LogIndex>,
-    /// When it happened.
+    /// When the row's event happened.
     pub when: When,
     /// What happened.
     pub headline: String,
-    /// Why.
+    /// Why the row's event happened.
     pub detail: String,
-    /// Its times and counts, each with its meaning.
+    /// Durations and message counts, each with a label, as in *8 vote messages*.
     pub numbers: Vec<String>,
 }
 
 impl Row<'_> {
-    /// The key moments of its episode that belong to this row. A retry has those of its own entry.
+    /// The key moments of the episode that belong to this row. The row of a retry gets only the key moments about the retry's own log
+    /// entry.
     pub fn key_moments(&self) -> impl Iterator<Item = &KeyMoment> {
         let retries = self.episode.request().map_or(&[][..], |request| &request.retries);
         let retry_of = move |key: &KeyMoment| match key.milestone {
@@ -85,7 +86,8 @@ pub fn rows(run: &Experiment) -> Vec<Row<'_>> {
     merge_gestures(order.map(|index| rows[index].clone()))
 }
 
-/// Within one step, a cause comes before its effect: an action, a change of members, a step-down, and then the rest.
+/// The sort key of a row. Within one step, causes sort before their effects: first an action, then a membership change, then a step-down,
+/// and then everything else.
 fn place_of(row: &Row, cursor: Moment) -> u64 {
     let (moment, rank) = match (row.when, &row.episode.kind) {
         (When::Now, _) => (cursor, 4),
@@ -117,7 +119,7 @@ fn dated_rows<'a>(episode: &'a Episode, run: &Experiment) -> Vec<Row<'a>> {
     }
     let Some(end) = episode.end else { return Vec::new() };
     let mut words = match &episode.kind {
-        // The judges know a violation only from its moment on.
+        // The details of a violation aren't available until the cursor reaches it, so a later violation gets a generic text.
         Kind::Violation { .. } if end > run.moment() => Words::new(tr!("A guarantee breaks."), String::new()),
         _ => episode.words(run, Voice::Visitor),
     };
@@ -140,7 +142,7 @@ fn dated_rows<'a>(episode: &'a Episode, run: &Experiment) -> Vec<Row<'a>> {
     vec![Row { numbers, ..row(episode, when(end), words) }]
 }
 
-/// A row for the commit, one for each retry, and one for a later loss.
+/// The rows of a committed write: one for the commit, one for each retry, and one more if the write was later lost.
 fn rows_of_write<'a>(
     episode: &'a Episode,
     request: &Request,
@@ -225,7 +227,8 @@ fn row_for_now<'a>(episode: &'a Episode, run: &Experiment) -> Row<'a> {
     Row { numbers, ..row(episode, When::Now, episode.words(run, Voice::Visitor)) }
 }
 
-/// The words for a later episode that hasn't ended. How it stands is only known at the cursor.
+/// The headline for an episode that begins after the cursor and hasn't ended. It describes only the beginning, because the state of an open
+/// episode can only be computed at the cursor.
 fn beginning_of(episode: &Episode) -> String {
     match &episode.kind {
         Kind::Request(request) if request.receipt.operation.is_read() => tr!("A read is sent."),
@@ -244,8 +247,8 @@ fn deed_of<'a>(row: &Row<'a>) -> Option<&'a Action> {
     Some(action).filter(|_| row.episode.author() == Some(Author::Visitor))
 }
 
-/// Gives one row to a button that takes several actions: a preset, or *Heal links*. The run doesn't record the button, but its
-/// actions follow each other in one instant.
+/// Merges the rows of a button that performs several actions, such as a preset or *Heal links*. The run doesn't record button presses, so
+/// they are recognized as consecutive actions at the same virtual time.
 fn merge_gestures<'a>(rows: impl Iterator<Item = Row<'a>>) -> Vec<Row<'a>> {
     let rows: Vec<Row> = rows.collect();
     let is_setting = |row: &Row| deed_of(row).is_some_and(|action| deeds::setting_of(action).is_some());

@@ -1,4 +1,4 @@
-//! The short names of episodes, for the timeline, which also shows the episodes after the cursor.
+//! Short names of episodes for the timeline. The timeline also shows episodes that lie after the run's current moment.
 
 use language::tr;
 
@@ -6,7 +6,7 @@ use crate::account::{ElectionOutcome, Episode, Kind};
 use crate::text::{capitalize, operation};
 
 impl Episode {
-    /// A word or two.
+    /// A label of a few words for the episode. Empty for step-downs, actions and disk failures.
     pub fn name(&self) -> String {
         match &self.kind {
             Kind::Election(election) => match election.outcome {

@@ -1,4 +1,4 @@
-//! Words for single events, including technical ones.
+//! Text for individual events, including technical events.
 
 use experiment::{Connection, Experiment, Feed, Item, News};
 use language::tr;
@@ -16,8 +16,7 @@ pub(crate) fn describe_last_step(run: &Experiment) -> String {
     headline.unwrap_or_else(|| tr!("{} seconds", text::seconds(moment.at)))
 }
 
-/// The most important sentence about an event. If the receiver matters, sentences about other receivers are
-/// ignored.
+/// The most important sentence about the event at `moment`. If `to` is given, sentences about sending to other receivers are ignored.
 pub(crate) fn sentence_at(feed: &Feed, moment: Moment, to: Option<Endpoint>) -> Option<Sentence> {
     let of_step = |item: &&Item| item.moment().events == moment.events;
     let matters =

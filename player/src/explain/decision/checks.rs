@@ -1,4 +1,4 @@
-//! Finds the numbers that each rule has compared.
+//! Reconstructs the values that a server compared when it applied each rule.
 
 use raft::{Body, ElectionCause, Flaw, Flaws, LogIndex, Membership, Reason, Role, ServerId, ServerSet, Term};
 use sim::Host;
@@ -8,17 +8,18 @@ use super::comparison::{Check, Comparison, Held};
 use super::received::ReceivedMessage;
 use crate::explain::variables::EntryId;
 
-/// One server around one step.
+/// One server's state before and after one step.
 pub(super) struct Step<'a> {
     pub(super) before: &'a Host,
     pub(super) after: &'a Host,
     pub(super) received: Option<&'a ReceivedMessage>,
-    /// Whether it handles at once all that has waited during a pause. The record lacks the states in between, and so their numbers.
+    /// Whether the server resumes in this step, and handles everything that queued up during its pause. The intermediate states aren't
+    /// recorded, so the compared values are unknown.
     pub(super) is_resumed: bool,
 }
 
 impl Step<'_> {
-    /// The ruling for a reason, which follows the `earlier` ones of the step.
+    /// Builds the ruling for `reason`. `earlier` holds the reasons that the server recorded before it in the same step.
     pub(super) fn ruling(&self, reason: Reason, earlier: &[Reason]) -> Ruling {
         let flaws: Vec<Flaw> = self.flaws().iter().filter(|flaw| bears_on(*flaw, reason)).collect();
         let check =
@@ -39,7 +40,8 @@ impl Step<'_> {
 
     fn comparisons(&self, reason: Reason, earlier: &[Reason]) -> Option<Vec<Comparison>> {
         let sender = || Some(self.received?.message()?.from);
-        // Messages that came too early are taken from a buffer in the same step (thesis 10.2.2), and are not shown as received.
+        // Messages that arrived out of order are buffered, and then handled in the same step as the missing message (thesis 10.2.2). They
+        // don't appear in `received`, so their values are unknown.
         let is_from_buffer =
             earlier.iter().chain([&reason]).filter(|reason| answers_entries(reason)).count() > 1;
         Some(match reason {
@@ -104,14 +106,14 @@ impl Step<'_> {
         Some(Comparison::Terms { sender: message.from, theirs: message.term, own: self.before.term() })
     }
 
-    /// RequestVote 1 and 2.
+    /// The comparisons for rules 1 and 2 of the RequestVote receiver (Figure 2).
     fn for_vote(&self, is_pre_vote: bool) -> Option<Vec<Comparison>> {
         let message = self.received?.message()?;
         let Body::RequestVote(request) = message.body else { return None };
         let sender = message.from;
         let mut all = vec![self.terms()?];
         if !is_pre_vote {
-            // A new term frees the vote (§5.2).
+            // In a new term, the server hasn't voted yet (§5.2).
             all.push(Comparison::Vote {
                 sender,
                 own: self.before.vote().filter(|_| message.term <= self.before.term()),
@@ -126,7 +128,7 @@ impl Step<'_> {
         Some(all)
     }
 
-    /// Candidates 2, after these reasons.
+    /// The vote count for the second rule for candidates (Figure 2), including the votes in `reasons`.
     fn votes(&self, reasons: &[Reason]) -> Comparison {
         let (mut granted, mut refused) = match self.before.server().map(raft::Server::role) {
             Some(Role::Candidate(candidate)) => (candidate.granted(), candidate.refused()),
@@ -145,7 +147,8 @@ impl Step<'_> {
         Comparison::Votes { granted, refused, members: self.before.membership() }
     }
 
-    /// AppendEntries 2. There is nothing to compare before the first entry, or inside a snapshot.
+    /// The consistency check, rule 2 of the AppendEntries receiver (Figure 2). `None` if prevLogIndex is 0 or lies inside a snapshot,
+    /// because there is no entry to compare.
     fn previous_entries(&self) -> Option<Comparison> {
         let message = self.received?.message()?;
         let Body::AppendEntries(request) = &message.body else { return None };
@@ -160,7 +163,8 @@ impl Step<'_> {
         })
     }
 
-    /// Leaders 4, after these reasons. The leader may have stepped down by the end of the step.
+    /// The comparisons for the commit rule, which is the fourth rule for leaders (Figure 2), including the acknowledgments in `reasons`.
+    /// The caller passes `term` and `members` because the leader may have stepped down by the end of the step.
     fn for_commit(
         &self,
         entry: EntryId,
@@ -185,7 +189,7 @@ impl Step<'_> {
 }
 
 impl Comparison {
-    /// The copies of an entry that a leader knows of.
+    /// The comparison that counts the replicas of the entry at `index`, as far as the leader knows of them.
     pub fn copies(leader: &Host, index: LogIndex) -> Comparison {
         let members = leader.membership();
         let voters = members.voters.union(members.outgoing);
@@ -197,7 +201,8 @@ impl Comparison {
     }
 }
 
-/// How much of a voter's log a leader counts. Its own counts once it is on the disk (thesis 10.2.1).
+/// The index up to which a leader counts a voter's log as stored. The leader's own entries count only once they are on its disk
+/// (thesis 10.2.1).
 fn stored_as_counted(leader: &Host, voter: ServerId) -> LogIndex {
     if voter != leader.id() {
         let mut followers = leader.leading().into_iter().flat_map(|(_, leader)| leader.followers());
@@ -249,7 +254,7 @@ fn skips(flaw: Flaw, comparison: &Comparison) -> bool {
     )
 }
 
-/// Whether a correct server would do or check something at this point, which one with the flaw leaves out.
+/// Whether `flaw` affects the decision `reason`: a correct server would do or check something here that a server with the flaw omits.
 fn bears_on(flaw: Flaw, reason: Reason) -> bool {
     use Reason::*;
     match flaw {
@@ -283,7 +288,7 @@ fn bears_on(flaw: Flaw, reason: Reason) -> bool {
         Flaw::NoLeaderStickiness => {
             matches!(reason, GrantedVote { pre_vote: false, .. } | RefusedVote { pre_vote: false, .. })
         }
-        // The server that stays silent records nothing.
+        // The server that fails to reply records no reason, so attach the flaw to the start of the pre-vote instead.
         Flaw::NoPreVoteReply => matches!(reason, StartedPreVote { .. }),
         Flaw::ReuseSessionId => matches!(reason, OpenedSession { .. }),
         Flaw::RestartTimerOnAnyMessage => matches!(reason, RefusedVote { .. } | RefusedStaleLeader { .. }),

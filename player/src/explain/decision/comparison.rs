@@ -12,33 +12,35 @@ use crate::text;
 /// A comparison that a rule asks for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Check {
-    /// Its numbers.
+    /// The values that are compared.
     pub comparison: Comparison,
-    /// Whether a flaw makes the server go on without it.
+    /// Whether a flaw (a deliberate bug) makes the server skip this check.
     pub is_skipped: bool,
 }
 
-/// A question with its numbers. `own` is the deciding server's from before the step, and `theirs` is from the message.
+/// A question that a server asks itself, with the values that answer it. `own` is the deciding server's value before the step, and `theirs`
+/// is the value in the message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "the fields are explained above")]
 pub enum Comparison {
     /// Is the sender's term at least my own (§5.1)?
     Terms { sender: ServerId, theirs: Term, own: Term },
-    /// Is my vote in the candidate's term free, or already its own (§5.2)?
+    /// Have I not voted yet in the candidate's term, or already voted for this candidate (§5.2)?
     Vote { sender: ServerId, own: Option<ServerId> },
-    /// Is the candidate's log at least as up-to-date (§5.4.1)?
+    /// Is the candidate's log at least as up-to-date as mine (§5.4.1)?
     LastEntries { sender: ServerId, theirs: EntryId, own: EntryId },
-    /// Is it at least as long? Only a flaw asks that.
+    /// Is the candidate's log at least as long as mine? Only a server with the flaw `CompareLogByIndexOnly` asks this.
     Lengths { sender: ServerId, theirs: LogIndex, own: LogIndex },
-    /// Do both logs have the same entry there (§5.3)?
+    /// Do both logs have the same entry at `index` (§5.3)?
     Entries { sender: ServerId, index: LogIndex, theirs: Held, own: Held },
-    /// Is my commit index behind?
+    /// Is my commit index behind the leader's?
     Commits { sender: ServerId, theirs: LogIndex, own: LogIndex },
     /// Are my votes a majority (§5.2)?
     Votes { granted: ServerSet, refused: ServerSet, members: Membership },
-    /// Does a majority have this entry (§5.3)? `stored` has each voter's matchIndex, and what the leader's own disk has.
+    /// Does a majority have the entry at `index` (§5.3)? `stored` holds each voter's matchIndex or, for the leader itself, the last index
+    /// on its disk.
     Copies { index: LogIndex, stored: Vec<(ServerId, LogIndex)>, members: Membership },
-    /// Is that entry from my own term (§5.4.2)?
+    /// Is the entry that I want to commit from my own term (§5.4.2)?
     EntryTerm { entry: Term, own: Term },
     /// Has my election timeout elapsed (§5.2)?
     Timer { timeout: Duration },
@@ -49,13 +51,13 @@ pub enum Comparison {
 pub enum Held {
     /// An entry of this term.
     Entry(Term),
-    /// It ends before.
+    /// No entry, because the log ends before this index.
     Nothing,
-    /// Not the leader's entry. A refusal of Figure 2 tells no more.
+    /// Anything other than the leader's entry. In basic Raft (Figure 2), a rejection gives no more detail.
     Other,
 }
 
-/// Two values with the sign between them.
+/// Two compared values, with the comparison sign (such as `<` or `=`) to show between them.
 #[derive(PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "the names say all")]
 pub struct Pair {
@@ -64,16 +66,16 @@ pub struct Pair {
     pub own: Side,
 }
 
-/// One of two values.
+/// One of the two values in a `Pair`.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Side {
-    /// Whose it is: *S4's last*.
+    /// A label that says whose value this is, such as *S4's last*.
     pub label: String,
-    /// *term 1*.
+    /// The value as text, such as *term 1*.
     pub value: String,
-    /// The term whose color it has.
+    /// The term that determines the color in which the value is shown.
     pub term: Option<Term>,
-    /// Its place in a log.
+    /// The log index that the value refers to, if any.
     pub index: Option<LogIndex>,
 }
 
@@ -84,7 +86,7 @@ impl From<Option<Term>> for Held {
 }
 
 impl Comparison {
-    /// Whether the answer is Yes.
+    /// Whether the answer to the comparison's question is yes.
     pub fn holds(&self) -> bool {
         match self {
             Comparison::Terms { theirs, own, .. } => theirs >= own,
@@ -112,7 +114,7 @@ impl Comparison {
         }
     }
 
-    /// The index of the server's own entry that it compares with another log's.
+    /// The index of the deciding server's own entry, if the comparison is between two logs.
     pub fn own_index(&self) -> Option<LogIndex> {
         match *self {
             Comparison::LastEntries { own: EntryId { index, .. }, .. }
@@ -122,7 +124,7 @@ impl Comparison {
         }
     }
 
-    /// What the server asks itself.
+    /// The comparison, phrased as a question that the server asks itself.
     pub fn question(&self) -> String {
         match self {
             Comparison::Terms { .. } => tr!("Whose term is later?"),
@@ -138,7 +140,7 @@ impl Comparison {
         }
     }
 
-    /// Its two values, if it has two.
+    /// The two compared values, for comparisons that are shown as a pair.
     pub fn pair(&self) -> Option<Pair> {
         Some(match *self {
             Comparison::Terms { sender, theirs, own } => Pair {
@@ -170,7 +172,7 @@ impl Comparison {
         })
     }
 
-    /// Its numbers in one line.
+    /// The compared values, as one line of text.
     pub fn numbers(&self) -> String {
         match *self {
             Comparison::Vote { own, .. } => format!("votedFor = {}", Value::Server(own).words()),
@@ -201,7 +203,8 @@ impl Side {
         Side { term: Some(term), ..Side::plain(label, tr!("term {term}")) }
     }
 
-    /// Between equal terms, the index decides (§5.4.1).
+    /// Describes the last entry of a log. If both logs end in the same term, the index decides (§5.4.1), so show the index instead of the
+    /// term.
     fn last(label: String, EntryId { term, index }: EntryId, has_same_term: bool) -> Side {
         if index == LogIndex::ZERO {
             return Side::plain(label, tr!("no entry"));
@@ -228,7 +231,7 @@ fn sign(order: Ordering) -> char {
     }
 }
 
-/// *2 of 5, needs 3*. A joint configuration counts its old and its new voters (§6).
+/// Formats a count, as in *2 of 5, needs 3*. In a joint configuration, the old and the new voters are counted separately (§6).
 fn share(servers: ServerSet, members: Membership) -> String {
     let some = servers.intersection(members.voters).len();
     let all = members.voters.len();

@@ -1,4 +1,5 @@
-//! A message as its receiver reads it. It says only what Figure 2, or an option that is on, puts into it.
+//! Describes a message from its receiver's point of view. The description only includes the fields from Figure 2, and fields that an
+//! enabled option adds.
 
 use language::tr;
 use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, LogIndex, Message, Term, VotePurpose};
@@ -13,11 +14,12 @@ use crate::text;
 /// A message that has arrived at a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReceivedMessage {
-    /// The message.
+    /// The Raft message or client request that arrived.
     pub packet: Packet,
-    /// Whether the receiver reads where a follower's log differs (§5.3).
+    /// Whether the receiver has fast backtracking enabled, and so uses a follower's hint about where their logs differ (§5.3).
     has_backtracking: bool,
-    /// The receiver's term, commit index and last index. What is no news to it is left out.
+    /// The receiver's term, commit index and last index before the message arrived. They are used to omit details that tell the receiver
+    /// nothing new.
     known_term: Term,
     known_commit: LogIndex,
     known_last: LogIndex,
@@ -34,12 +36,12 @@ impl ReceivedMessage {
         }
     }
 
-    /// The message, unless it is a client's.
+    /// The Raft message, or `None` if the packet came from a client.
     pub fn message(&self) -> Option<&Message> {
         if let Packet::Raft(message) = &self.packet { Some(message) } else { None }
     }
 
-    /// The index at which a follower's log differs, and what it has there.
+    /// If the message rejects an AppendEntries, the index at which the follower's log differs, and what the follower has at that index.
     pub(super) fn mismatch(&self) -> Option<(LogIndex, Held)> {
         let Body::AppendEntriesReply(reply) = self.message()?.body else { return None };
         let AppendOutcome::Mismatch { prev_log_index, conflict_term, .. } = reply.outcome else {
@@ -48,7 +50,7 @@ impl ReceivedMessage {
         Some((prev_log_index, if self.has_backtracking { conflict_term.into() } else { Held::Other }))
     }
 
-    /// The sender's entries of which it tells the terms.
+    /// The entries of the sender's log whose terms the message reveals.
     pub fn quoted(&self) -> Vec<EntryId> {
         match (self.message().map(|message| &message.body), self.mismatch()) {
             (Some(Body::RequestVote(request)), _) => {
@@ -80,7 +82,7 @@ impl ReceivedMessage {
         }
     }
 
-    /// What it says of the entries that it brings.
+    /// The sentence about the entries that an AppendEntries carries. `None` if the message carries no entries.
     pub fn entries(&self) -> Option<String> {
         let Body::AppendEntries(AppendEntries { entries, .. }) = &self.message()?.body else { return None };
         Some(tr!("Store {}.", entry_range(entries.first()?.index, entries.last()?.index)))
@@ -96,7 +98,7 @@ impl ReceivedMessage {
                     VotePurpose::Elect | VotePurpose::Transfer => tr!("Vote for me in term {term}."),
                 };
                 let log = match request.last_log_index {
-                    // No log is behind an empty one.
+                    // The receiver's log is empty, so the candidate's log can't be behind it and isn't worth mentioning.
                     _ if self.known_last == LogIndex::ZERO => return asks,
                     LogIndex::ZERO => tr!("My log is empty."),
                     last => tr!("My log ends with entry {last} from term {}.", request.last_log_term),

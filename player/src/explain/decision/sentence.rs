@@ -1,5 +1,5 @@
-//! A decision as a headline and a gray line. Most have those of the list of events. The others there are too long for one line, or
-//! name a client and a serial number that the visitor has never seen.
+//! Describes a decision with a headline and a gray detail line. Most decisions reuse the text from the event list. This module replaces the
+//! texts that are too long for one line, or that mention a client id and a serial number that the visitor has never seen.
 
 use language::tr;
 use raft::{LogIndex, ReadProof, Reason, Refusal};
@@ -12,7 +12,7 @@ use crate::names::entry_name;
 use crate::text;
 
 impl Decision {
-    /// What the server does, and why.
+    /// Returns `(headline, detail)`: what the server does, and why.
     pub fn sentence(&self) -> (String, String) {
         let mut usual = text::reason(self.server, self.main().reason);
         if let (Reason::IgnoredStaleReply { .. }, Some(staleness)) = (self.main().reason, self.staleness) {

@@ -1,4 +1,5 @@
-//! The property test of decisions: their numbers are those of the server and the message, and the verdict follows from them.
+//! The property test of decisions: the values in a decision must match the server's state and the message, and the verdict must follow from
+//! those values.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +11,7 @@ use crate::explain::random_runs::{after, each_step, kind};
 use crate::explain::variables::{Value, Variable};
 use crate::names::Names;
 
-/// A server around a step, and the message that it got.
+/// A server's state before and after a step, and the message that it received.
 struct Truth<'a> {
     before: &'a Host,
     after: &'a Host,
@@ -102,7 +103,7 @@ impl Truth<'_> {
         }
     }
 
-    /// What a message says of its sender's entry at an index.
+    /// What a message says about the entry at `index` in its sender's log.
     fn quoted(&self, body: &Body, index: LogIndex) -> Option<Held> {
         match body {
             Body::AppendEntries(request) if request.prev_log_index == index => {
@@ -127,7 +128,7 @@ impl Truth<'_> {
     }
 }
 
-/// Plants a wrong number.
+/// Replaces one value in a comparison with a wrong value, to test that the oracle notices.
 fn falsify(comparison: &mut Comparison) {
     let stranger = ServerId::new(9);
     match comparison {
@@ -188,7 +189,7 @@ fn sweep_a_decision_has_the_numbers_of_its_server_and_its_message() {
     check_runs(50..800);
 }
 
-/// S3 has two entries from term 1, and the others one from term 2.
+/// A scenario after which S3 has two entries from term 1, and the other servers have one entry from term 2.
 const DIVERGED: &str = "servers 3; option client-patience 1000s; elect S3; wait 30ms; partition S3; request C1 S3 set x 1; request C2 S3 set x 2; \
                         wait 30ms; elect S2; request C3 S2 set x 3; until C3 answered; crash S2; crash S3; until not message any; heal; restart S3";
 

@@ -1,4 +1,4 @@
-//! How a rule has come out, in the server's own few words.
+//! The result of applying a rule, with a short phrase from the server's point of view.
 
 use language::tr;
 use raft::{Reason, Refusal};
@@ -6,21 +6,21 @@ use scenario::entry_range;
 
 use super::Ruling;
 
-/// How a rule has come out.
+/// The result of applying a rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
     /// All checks hold, and the server agrees or succeeds.
     Yes,
-    /// It refuses, or finds a difference.
+    /// The server refuses, or finds a mismatch.
     No,
-    /// It waits for more.
+    /// The server has to wait, for example for more votes or acknowledgments.
     NotYet,
-    /// It acts, with nothing to agree to.
+    /// The server takes an action that doesn't involve accepting or refusing anything.
     Acts,
 }
 
 impl Ruling {
-    /// What the server has recorded as the outcome, and its words for that.
+    /// The verdict for the reason that the server recorded, and a short phrase that states it from the server's point of view.
     pub fn verdict(&self) -> (Verdict, String) {
         use Verdict::{Acts, No, NotYet, Yes};
         match self.reason {

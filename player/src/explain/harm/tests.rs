@@ -1,4 +1,5 @@
-//! Harm is marked only where the run proves it, and always there. The oracle reads the events, and none of the chronicle's fates.
+//! Tests that `Harm` is reported exactly when the run proves an answer wrong. The oracle reads only the raw events, and never the `Fate`
+//! values from the chronicle.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,7 @@ use sim::EventKind;
 use super::*;
 use crate::explain::random_runs::{each_step, kind};
 
-/// A request, as the events tell it.
+/// A request, reconstructed from the raw events.
 struct Call {
     client: ClientId,
     serial: u64,
@@ -24,7 +25,7 @@ impl Call {
         self.answer.is_some_and(|(done, answer)| done < event && !is_refused(self.operation, answer))
     }
 
-    /// Whether it has run, and a server has none of its entries.
+    /// Whether the request was executed, but `host` has none of its entries.
     fn is_missing_on(&self, host: &Host) -> bool {
         let lacks = |entry: &Entry| {
             entry.index >= host.log().base_index() && host.log().term_at(entry.index) != Some(entry.term)
@@ -42,7 +43,7 @@ impl Call {
 #[derive(Default)]
 struct Oracle {
     calls: Vec<Call>,
-    /// The places of the calls that the cluster has ever gone on without.
+    /// The indexes in `calls` of the requests whose entries were, at some point, missing from a later leader or from every server.
     dropped: BTreeSet<usize>,
     found: BTreeSet<String>,
 }
@@ -88,7 +89,7 @@ impl Oracle {
         self.dropped.extend((0..self.calls.len()).filter(|place| is_gone(&self.calls[*place])));
     }
 
-    /// Whether a read has the value of a `set` that another one had replaced before the read was sent.
+    /// Whether a read returned the value of a `set` that another `set` had already overwritten before the read was sent.
     fn is_surely_stale(&self, read: &Call) -> bool {
         let Some((answered, Answer::Done { value })) = read.answer.filter(|_| read.operation.is_read())
         else {

@@ -1,4 +1,5 @@
-//! The property test of knowledge: a server is shown to know what it has last learned, and only its own events and its clock change that.
+//! The property test of `Knowledge`: it must show what a server last learned, and may only change through that server's own events and
+//! clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +11,7 @@ use crate::explain::belief::{Belief, Grounds};
 use crate::explain::random_runs::{after, each_step, kind};
 use crate::servers::is_any_cut;
 
-/// The messages that a server has got since it has started, each with its own time and term after that.
+/// The messages that a server has received since it last started, each with the server's local time and term after receiving the message.
 #[derive(Default)]
 struct Inbox(Vec<(Time, Term, Message)>);
 
@@ -119,7 +120,7 @@ fn concerns(event: &EventKind, server: ServerId) -> bool {
     }
 }
 
-/// The planted bugs: each looks at the world from above.
+/// Deliberate bugs that the oracle must detect. Each bug uses global state that the server can't know.
 const PEEKS: [fn(&mut Knowledge, &World); 4] = [
     |knowledge, world| knowledge.heard.retain(|peer| world.peers(knowledge.server).contains(peer.id)),
     |knowledge, world| {
@@ -184,7 +185,8 @@ fn check_runs(seeds: std::ops::Range<u64>) {
                     "seed {seed}: {belief:?}, {grounds:?}"
                 );
                 if !own.is_empty() {
-                    // Said of another server, each kind has to be false somewhere.
+                    // Also check each claim against a different server. Every kind of claim must be rejected at least once, which shows
+                    // that the oracle can fail.
                     let first = &world.hosts()[0];
                     said.extend([kind(&belief), kind(&grounds)]);
                     rejected.extend((!is_true(belief, first, world)).then(|| kind(&belief)));

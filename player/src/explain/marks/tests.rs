@@ -7,7 +7,7 @@ fn since(first_event: u64, run: &Experiment) -> Marks<'_> {
     Marks { run, first_event, is_told: true, votes: Votes::New }
 }
 
-/// Returns how many deletions and refusals it has seen.
+/// Checks the marks at each step of a random run. Returns the number of deleted entries and the number of refusals that occurred.
 fn check_run(seed: u64) -> [usize; 2] {
     let mut seen = [0; 2];
     each_step(seed, &mut |before, run| {

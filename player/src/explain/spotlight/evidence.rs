@@ -7,8 +7,7 @@ use sim::Moment;
 use super::highlight::Highlight;
 use crate::Player;
 
-/// The guarantees that are broken up to a moment, each with the index of its first violation and the number
-/// of violations.
+/// Groups `violations` by guarantee. Returns `(index of the first violation, number of violations)` for each broken guarantee.
 pub fn broken(violations: &[Verdict]) -> Vec<(usize, usize)> {
     let mut broken: Vec<(usize, usize)> = Vec::new();
     for (index, verdict) in violations.iter().enumerate() {
@@ -41,8 +40,8 @@ pub fn moment_of(verdict: &Verdict) -> Moment {
 }
 
 impl Player {
-    /// When a guarantee broke, with the index of the violation: the one at `index`, or else the latest, or one that is still
-    /// to come.
+    /// The moment and the index of a violation. `index` selects the violation, and defaults to the first violation of the most recently
+    /// broken guarantee. If there is no such violation yet, returns the moment of the next violation on this branch, without an index.
     pub fn broken_at(&self, index: Option<usize>) -> Option<(Moment, Option<usize>)> {
         let violations = self.run.judges().violations();
         let index = index.or_else(|| broken(violations).last().map(|(index, _)| *index));
@@ -52,7 +51,7 @@ impl Player {
     }
 }
 
-/// The servers in the evidence, with their numbers.
+/// Highlights the servers that appear in the evidence, and labels them with the numbers of their events.
 pub(super) fn highlight(found: &Evidence) -> Highlight {
     let mut highlight = Highlight::default();
     for (witness, number) in found.witnesses.iter().zip(1..) {

@@ -1,4 +1,4 @@
-//! Highlights on the stage: the chain of causes that the visitor is following.
+//! Highlights in the picture of the cluster, which show the chain of causes that the visitor is following.
 
 use raft::{ServerId, ServerSet};
 use sim::{Endpoint, MessageId};
@@ -6,9 +6,9 @@ use sim::{Endpoint, MessageId};
 /// Highlighted servers and messages, numbered in the order of events.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Highlight {
-    /// Servers that take part.
+    /// The servers that are involved in the highlighted events.
     pub servers: ServerSet,
-    /// Servers with evidence, each with the number of the event.
+    /// The servers at which the events in the evidence happened, each with the event's number in the evidence.
     pub numbers: Vec<(ServerId, u32)>,
     /// Messages in flight, each with its number in the chain.
     pub messages: Vec<(MessageId, u32)>,

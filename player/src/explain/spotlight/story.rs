@@ -12,32 +12,32 @@ use crate::text;
 /// The causes and effects of an event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Story {
-    /// The moment after it.
+    /// The moment after the event.
     pub moment: Moment,
-    /// The branch that it is on.
+    /// The branch of the run on which the event happened.
     pub branch: BranchId,
-    /// Its number in the feed, if known.
+    /// The event's number in the feed, if known.
     pub number: Option<u64>,
-    /// Its text in the feed; `None` for technical events without one.
+    /// The event's text in the feed; `None` for technical events that have no text.
     pub sentence: Option<Sentence>,
-    /// Its causes, oldest first.
+    /// The event's causes, oldest first.
     pub causes: Vec<Cause>,
-    /// Its effects up to when the visitor asked, oldest first.
+    /// The event's effects that were known when the visitor asked for the explanation, oldest first.
     consequences: Vec<Cause>,
-    /// Whether the cursor has been there since.
+    /// Whether the run has been at the event's moment since this story was created.
     visited: bool,
-    /// The highlights on the stage, from then on.
+    /// The highlights in the picture of the cluster. Empty until `visited` is set.
     pub(super) highlight: Highlight,
 }
 
 /// A cause or an effect.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cause {
-    /// The moment after it; `None` for a message in flight.
+    /// The moment after the cause or effect; `None` for a message that is still in flight.
     pub moment: Option<Moment>,
-    /// The message between the two events; `None` for a disk write.
+    /// The message that links the cause to its effect; `None` if the link is a disk write.
     pub message: Option<MessageId>,
-    /// The sender and the receiver; for a disk write, twice the same server.
+    /// The sender and the receiver. For a disk write, both are the same server.
     pub ends: [Endpoint; 2],
     /// A short description.
     pub words: String,
@@ -82,7 +82,7 @@ impl Story {
     pub fn consequences(&self, run: &Experiment) -> Vec<Cause> {
         let mut steps = effects_of(run, self.moment);
         for step in &mut steps {
-            // After going back, the effects of a message in flight are already known.
+            // After a rewind, a message can be in flight again although its effect is already known. Use the effect that was saved earlier.
             let is_same = |known: &&Cause| known.message == step.message && known.moment.is_some();
             if step.moment.is_none()
                 && let Some(known) = self.consequences.iter().find(is_same)
@@ -93,7 +93,7 @@ impl Story {
         if steps.is_empty() { self.consequences.clone() } else { steps }
     }
 
-    /// The highlights on the stage, numbered as in the list.
+    /// The highlights in the picture of the cluster, with the same numbers as in the list of causes and effects.
     fn on_stage(&self, run: &Experiment) -> Highlight {
         let mut highlight = Highlight::default();
         let here = self.causes.len();
@@ -140,8 +140,7 @@ fn effects_of(run: &Experiment, moment: Moment) -> Vec<Cause> {
     run.consequences(moment).into_iter().take(Story::MAX_EFFECTS).map(step).collect()
 }
 
-/// A description of an event without a sentence, such as the end of a disk write that a message had to wait
-/// for.
+/// A fallback description for an event that has no sentence in the feed, such as the end of a disk write that a message had to wait for.
 fn sent(link: &Connection, from_disk: bool) -> String {
     let (from, to) = (text::endpoint(link.from), text::endpoint(link.to));
     match link.message {
