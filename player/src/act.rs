@@ -1,4 +1,4 @@
-//! Actions of the visitor on the world.
+//! Checks and carries out the visitor's actions on the simulated world.
 //!
 //! [`Player::check`] asks the simulation whether an action is possible, so that each rule is implemented once.
 
@@ -15,15 +15,16 @@ use crate::reading::QUESTIONS_FIRST;
 use crate::refusal::Unavailable;
 use crate::servers::{all_servers, has_quorum, is_unresponsive, membership, sides};
 
-/// After a crash or a cut, the visitor has this much wall-clock time for a second one before *auto* hurries.
+/// After crashing a server or cutting a link, the visitor has this much wall-clock time for a second action before the *auto* speed
+/// accelerates playback.
 pub(crate) const PATIENCE_US: u64 = 2_000_000;
 
 impl Player {
-    /// Whether an action on the world is possible at the moment.
+    /// Checks whether an action is possible at the moment, without carrying it out.
     ///
     /// # Errors
     ///
-    /// The reason why it can't be carried out, or why the world or the leader would reject it.
+    /// Returns why the action is unavailable, or why the world or the leader would reject it.
     pub fn check(&self, action: Result<sim::Action, Unavailable>) -> Result<(), Unavailable> {
         let action = action?;
         if self.must_answer_first() {
@@ -35,7 +36,7 @@ impl Player {
             .map_err(|refusal| with_feasible_advice(refusal, &action, self.world()))
     }
 
-    /// The leader may reject what only a leader can do.
+    /// Checks whether the leader would accept a membership change or a leadership transfer. All other actions pass.
     fn check_leader(&self, action: &sim::Action) -> Result<(), Unavailable> {
         let sim::Action::Cluster(asked) = action else {
             return Ok(());
@@ -55,7 +56,8 @@ impl Player {
         }
     }
 
-    /// Carries out an action on the world, or reports why that is not possible. True if it was tried.
+    /// Carries out an action, or reports why it is unavailable. Returns true if the action was attempted, even if the world rejected
+    /// it.
     pub fn act_if_possible(&mut self, action: Result<sim::Action, Unavailable>) -> bool {
         match action {
             Ok(action) => {
@@ -69,8 +71,9 @@ impl Player {
         }
     }
 
-    /// The leader, if the visitor's client has no better guess: no server has answered it yet, or that one has stopped. A real
-    /// client would wait for its timeout (§8), during which the visitor would see nothing happen.
+    /// Returns the leader as the target of the next request, if the visitor's client has no better guess: no server has answered the
+    /// client yet, or the server that it would ask is crashed or paused. A real client would wait for its timeout (§8), and the visitor
+    /// would see nothing happen in the meantime.
     pub(crate) fn leader_for_request(&self) -> Option<ServerId> {
         let world = self.world();
         let client = world.clients().iter().find(|client| client.id() == self.request.client);
@@ -78,7 +81,7 @@ impl Player {
         world.leader().filter(|_| needs_leader && self.is_free())
     }
 
-    /// Carries out an action that can be undone, or tells why that is not possible.
+    /// Carries out an action and records it for undo. If the action is rejected, a notice says why.
     pub fn act(&mut self, action: sim::Action) {
         if let Err(refused) = self.act_all([action.clone()]) {
             self.notify(with_feasible_advice(Unavailable::World(refused), &action, self.world()).sentence());
@@ -119,7 +122,7 @@ impl Player {
         result
     }
 
-    /// Carries out an action that the visitor doesn't undo. In the past it creates a branch.
+    /// Carries out an action without recording it for undo. If the cursor is in the past, the action creates a branch.
     pub(crate) fn act_without_undo(&mut self, action: sim::Action) -> Result<(), sim::Refused> {
         let dropped = Dropped::by(&action, self.world());
         let may_be_first_of_several = self.is_free_play() && is_crash_or_cut(&action);
@@ -141,8 +144,8 @@ fn is_crash_or_cut(action: &sim::Action) -> bool {
     )
 }
 
-/// Returns `refusal`, or another one if its advice can't be followed: without a majority, no leader can be elected, and
-/// nothing is committed.
+/// Returns `refusal`, or a more helpful refusal if the visitor couldn't follow its advice. For example, without a majority no leader
+/// can be elected and nothing can be committed, so it would be useless to wait for either.
 fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &World) -> Unavailable {
     let (sides, is_split) = (sides(world), has_quorum(world, all_servers(world)));
     let has_quorum =
@@ -187,7 +190,7 @@ fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &Worl
     }
 }
 
-/// The server that would get a vote.
+/// The server that `action` would make a voter, if any.
 fn new_voter<'a>(action: &sim::Action, world: &'a World) -> Option<&'a Host> {
     match action {
         sim::Action::Cluster(ClusterAction::ChangeMembership {
@@ -197,7 +200,8 @@ fn new_voter<'a>(action: &sim::Action, world: &'a World) -> Option<&'a Host> {
     }
 }
 
-/// The server that receives a request for the leader, if it leads.
+/// The ID and state of the server that receives the request, which is `via` or else the current leader. Returns `None` if that server
+/// isn't a leader.
 fn leader(world: &World, via: Option<ServerId>) -> Option<(ServerId, &State, &Leader)> {
     let id = via.or_else(|| world.leader())?;
     let (state, leader) = world.host(id)?.leading()?;

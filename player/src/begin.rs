@@ -1,4 +1,4 @@
-//! Beginning another run.
+//! Replaces the player's run with another run.
 
 mod placed;
 
@@ -19,7 +19,7 @@ use crate::run::{fresh, start_of};
 use crate::selection::Selected;
 
 impl Player {
-    /// Starts another run. The selected server stays selected if there is one with its number.
+    /// Starts another run. The selected server stays selected if the new run has a server with the same number.
     pub fn begin(&mut self, run: Experiment) {
         let reading = Reading::of(&run);
         self.begin_reading(run, reading);
@@ -30,7 +30,7 @@ impl Player {
         self.begin_reading(run, Reading::with_text(text));
     }
 
-    /// Starts a copy of another player's run, with the text and so the pictures of its scenario.
+    /// Starts a copy of another player's run. The scenario's text is copied too, because it determines what each step draws.
     pub fn begin_like(&mut self, other: &Player) {
         let opened = other.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
         self.begin_reading(other.run.clone(), Reading { opened, ..Reading::default() });
@@ -44,7 +44,7 @@ impl Player {
         self.replace_run(run, reading);
     }
 
-    /// Starts a run that is reopened at its cursor, so that its past stays reachable.
+    /// Starts a run that already has a history. The cursor stays where it is, and the visitor can still go back to earlier moments.
     pub(crate) fn reopen(&mut self, run: Experiment) {
         let start = start_of(&run);
         self.begin(run);
@@ -67,7 +67,7 @@ impl Player {
         std::mem::replace(&mut self.run, run)
     }
 
-    /// Starts the same cluster with another number of servers.
+    /// Starts a new run with the same setup, but a different number of servers.
     pub fn begin_with_servers(&mut self, servers: u8) {
         let mut setup = Setup { servers, ..self.world().setup().clone() };
         setup.own.retain(|(server, _)| server.number() <= servers);
@@ -92,7 +92,7 @@ impl Player {
         self.playback.motion = Motion::Paused;
     }
 
-    /// Begins the open scenario again, with the visitor's answers, but without their changes.
+    /// Restarts the open scenario. Keeps the visitor's quiz answers, but discards their actions on the cluster.
     pub(crate) fn begin_without_changes(&mut self) {
         let scenario = self.run.scenario().clone();
         let (opened, answers) = (self.reading.opened.clone(), std::mem::take(&mut self.reading.answers));

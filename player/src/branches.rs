@@ -1,4 +1,4 @@
-//! Going to another branch, undo and redo.
+//! Switching, renaming and deleting branches of the history, and undo and redo.
 
 mod compare;
 mod without;
@@ -34,12 +34,13 @@ impl Player {
         }
     }
 
-    /// The name of a branch.
+    /// The name of a branch, or an empty string if the branch doesn't exist.
     pub fn branch_name(&self, branch: BranchId) -> &str {
         self.branch(branch).map_or("", Branch::name)
     }
 
-    /// Goes to the same time on another branch if it has split off by then, and otherwise to its end.
+    /// Switches to another branch at `time`. Without a `time`, the cursor keeps the current time if the branch forked before then, and
+    /// otherwise goes to the end of the branch.
     pub fn go_to_branch(&mut self, branch: BranchId, time: Option<Time>) {
         let now = self.world().now();
         let has_parted = self.branch(branch).is_some_and(|branch| branch.fork().at < now);

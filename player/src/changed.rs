@@ -12,12 +12,12 @@ impl Changed {
         Changed(Some(before))
     }
 
-    /// A server before the latest step, if there are changes to highlight.
+    /// The state of a server before the latest step. Returns `None` if there are no changes to highlight.
     pub fn before(&self, server: ServerId) -> Option<&Host> {
         self.0.as_ref()?.host(server)
     }
 
-    /// Whether anything about a server has changed, apart from timers.
+    /// Whether the latest step has changed anything visible about a server, apart from its timers.
     pub fn server(&self, now: &Host) -> bool {
         self.differs(now, visible_state)
     }
@@ -32,7 +32,6 @@ impl Changed {
     }
 }
 
-/// The visible state of a server.
 fn visible_state(host: &Host) -> impl PartialEq + use<> {
     let running = host.server().map(|server| {
         let votes = match server.role() {

@@ -1,4 +1,4 @@
-//! Which entries are committed. Servers only remember it until they crash, but it stays true.
+//! Determines which entries are committed. A server forgets its commit index when it crashes, but the entries stay committed.
 
 use check::Judges;
 use experiment::Experiment;
@@ -24,19 +24,21 @@ impl<'a> Commits<'a> {
         known.fold(self.world.highest_commit().max(self.judges.last_committed()), LogIndex::max)
     }
 
-    /// A server's commit index; in the log of another implementation, at most the one that it has logged.
+    /// A server's commit index. If the run replays the log file of another implementation, the result is capped at the commit index
+    /// that the implementation logged.
     pub fn known_to(self, server: &raft::Server) -> LogIndex {
         let own = server.state().commit_index();
         self.world.logged_commit(server.state().id()).map_or(own, |logged| logged.min(own))
     }
 
-    /// How much of its log a server knows to be committed. A crash doesn't change that, but a restart does.
+    /// The index up to which a server knows its log to be committed. A crashed server keeps its last value until it restarts.
     pub fn known_at(self, host: &Host) -> LogIndex {
         let own = host.last_commit_index().min(host.log().last_index());
         self.world.logged_commit(host.id()).map_or(own, |logged| logged.min(own))
     }
 
-    /// Whether the commit index of any server has reached an entry. The number of its copies doesn't decide that (Figure 8).
+    /// Whether an entry is committed, which means that the commit index of some server has reached it. Being stored on a majority is
+    /// not enough (Figure 8).
     pub fn has(self, index: LogIndex, term: Term) -> bool {
         let knows = |host: &Host| index <= self.known_at(host) && host.log().term_at(index) == Some(term);
         self.judges.is_committed(index, term) || self.world.hosts().iter().any(knows)

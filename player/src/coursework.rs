@@ -6,14 +6,14 @@ use experiment::Experiment;
 use homework::{Code, Naming, Number, Variant};
 use scenario::QuizAnswer;
 
-/// Makes variants and completion codes.
+/// The functions that generate a student's variant of a lesson and their completion code.
 pub(crate) struct Coursework {
     pub(crate) variant: fn(&str, &str, &Number, Naming) -> Variant,
     pub(crate) code: MakeCode,
 }
 
-/// Makes a completion code from the name of the lesson, the student, the text, the run, the answer to the question in each
-/// line, and whether the student has seen the solution.
+/// Generates a completion code. The arguments are the lesson's name, the student's number, the lesson's text, the run, a function that
+/// returns the student's answer to the question on a given line, and whether the student has seen the solution.
 type MakeCode =
     fn(&str, &Number, &str, &Experiment, &dyn Fn(u32) -> Option<QuizAnswer>, bool) -> Option<String>;
 
@@ -27,7 +27,8 @@ const COURSEWORK: &Coursework = &Coursework {
 
 static LINKED: OnceLock<&Coursework> = OnceLock::new();
 
-/// Lets players give homework. Only a program with the feature `split` has to call this, before a student enrolls.
+/// Links in the homework code. A program that is built with the `split` feature must call this function before a student enrolls. Other
+/// programs don't need to.
 pub fn link_homework() {
     LINKED.get_or_init(|| COURSEWORK);
 }

@@ -1,12 +1,13 @@
-//! What an earlier text of a lesson has left behind: line numbers in host pages, and stored runs.
+//! Keeps host pages and stored runs working after a lesson's text has been edited. Host pages refer to lines by number, and stored runs
+//! contain the old text.
 
 use scenario::{Line, Scenario, Statement};
 
-/// Begins a comment that gives the next line the number under which it was released.
+/// The prefix of a `# line N` comment, which says that the next line had the number N when the lesson was released.
 const NUMBER: &str = "# line ";
 
-/// The number by which host pages name a line of a lesson's text. Annotations aren't counted, and lines that were added before a
-/// comment `# line N` share the number before N.
+/// Converts the line number `wanted` in a lesson's current text to the stable number that host pages use. Annotations aren't counted.
+/// Lines that were added before a `# line N` comment all get the number N − 1.
 pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
     let mut number = 1;
     for (at, line) in (1..).zip(text.lines()) {
@@ -19,17 +20,18 @@ pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
     number
 }
 
-/// Whether a line only says how the lesson is shown.
+/// Whether a line only affects how the lesson is displayed.
 fn is_annotation(line: &str) -> bool {
     scenario::is_annotation(line) || lessons::is_display_comment(line)
 }
 
-/// Gives the scenario of a stored run today's steps, if the lesson still does the same. Only those have translations.
+/// Updates the scenario of a stored run to the lesson's current text, provided that both have the same seed and the same actions. The
+/// update is needed because only the current text has translations.
 pub(crate) fn update(stored: &mut Scenario, mut lesson: Scenario) {
     if !stored.has_solution() {
         lesson.lines.truncate(lesson.solution());
     }
-    // The variant of a student has another seed, and its sentences name other servers.
+    // Don't update a student's variant of the lesson. It has a different seed, and its sentences name different servers.
     if stored.setup.seed == lesson.setup.seed && actions(&stored.lines).eq(actions(&lesson.lines)) {
         (stored.title, stored.lines) = (lesson.title, lesson.lines);
     }

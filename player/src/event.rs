@@ -5,47 +5,47 @@ use std::rc::Rc;
 use raft::Time;
 use sim::{Flight, MessageAction, MessageId, World};
 
-/// Something has happened that can't be seen from the state afterwards.
+/// Tells the views about something that they can't detect by looking at the player's state afterwards.
 #[derive(Clone, Debug)]
 pub enum PlayerEvent {
-    /// Another run has begun, about which nothing is known yet.
+    /// Another run has begun, so nothing that a view knows about the previous run applies.
     RunBegan,
-    /// A scenario was opened. Before, the open one had this text.
+    /// A scenario was opened. The value is the text of the scenario that was open before, if any.
     Opened(Option<Rc<str>>),
-    /// A session is open. These are the lines of its view.
+    /// A session was opened. The values are its source and the lines that store its view state.
     Reopened(SessionSource, Vec<String>),
-    /// The cursor has arrived at another moment, without playing there.
+    /// The cursor has reached another moment by a jump rather than by playback.
     Arrived,
     /// The visitor has clicked on the timeline or dragged it.
     Dragged,
-    /// The visitor has selected something else.
+    /// The visitor has changed the selection.
     Selected,
     /// The visitor has dropped a message.
     Dropped(Dropped),
-    /// A typed statement has ended.
+    /// A statement that the visitor typed has finished.
     StatementFinished(StatementResult),
-    /// The host request with this number has ended, with its results or an error.
+    /// The host page's request with this ID has finished, with either its results or an error.
     Answered(u64, Result<Vec<String>, String>),
-    /// The visitor wants these statements to happen to a learner's servers; see
+    /// The visitor wants to run these statements on the servers that a learner has implemented; see
     /// [`Player::show_guests`](crate::Player::show_guests).
     GuestActionsRequested(Vec<String>),
     /// The visitor has finished a lesson.
     LessonFinished,
 }
 
-/// A message that the visitor has dropped. The record does not say how far it had travelled.
+/// A message that the visitor has dropped. The run's own record doesn't say how far the message had traveled.
 #[derive(Clone, Debug)]
 pub struct Dropped {
-    /// The message.
+    /// The ID of the dropped message.
     pub id: MessageId,
-    /// The message as it was.
+    /// The in-flight message, just before it was dropped.
     pub flight: Flight,
-    /// The time.
+    /// The virtual time at which the message was dropped.
     pub at: Time,
 }
 
 impl Dropped {
-    /// The message that an action drops, before it does.
+    /// The message that `action` would drop, if any. Call this before carrying out the action.
     pub(crate) fn by(action: &sim::Action, world: &World) -> Option<Dropped> {
         match *action {
             sim::Action::Message(id, MessageAction::Drop) => {
@@ -56,31 +56,32 @@ impl Dropped {
     }
 }
 
-/// The result of a line.
+/// The result of running a line as a statement.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StatementResult {
-    /// It is still running.
+    /// The statement is still running.
     UnderWay,
-    /// It has run, with these messages.
+    /// The statement has run and produced these messages.
     Done(Vec<String>),
-    /// It was refused or did not finish.
+    /// The statement was refused or did not finish, for this reason.
     Refused(String),
-    /// It is not a statement. The numbers are the start and the end of the error, in bytes.
+    /// The line is not a valid statement. The values are the start and end of the error as byte offsets, and the error message.
     Wrong(usize, usize, String),
 }
 
 /// Where a session or scenario comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SessionSource {
-    /// The address.
+    /// The page's URL.
     Link,
-    /// A file.
+    /// A file that the visitor has opened.
     File,
-    /// This tab, before the page was reloaded.
+    /// The state that this tab saved before the page was reloaded.
     Reload,
-    /// This element, before it was removed from the host page and put back. It can't have been changed.
+    /// The state that this embedded element saved when it was removed from the host page, before it was inserted again. Nobody can have
+    /// changed that state in between.
     Return,
-    /// The host page, which may do everything.
+    /// The host page, which is not subject to any restrictions.
     HostPage,
 }
 

@@ -1,4 +1,4 @@
-//! The update for each frame, and the one after each change.
+//! Updates the player on each frame (`Player::frame`) and after each change (`Player::settle`).
 
 mod fast_forward;
 mod pace;
@@ -17,11 +17,13 @@ use crate::run::{MAX_EVENTS_PER_FRAME, are_goals_reached};
 
 pub use writes::OwnWrites;
 
-/// After an hour in the background, a tab continues where it was. Between two frames the program may be idle.
+/// The most wall-clock time that one frame accounts for. The program may be idle between two frames, and a tab that has spent an hour
+/// in the background should continue where it was.
 const MAX_FRAME_US: u64 = 250_000;
 
 impl Player {
-    /// Continues whatever moves, because this much wall-clock time has passed. `on_step` gets each event of playback.
+    /// Advances playback, or any other operation in progress, after `elapsed_us` of wall-clock time. During playback, `on_step` is
+    /// called after each event.
     pub fn frame(&mut self, elapsed_us: u64, on_step: &mut dyn FnMut(&Experiment)) {
         self.playback.time_passes = None;
         if self.is_opening() {
@@ -60,7 +62,7 @@ impl Player {
         let (is_free_play, turning_moment) = (self.is_free_play(), self.turning_moment());
         let awaits_success = self.pauses_on_success() && !self.has_reached_goals();
         let awaits_tie = is_free_play && self.speed().is_auto() && !tie::is_tied(&self.run);
-        // What doesn't fit into this frame follows in the next one.
+        // Events beyond this frame's budget are simulated in the next frame.
         let ran = self.run.run(until, MAX_EVENTS_PER_FRAME, |run| {
             on_step(run);
             run.last(Landmark::Sentence) != last_sentence
@@ -87,19 +89,19 @@ impl Player {
         self.is_moving() || self.is_opening()
     }
 
-    /// Whether the latest frame has played, and time still passed at its end. `None` if it hasn't, or if something else has
-    /// happened since.
+    /// Whether virtual time was still advancing at the end of the latest frame. Returns `None` if that frame wasn't a playback frame,
+    /// or if something else has happened since.
     pub fn time_passes(&self) -> Option<bool> {
         self.playback.time_passes
     }
 
-    /// Whether it plays so slowly that single messages are visible.
+    /// Whether playback is running, and is slow enough for individual messages to be visible.
     pub fn is_steady(&self) -> bool {
         let plays = matches!(self.playback.motion, Motion::Playing) && self.is_moving() && !self.is_opening();
         plays && self.current_speed().is_readable() && !self.is_fast_forwarding()
     }
 
-    /// Brings everything up to date that depends on the run, and continues the host requests. Call it after each change.
+    /// Updates all state that depends on the run, and continues the host page's requests. Call this method after each change.
     pub fn settle(&mut self) {
         self.sync_selection();
         while !self.is_under_way()
@@ -120,7 +122,7 @@ impl Player {
         self.sync_homework();
     }
 
-    /// What has happened since the last call, oldest first.
+    /// Removes and returns the events that were emitted since the previous call, oldest first.
     pub fn take_events(&mut self) -> Vec<PlayerEvent> {
         std::mem::take(&mut self.events)
     }

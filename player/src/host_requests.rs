@@ -24,7 +24,8 @@ pub(crate) struct HostRequests {
 const MAX_HOST_REQUESTS: usize = 200;
 
 impl HostRequests {
-    /// The next statement to run. Requests that have ended or are locked get their reply on the way.
+    /// Returns the next statement to run. Along the way, replies to requests that have no statements left or have reached a locked
+    /// statement.
     pub(crate) fn next_statement(&mut self) -> Option<Statement> {
         loop {
             self.current = self.current.take().or_else(|| self.waiting.pop_front());
@@ -40,7 +41,7 @@ impl HostRequests {
         }
     }
 
-    /// A statement has finished.
+    /// Records the outcome of the current statement. If the statement was refused, its whole request fails.
     pub(crate) fn conclude(&mut self, outcome: StatementResult) {
         let Some(request) = &mut self.current else { return };
         let line = request.statements.pop_front().map_or(0, |(line, _)| line);

@@ -1,4 +1,4 @@
-//! What the reader of a lesson can know. The picture leaves out the rest.
+//! Determines what the reader of a lesson can know at this point. The picture of the cluster hides everything else.
 
 use raft::ServerId;
 
@@ -6,22 +6,23 @@ use crate::Player;
 use crate::servers::is_cut_off;
 
 impl Player {
-    /// Whether the course has explained terms, at the latest in the open lesson.
+    /// Whether the open lesson or an earlier lesson of the course has explained terms.
     pub fn has_taught_terms(&self) -> bool {
         !self.is_for_beginners() && self.lesson() != Some("election-silence")
     }
 
-    /// Whether the course has explained the terms of entries, and commits.
+    /// Whether the course has explained that entries have terms, and how entries are committed.
     pub fn has_taught_entries(&self) -> bool {
         self.has_taught_terms() && !matches!(self.lesson(), Some("election-you-terms" | "election-tie"))
     }
 
-    /// The server as which the reader has to decide now.
+    /// The server whose role the reader plays, while a question is waiting for the reader's decision.
     pub fn deciding_as(&self) -> Option<ServerId> {
         self.you().filter(|_| self.waits_for_answer())
     }
 
-    /// The server as which the reader decides, if it is cut off. It can't know that, or what has become of the others.
+    /// Like `deciding_as`, but only if that server is cut off from all others. Such a server can't know that it is cut off, or what has
+    /// happened to the other servers.
     pub fn deciding_alone(&self) -> Option<ServerId> {
         self.deciding_as().filter(|you| is_cut_off(self.world(), *you))
     }

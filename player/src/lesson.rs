@@ -1,7 +1,8 @@
 //! What a reader does with a lesson: open it, go through its steps, answer, and try things.
 //!
-//! Nothing that visitors do to the cluster ends a lesson, because a beginner can't repair a run. *Try it* gives beginners a
-//! cluster of their own (`trial`), and if a line fails after the visitor's changes, *Next* continues without them.
+//! Nothing that a visitor does to the cluster ends a lesson, because a beginner wouldn't know how to repair the run. The *Try it*
+//! button gives beginners a separate cluster (see `trial`). If a line of the lesson fails after the visitor has changed the cluster,
+//! the *Next* button discards those changes and continues.
 
 mod answers;
 mod aside;
@@ -30,20 +31,20 @@ pub use open::parse_lesson_or_text;
 #[derive(Default)]
 pub(crate) struct Learner {
     free_play: free_play::FreePlay,
-    /// The level of each kind of practice question.
+    /// The difficulty level for each kind of practice question.
     levels: [u64; Practice::ALL.len()],
-    /// The questions that are left of a round of reviews.
+    /// The remaining questions of the current review round.
     round: Vec<ReviewItem>,
-    /// The number of the student who does lessons as homework.
+    /// The student number, if lessons are done as homework.
     student: Option<Number>,
     /// The student's first answers before the lesson was interrupted.
     earlier: Option<String>,
-    /// The lessons that the student has opened.
+    /// The student's attempts, one for each lesson that they have opened.
     attempts: Vec<Rc<Attempt>>,
 }
 
 impl Player {
-    /// From now on, lessons are this student's homework. The next one begins with the `earlier` answers.
+    /// Makes all further lessons the homework of `student`. The next lesson that opens starts with the saved answers in `earlier`.
     pub fn enroll(&mut self, student: Option<Number>, earlier: Option<String>) {
         (self.lesson.student, self.lesson.earlier) = (student, earlier);
         self.lesson.attempts.clear();

@@ -1,8 +1,8 @@
-//! A run that can be watched, moved through and acted on, with a lesson in it.
+//! Plays a simulated Raft run. The visitor can watch the run, move through its history, act on the cluster and follow a lesson.
 //!
-//! A [`Player`] knows no browser and no panels, so a page, a dialog and a test can each have one. Change it, call
-//! [`Player::settle`], and read its [`PlayerEvent`]s. Wall-clock time arrives through [`Player::frame`], so what happens
-//! never depends on the frame rate.
+//! A [`Player`] doesn't depend on a browser or on panels, so a page, a dialog and a test can each have their own player. Change the
+//! player, call [`Player::settle`], and read its [`PlayerEvent`]s. Wall-clock time only enters through [`Player::frame`], so what
+//! happens never depends on the frame rate.
 //!
 //! ```
 //! use player::Player;
@@ -15,13 +15,13 @@
 //! }
 //! ```
 //!
-//! The page has a player, and so do the Embed dialog, which looks for a moment, and the help, which draws its symbols. This
+//! The page has a player. The Embed dialog has another player to look for a moment, and the help has another to draw its symbols. This
 //! crate isn't in `crates/`, because its public items may change.
 //!
 //! # Modules
 //!
-//! A player has an [`Experiment`], the state of playback, undo, the position in a lesson, queued statements, and what a
-//! session keeps. Each module adds its own methods to it. None calls a module above it in this table, and
+//! A player holds an [`Experiment`], the playback state, the undo history, the position in a lesson, queued statements, and the state
+//! that a session saves. Each module adds its own methods to `Player`. No module calls a module above it in this table, and
 //! `tests/app/architecture.rs` checks that there are no cycles.
 //!
 //! | module | content |
@@ -45,9 +45,10 @@
 //!
 //! # Invariants
 //!
-//! - [`Player::settle`] follows each change, so that no module has to know what depends on it.
-//! - What can't be seen from the state afterwards is a [`PlayerEvent`], so that the player calls no feature of the page.
-//! - A frame only says how far time may advance, within limits. So a slow computer shows the same history.
+//! - [`Player::settle`] is called after each change, so that no module has to know which other state depends on its own.
+//! - Anything that a view can't detect from the state afterwards is reported as a [`PlayerEvent`], so that the player never has to
+//!   call into the page.
+//! - A frame only determines how far virtual time may advance, within limits. So a slow computer shows the same history as a fast one.
 
 pub mod account;
 mod act;
@@ -126,14 +127,14 @@ pub use selection::{Inspection, LogCell, Selected};
 pub use session::{MAX_NOTE_LENGTH, comments_for_view, printed_with};
 pub use taps::Tap;
 
-/// Lets players find the reason for an answer, and the turning point of a replay. Only a program with the feature `split` has to
-/// call this.
+/// Links in the code that finds the reason for a quiz answer, and the first decision that differs in a replay. Only a program that is
+/// built with the `split` feature has to call this function.
 pub fn link_reasons() {
     reading::link_reasons();
     replay::link();
 }
 
-/// A run, its time, and what the visitor does with it.
+/// A simulated run, together with its playback state and everything that the visitor does with the run.
 pub struct Player {
     /// The cluster and its history.
     pub run: Experiment,
@@ -169,7 +170,7 @@ pub struct Player {
     events: Vec<PlayerEvent>,
 }
 
-/// The parts of a lesson that a page shows, and to whom.
+/// Which elements of a lesson the page shows.
 #[derive(Clone, Copy)]
 pub struct LessonParts {
     /// Its steps. Without them, it asks no questions.
@@ -184,7 +185,7 @@ pub struct LessonParts {
 }
 
 impl Player {
-    /// A new cluster, paused shortly before its first event.
+    /// Creates a player with a new cluster, paused shortly before the first event.
     pub fn new(setup: Setup) -> Player {
         let mut run = fresh(setup);
         account::Account::attach_to(&mut run);
@@ -214,7 +215,7 @@ impl Player {
         }
     }
 
-    /// The number of earlier runs.
+    /// How many runs this player has shown before the current run.
     pub fn runs(&self) -> u64 {
         self.runs
     }
@@ -234,7 +235,7 @@ impl Player {
         &self.changed
     }
 
-    /// The server or message that the visitor looks at.
+    /// The server or message that the visitor has selected.
     pub fn selection(&self) -> Option<Selected> {
         self.inspection.selection
     }
@@ -244,7 +245,7 @@ impl Player {
         names::Names(self.run.scenario())
     }
 
-    /// The open scenario, and the position in it.
+    /// The open scenario, and the reader's position in it.
     pub fn reading(&self) -> &Reading {
         &self.reading
     }

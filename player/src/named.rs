@@ -1,7 +1,7 @@
-//! What a step names. That is the focus of its picture.
+//! Finds the servers, entries and other things that a lesson step mentions. The picture of the cluster focuses on them.
 //!
-//! It comes from the step's `# focus` comments and from the exact names in its sentence (`scenario::focus`). `step` finds those
-//! texts, `pointers` gives the variables their values, and `argument` works out the marks.
+//! The mentions come from the step's `# focus` comments and from exact names in its sentence (`scenario::focus`). The `step` module
+//! finds those texts, `pointers` looks up the values of variables, and `argument` computes the annotations that illustrate the step.
 
 pub mod argument;
 pub(super) mod pointers;
@@ -14,27 +14,28 @@ use sim::{Endpoint, Span, World};
 use crate::servers::all_servers;
 use pointers::NamedIndex;
 
-/// What a step names.
+/// The servers, entries and other things that a lesson step mentions.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Named {
-    /// The servers, as in *S7*.
+    /// The servers that the step mentions, as in *S7*.
     pub servers: ServerSet,
-    /// The entries, as in *entry 10* or *entries 2 to 4*: in the logs of the servers that the same text names, or else in all.
+    /// The indexes of the entries that the step mentions, as in *entry 10* or *entries 2 to 4*. Each index comes with the servers whose
+    /// logs are meant: the servers that the same text mentions, or else all servers.
     pub entries: Vec<(ServerSet, u64)>,
-    /// The entries that it names by the labels of their cells, as in *x = 1*.
+    /// The entries that the step mentions by the label of their log cell, as in *x = 1*.
     pub commands: Vec<String>,
-    /// The variables of the paper, as in *S2's commitIndex*.
+    /// The Raft variables that the step mentions, as in *S2's commitIndex*.
     variables: Vec<NamedIndex>,
-    /// The messages of the paper, such as *RequestVote*.
+    /// The Raft message types that the step mentions, such as *RequestVote*.
     pub messages: Vec<&'static str>,
-    /// The clients, as in *client 2*.
+    /// The clients that the step mentions, as in *client 2*.
     pub clients: Vec<ClientId>,
-    /// The keywords of its comments.
+    /// The keywords in the step's `# focus` comments.
     pub keywords: Vec<Keyword>,
-    /// The labels that its author has written.
+    /// The labels that the author has written for the step.
     pub callouts: Vec<Callout>,
     marks: Vec<(Mark, Option<Label>)>,
-    /// Whether a comment says what to draw. Otherwise the picture shows what has happened since the previous step.
+    /// Whether a `# focus` comment says what to draw. Otherwise the picture shows what has happened since the previous step.
     pub has_focus: bool,
     /// The settings that `option` lines have changed since the previous step.
     changed_settings: Vec<Keyword>,
@@ -43,9 +44,9 @@ pub struct Named {
 /// A label whose words the author has written, as in `# focus S3: Lies`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Callout {
-    /// What it points at.
+    /// What the label points at.
     pub target: Target,
-    /// Its sign and its words, not yet translated.
+    /// The label's sign and text, not yet translated.
     pub label: Label,
 }
 
@@ -54,46 +55,47 @@ pub struct Callout {
 pub enum Target {
     /// A server or a client.
     One(Endpoint),
-    /// A message.
+    /// A message between two endpoints.
     Message {
         /// The sender.
         from: Endpoint,
         /// The receiver.
         to: Endpoint,
     },
-    /// A bar below the cluster.
+    /// A time span, drawn as a bar below the cluster.
     Duration(Span),
-    /// A note below the cluster.
+    /// The whole cluster. The label is drawn as a note below the cluster.
     Cluster,
 }
 
 impl Named {
-    /// A focus with only these keywords.
+    /// Creates a `Named` that contains only these keywords.
     pub fn about(keywords: &[Keyword]) -> Named {
         Named { keywords: keywords.to_vec(), ..Named::default() }
     }
 
-    /// Whether one of its comments has a keyword.
+    /// Whether one of the step's `# focus` comments contains `keyword`.
     pub fn has(&self, keyword: Keyword) -> bool {
         self.keywords.contains(&keyword)
     }
 
-    /// Whether it asks for a setting, such as `election-timeout`, or follows a line that changes it.
+    /// Whether the step should show a setting such as `election-timeout`, either because a comment names the setting or because a line
+    /// just before the step changed it.
     pub fn asks_for(&self, setting: Keyword) -> bool {
         self.has(setting) || self.changed_settings.contains(&setting)
     }
 
-    /// Whether it names a variable of the paper.
+    /// Whether the step mentions this Raft variable.
     pub fn has_variable(&self, variable: Variable) -> bool {
         self.variables.iter().any(|named| named.variable() == variable)
     }
 
-    /// Whether the picture is to show what has happened, because the step asks for nothing else.
+    /// Whether the step asks for nothing specific, so that the picture should show what has happened in the run.
     pub fn leaves_choice_to_run(&self) -> bool {
         !self.has_focus && self.keywords.is_empty() && self.variables.is_empty()
     }
 
-    /// Adds what a step names. Names in its comments replace those in its sentence, except for the servers.
+    /// Adds what a step mentions. If the step's comments name anything, the names in its sentence are ignored, except for server names.
     fn add_step(&mut self, sentence: &str, comments: &[&Comment], world: &World) {
         let in_sentence = Names::in_sentence(sentence);
         let mut in_comments = Vec::new();
@@ -148,7 +150,7 @@ impl Named {
         self.callouts.extend(targets.iter().filter_map(callout));
     }
 
-    /// A value has no room for words, so its label stands at the named servers.
+    /// Adds an annotation. A `Mark::Value` has no room for a label, so its label becomes a callout at each of the named servers.
     fn add_mark(&mut self, mark: &Mark, label: Option<&Label>, world: &World) {
         if let (Mark::Value(actors, _), Some(label)) = (mark, label) {
             let targets: Vec<_> = actors.iter().map(|actor: &Actor| focus::Target::One(*actor)).collect();

@@ -1,4 +1,4 @@
-//! Clients, values and requests in the words of a scenario's `name` lines, in the reader's language.
+//! Describes clients, values and requests with the names from a scenario's `name` lines, translated into the reader's language.
 
 use language::{lesson_line, tr};
 use raft::{ClientId, Command, Entry, LogIndex, Membership, ServerSet};
@@ -7,7 +7,7 @@ use sim::{Answer, Host, Key, KeyValue, Operation, World};
 
 use crate::text;
 
-/// The names of a scenario. Each method returns `None` for what has no name.
+/// Looks up the names that a scenario defines. The methods return `None` for anything that has no name.
 #[derive(Clone, Copy)]
 pub struct Names<'a>(pub &'a Scenario);
 
@@ -16,12 +16,12 @@ impl Names<'_> {
         self.0.name_of(subject).map(|name| lesson_line(name.as_str()))
     }
 
-    /// Whether anything has a name.
+    /// Whether the scenario defines any names.
     pub fn are_given(self) -> bool {
         self.0.names().next().is_some()
     }
 
-    /// Whether a step has the paper's name for a joint configuration, so that the reader knows it.
+    /// Whether any step uses *C-old,new*, the paper's name for a joint configuration, so that the reader knows that name.
     fn has_joint_name(self) -> bool {
         self.0.statements().filter_map(Statement::prose).any(|text| text.as_str().contains("C-old,new"))
     }
@@ -33,23 +33,23 @@ impl Names<'_> {
             .find_map(|(subject, _)| if let Subject::Value(key, _) = subject { Some(key) } else { None })
     }
 
-    /// A client: *Ana*.
+    /// The name of a client, such as *Ana*.
     pub fn client(self, client: ClientId) -> Option<String> {
         self.of(Subject::Client(client))
     }
 
-    /// A value: *Ana*.
+    /// The name of a key's value, such as *Ana*.
     pub fn value(self, key: Key, value: i64) -> Option<String> {
         self.of(Subject::Value(key, value))
     }
 
-    /// What a client holds after a request has succeeded with this answer: *ticket*.
+    /// The name of what a client gets from a successful request with this answer, such as *ticket*.
     pub fn answer(self, answer: Answer) -> Option<String> {
         let Answer::Done { value } = answer else { return None };
         self.of(Subject::Answer(value?))
     }
 
-    /// The value that a request wants to write: *Ana*.
+    /// The name of the value that a request tries to write, such as *Ana*.
     pub fn written(self, operation: Operation) -> Option<String> {
         let (Operation::Set { key, value } | Operation::Swap { key, value, .. }) = operation else {
             return None;
@@ -57,7 +57,8 @@ impl Names<'_> {
         self.value(key, value)
     }
 
-    /// A request: *seat → Ana*. A read asks for the value 0: *Is the seat free?*
+    /// Describes a request, such as *seat → Ana*. A read becomes a question such as *Is the seat free?*, where *free* is the name of
+    /// the value 0.
     pub fn request(self, operation: Operation) -> Option<String> {
         if let Operation::Get { key } = operation {
             return Some(tr!("Is the {} {}?", key_name(key), self.value(key, 0)?));
@@ -65,7 +66,7 @@ impl Names<'_> {
         Some(format!("{} → {}", key_name(operation.key()), self.written(operation)?))
     }
 
-    /// The request in an entry, or everyday words for one of Raft's own.
+    /// Describes an entry's command: either the client's request, or an everyday word for an entry that Raft creates itself.
     pub fn entry(self, command: &Command) -> Option<String> {
         match command {
             _ if !self.are_given() => None,
@@ -77,7 +78,7 @@ impl Names<'_> {
         }
     }
 
-    /// A server's snapshot, by what it holds: *snapshot (seat: Ana)*.
+    /// Describes a server's snapshot by its content, such as *snapshot (seat: Ana)*.
     pub fn snapshot(self, host: &Host) -> Option<String> {
         let key = self.key()?;
         Some(tr!("snapshot ({})", self.state(key, KeyValue::from_bytes(&host.snapshot()?.data)?.get(key)?)))
@@ -94,12 +95,12 @@ pub fn key_name(key: Key) -> String {
     lesson_line(&key.to_string())
 }
 
-/// What a client has asked for in an entry.
+/// The client operation in an entry's command, if it contains one.
 pub fn operation_in(command: &Command) -> Option<Operation> {
     if let Command::Client(command) = command { Operation::from_bytes(&command.bytes) } else { None }
 }
 
-/// An entry in a sentence: by its request if that means something, and else by its index.
+/// How a sentence refers to an entry: by its operation if that is a `set` and not just filler, and otherwise by its index.
 pub fn entry_name(entry: &Entry) -> String {
     match operation_in(&entry.command) {
         Some(operation @ Operation::Set { .. }) if !World::is_filler(&entry.command) => {
@@ -109,7 +110,8 @@ pub fn entry_name(entry: &Entry) -> String {
     }
 }
 
-/// Whether a request had no effect. A `cas` is answered with the value that it has found.
+/// Whether a request had no effect. The answer to a `cas` contains the value that was found, so the `cas` failed if that isn't the
+/// expected value.
 pub fn is_refused(operation: Operation, answer: Answer) -> bool {
     match (operation, answer) {
         (Operation::Swap { expected, .. }, Answer::Done { value }) => value != Some(expected),
@@ -117,20 +119,20 @@ pub fn is_refused(operation: Operation, answer: Answer) -> bool {
     }
 }
 
-/// Whether a server has applied an entry, and the request in it had no effect.
+/// Whether a server has applied the entry at `index`, and that entry is a `cas` that had no effect.
 pub fn was_refused(host: &Host, index: LogIndex) -> bool {
     let operation_at = |index| operation_in(&host.log().entry(LogIndex(index))?.command);
     let Some(Operation::Swap { key, expected, .. }) = operation_at(index.0) else { return false };
     let mut before = KeyValue::default();
     (1..index.0).filter_map(operation_at).for_each(|operation| _ = before.apply(ClientId(0), operation));
-    // The entries in a snapshot can't be replayed.
+    // If a snapshot has replaced earlier entries, they can't be replayed, so the key's previous value is unknown.
     let is_known = host.log().base_index() == LogIndex::ZERO;
     is_known
         && host.server().is_some_and(|server| index <= server.state().last_applied())
         && before.get(key) != Some(expected)
 }
 
-/// The label of a cell. There is no room for all members of a configuration.
+/// The label of an entry's cell in the table of logs. Configurations get a short label, because a cell has no room for all members.
 pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
     let command = &entry.command;
     match command {
@@ -148,9 +150,9 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
         Command::Configure(new) => {
             host.and_then(|host| change(entry, *new, host, names.0)).unwrap_or_else(|| tr!("members"))
         }
-        // The command of a given entry means nothing.
+        // An entry that was placed directly into a log has no meaningful command.
         command if *command == Command::Unknown || World::is_filler(command) => String::new(),
-        // In free play, a cell has the request as it was typed.
+        // Only scenarios spell out an `add`. In free play, the cell shows the request as it was typed.
         _ if let Some(Operation::Add { key, by }) = operation_in(command)
             && !names.0.lines.is_empty() =>
         {
@@ -161,7 +163,8 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
     }
 }
 
-/// What a configuration changes, if that is short: *add S6*, or *+S6* in the narrow cells of free play.
+/// Describes what a configuration entry changes, such as *add S6*, or *+S6* in the narrow cells of free play. Returns `None` if there
+/// is no short description.
 fn change(entry: &Entry, new: Membership, host: &Host, scenario: &Scenario) -> Option<String> {
     let earlier = host.log().iter().rev().filter(|other| other.index < entry.index).find_map(|other| {
         match other.command {

@@ -1,4 +1,4 @@
-//! Notices for the visitor. They answer what the visitor did last, so the next action removes them.
+//! Notices for the visitor. Most notices respond to the visitor's latest action, so the next action removes them.
 
 use crate::Player;
 use crate::refusal::Unavailable;
@@ -6,11 +6,11 @@ use crate::refusal::Unavailable;
 /// A notice for the visitor.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Notice {
-    /// Identifies it when it is dismissed.
+    /// The ID to pass to `Notices::dismiss`.
     pub id: u64,
-    /// Its text.
+    /// The message that the visitor reads.
     pub text: String,
-    /// Whether it reports a failure.
+    /// Whether the notice reports a failure.
     pub is_error: bool,
     until: Until,
 }
@@ -20,11 +20,12 @@ pub struct Notice {
 enum Until {
     /// Until the visitor's next action.
     NextAction,
-    /// Until the next action, or until a notice says how the run differs from that of another version.
+    /// Until the next action, or until a more specific notice says how the run differs from the run in another version of the
+    /// playground.
     Compared,
-    /// Until the next action, but an error in what was typed stays until it is corrected.
+    /// Until the next action. However, a notice about an invalid typed request stays until the request is corrected.
     Corrected(Unavailable),
-    /// It stays, such as a notice about a wrong setting in the address.
+    /// Until the visitor dismisses the notice. An example is a notice about an invalid setting in the URL.
     Dismissed,
 }
 
@@ -34,7 +35,7 @@ const MAX_NOTICES: usize = 6;
 #[derive(Default)]
 pub struct Notices {
     list: Vec<Notice>,
-    /// The number of notices so far.
+    /// How many notices have ever been added, which is also the ID of the latest notice.
     count: u64,
 }
 
@@ -44,7 +45,7 @@ impl Notices {
         &self.list
     }
 
-    /// The number of notices so far.
+    /// How many notices have ever been added, including those that are no longer shown.
     pub fn count(&self) -> u64 {
         self.count
     }
@@ -59,7 +60,7 @@ impl Notices {
         self.list.retain(|notice| notice.id <= count);
     }
 
-    /// Drops the notice about a run that may differ, because another one says more.
+    /// Drops the general warning that the run may differ in this version. Call this when a more specific notice replaces the warning.
     pub(crate) fn drop_version_warning(&mut self) {
         self.list.retain(|notice| notice.until != Until::Compared);
     }
@@ -86,7 +87,8 @@ impl Player {
         self.push_notice(text.to_owned(), false, Until::NextAction);
     }
 
-    /// Says that a run of another version may differ, unless a comparison says more.
+    /// Warns that a run from another version of the playground may differ. `Notices::drop_version_warning` removes the warning if a
+    /// more specific notice follows.
     pub(crate) fn warn_of_version(&mut self, text: String) {
         self.push_notice(text, false, Until::Compared);
     }
@@ -108,17 +110,18 @@ impl Player {
         self.notices.list.push(Notice { id: self.notices.count, text, is_error, until });
     }
 
-    /// Shows what the sender of a link has written. The visitor may want to read it again after trying something.
+    /// Shows the note from the sender of a link. The note stays until it is dismissed, because the visitor may want to read it again
+    /// after trying something.
     pub(crate) fn show_sender_note(&mut self, text: String) {
         self.push_notice(text, false, Until::Dismissed);
     }
 
-    /// Reports a wrong setting, which stays wrong whatever the visitor does.
+    /// Reports an invalid setting. The notice stays until it is dismissed, because no action of the visitor can fix the setting.
     pub fn warn(&mut self, text: String) {
         self.push_notice(text, true, Until::Dismissed);
     }
 
-    /// Drops the first `count` notices after an action of the visitor, unless they are still true.
+    /// Drops the first `count` notices after the visitor has acted, except for notices that still apply.
     pub fn drop_notices(&mut self, count: u64) {
         let is_request_wrong = self.request.error().is_some();
         self.notices.list.retain(|notice| match notice.until {

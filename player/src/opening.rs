@@ -1,4 +1,4 @@
-//! Opening sessions and logs, which takes several frames.
+//! Opens sessions and log files, which can take several frames.
 //!
 //! A link or file replaces the current run only after its replay is complete, so that a broken link doesn't cost visitors
 //! their work.
@@ -22,7 +22,7 @@ use crate::{Player, editions};
 
 pub use log::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 
-/// What is being opened, and the log that is open.
+/// The session or log file that is being opened, and the log file that is already open.
 #[derive(Default)]
 pub(crate) struct LoadState {
     /// The number of the run that this state belongs to.
@@ -30,7 +30,7 @@ pub(crate) struct LoadState {
     /// The session that is being opened.
     session: Option<Box<dyn InProgress>>,
     incoming: Option<Box<dyn InProgress>>,
-    /// How much of a large log of a real cluster is read, in percent.
+    /// What percentage of a real cluster's large log file has been read.
     percent_of_cluster_log: Option<u64>,
     /// The log of another implementation that is open, and which of its runs is shown.
     log: Option<(Rc<OpenLog>, usize)>,
@@ -38,15 +38,15 @@ pub(crate) struct LoadState {
     start: Option<StartPosition>,
 }
 
-/// Something that takes several frames to open. Behind this trait, its code stays out of the page's main bundle.
+/// Something that takes several frames to open. Using a trait object keeps the implementations out of the page's main bundle.
 trait InProgress {
     /// The progress in percent.
     fn percent(&self) -> u64;
 
-    /// Reads the next part of a file. Parts of another file are ignored.
+    /// Reads the next chunk of a file. Chunks of any other file are ignored.
     fn read_chunk(&mut self, _: &FileChunk) {}
 
-    /// Continues for a frame. The current run stays visible until it succeeds.
+    /// Continues opening for one frame. The current run stays visible until opening has succeeded.
     fn advance(self: Box<Self>, player: &mut Player);
 }
 
@@ -54,12 +54,12 @@ trait InProgress {
 struct SessionReplay {
     source: SessionSource,
     opening: Opening,
-    /// The lines of its view.
+    /// The lines that store the session's view state.
     view: Vec<String>,
     check: RunCheck,
 }
 
-/// Looks at a replayed run before it is shown, and returns the reason if it must not be opened.
+/// Checks a replayed run before it is shown. Returns a reason if the run must not be opened.
 type RunCheck = Box<dyn FnOnce(&Experiment) -> Option<String>>;
 
 impl InProgress for SessionReplay {
@@ -86,7 +86,7 @@ impl LoadState {
 }
 
 impl Player {
-    /// The next session that opens goes on to this place.
+    /// Sets the position to go to after the next session has opened.
     pub fn start_session_at(&mut self, start: StartPosition) {
         self.opening.start = Some(start);
     }
@@ -106,23 +106,23 @@ impl Player {
         self.opening.session.as_ref().or(self.opening.incoming.as_ref()).map(|opening| opening.percent())
     }
 
-    /// How much of a large log of a real cluster is read, in percent. Such a log doesn't become a run.
+    /// What percentage of a real cluster's large log file has been read. Such a file isn't turned into a run.
     pub fn percent_of_cluster_log(&self) -> Option<u64> {
         self.opening.percent_of_cluster_log
     }
 
-    /// Reports how much of that log is read; `None` when none is being read.
+    /// Sets the value that `percent_of_cluster_log` returns. Pass `None` when no such log file is being read.
     pub fn report_cluster_log(&mut self, percent: Option<u64>) {
         self.opening.percent_of_cluster_log = percent;
     }
 
-    /// Cancels a jump, and what is being opened.
+    /// Cancels any jump in progress, and stops opening a session or log file.
     pub fn cancel_all(&mut self) {
         self.stop();
         (self.opening.session, self.opening.incoming) = (None, None);
     }
 
-    /// Opens a session, or reports why that is not possible. A short one opens at once.
+    /// Opens a session, or reports why that is not possible. A short session opens before this method returns.
     pub fn open_session(&mut self, source: SessionSource, session: Session) {
         self.open_checked_session(source, session, Box::new(|_| None));
     }
@@ -147,7 +147,7 @@ impl Player {
         self.continue_opening();
     }
 
-    /// Continues opening.
+    /// Continues opening the session or log file for one frame.
     pub(crate) fn continue_opening(&mut self) {
         if let Some(opening) = self.opening.session.take().or_else(|| self.opening.incoming.take()) {
             opening.advance(self);
@@ -161,7 +161,7 @@ impl Player {
         if let Some(reason) = check(&run) {
             return self.refuse_to_open(source, &reason);
         }
-        // Host requests that wait for the session run there.
+        // `reopen` cancels all host requests. Keep the queued requests, because they are meant to run in the new session.
         let host_requests = std::mem::take(&mut self.host_requests);
         self.reopen(run);
         self.host_requests = host_requests;
@@ -171,16 +171,17 @@ impl Player {
         match warning {
             Some(warning) if has_skipped => self.inform(&warning),
             Some(warning) => self.warn_of_version(warning),
-            // The sender's note says more.
+            // No notice is needed for a restored session, or if the sender's note is already shown.
             None if source.is_restore() || notices < self.notices.count() => {}
-            // The reader of a host page or of a figure isn't in the middle of anything.
+            // The notice would be misleading on a host page or at the first step of a figure, where the reader isn't in the middle of a
+            // run.
             None if source == SessionSource::HostPage || self.is_at_opening_step() => {}
             None => self.inform(OPENED),
         }
         if source == SessionSource::HostPage && !self.has_scenario() {
             self.playback.recording_end = Some(self.run.end().at);
         }
-        // A playground that returns has already started there.
+        // An embedded playground that was removed and inserted again has already been to its start position.
         if let Some(start) = self.opening.start.take().filter(|_| source != SessionSource::Return) {
             self.start_at(start);
         }
@@ -218,7 +219,7 @@ fn version_warning(source: SessionSource, skipped: &[(Time, Instruction)]) -> St
     text
 }
 
-/// A longer list would fill the screen.
+/// The most skipped actions that the warning lists. A longer list would fill the screen.
 const MAX_LISTED: usize = 3;
 
 const OPENED: &str = "You opened a shared moment";

@@ -1,22 +1,22 @@
-//! Where a run comes from, so that the visitor can go back there.
+//! Records which tool created a run, so that the visitor can return to that tool.
 
 /// The tool that has made a run.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub enum Origin {
-    /// None has: the run is free play, a lesson or a scenario.
+    /// No tool created the run. It is free play, a lesson or a scenario.
     #[default]
     Playground,
-    /// It simulates a planned cluster.
+    /// The run simulates a cluster that the visitor has planned.
     Plan {
         /// The region of each server.
         regions: Vec<String>,
     },
-    /// It is a history or a future of logs that the visitor has drawn.
+    /// The run shows how the logs that the visitor has drawn could have come about, or what could happen to them next.
     DrawnLogs,
 }
 
 impl Origin {
-    /// The region of each server of a plan. Other runs have none.
+    /// The region of each server, if the run simulates a planned cluster. Empty for other runs.
     pub fn regions(&self) -> &[String] {
         if let Origin::Plan { regions } = self { regions } else { &[] }
     }

@@ -12,31 +12,31 @@ use crate::run::BranchMoment;
 pub(crate) use motion::{Jump, Motion, Recipient, Repetition};
 pub use speed::Speed;
 
-/// How fast time passes, and how it moves at the moment.
+/// The playback speed, and how virtual time is currently advancing.
 #[derive(Default)]
 pub(crate) struct Playback {
-    /// Where the run of a host page's link ends. Playback stops there, unless the reader has acted.
+    /// The end of the run that a host page has opened from a link. Playback stops at this time, unless the reader has acted.
     pub(crate) recording_end: Option<raft::Time>,
     pub(crate) motion: Motion,
     speed: Speed,
-    /// Fractions of a virtual microsecond that are left over.
+    /// The fraction of a virtual microsecond that is carried over to the next frame.
     pub(crate) remainder: u64,
     /// For how long nothing has happened, in wall-clock time.
     pub(crate) quiet_us: u64,
-    /// Whether time still passed at the end of the latest frame, or stood still for the reader. `None` if something else has
-    /// happened since.
+    /// Whether virtual time was still advancing at the end of the latest frame (true), or stood still for the reader (false). `None` if
+    /// something else has happened since.
     pub(crate) time_passes: Option<bool>,
     /// Whether playback waits for something else, such as a dialog.
     is_waiting: bool,
-    /// The wall-clock time that the reader has had for this step, or that has passed since the previous one.
+    /// The wall-clock time that the reader has had to read the current step. Between steps, the time since the previous step.
     pub(crate) waited_us: u64,
-    /// Whether it plays to the answer of a question. That ends when it is started or stopped in another way.
+    /// Whether playback is heading for the answer to a question. Starting or stopping playback in any other way clears this flag.
     pub(crate) plays_to_answer: bool,
-    /// The decision that *Step* has gone to, while its card is open.
+    /// The moment of the decision that the *Step* button has gone to, while the card that explains the decision is open.
     pub(crate) decision: Option<BranchMoment>,
-    /// For so much more wall-clock time, *auto* doesn't hurry.
+    /// The remaining wall-clock time during which the *auto* speed must not accelerate.
     pub(crate) patience_us: u64,
-    /// For so much more wall-clock time, a tie stays in the picture.
+    /// The remaining wall-clock time for which playback rests at a split vote.
     pub(crate) tie_us: u64,
 }
 
@@ -48,17 +48,17 @@ impl Playback {
 }
 
 impl Player {
-    /// Whether time passes, if only after the statement that runs.
+    /// Whether playback is on. Also true while a statement runs, if playback is set to continue afterwards.
     pub fn is_playing(&self) -> bool {
         self.playback.motion.plays()
     }
 
-    /// Whether time passes or the cursor moves.
+    /// Whether playback is advancing, or the cursor is on its way to another moment.
     pub fn is_moving(&self) -> bool {
         self.is_under_way() || self.is_playing() && !self.playback.is_waiting
     }
 
-    /// Makes playback wait without pausing it, or ends that.
+    /// Suspends or resumes playback, for example for a dialog. Unlike pausing, this doesn't change `is_playing`.
     pub fn set_waiting(&mut self, is_waiting: bool) {
         self.playback.is_waiting = is_waiting;
     }

@@ -1,7 +1,7 @@
-//! The lessons that the visitor has finished, and their first answers. They stay in the visitor's browser.
+//! Tracks the lessons that the visitor has finished, and their first answers. This data stays in the visitor's browser.
 //!
-//! The date comes from outside ([`Reviews::today`]), so that tests can skip days. Stored lines that are unknown are ignored,
-//! so that older versions can open newer progress.
+//! The caller supplies the date ([`Reviews::today`]), so that tests can skip days. Unknown lines in the stored text are ignored, so
+//! that older versions can open newer progress.
 
 mod code;
 mod file;
@@ -27,21 +27,22 @@ const MISSED: &str = " missed";
 #[derive(Clone, Default)]
 pub struct LearningProgress {
     done: Vec<Done>,
-    /// The tasks whose solution the visitor has watched. They aren't done, but the course goes on after them.
+    /// The tasks whose solution the visitor has watched. These tasks don't count as done, but the course continues past them.
     shown: Vec<&'static Lesson>,
-    /// The unfinished lesson that was opened last. It isn't in the text, which a second tab would overwrite with each lesson.
+    /// The unfinished lesson that was opened most recently. It isn't part of the stored progress text, because a second tab would then
+    /// overwrite that text whenever it opens a lesson.
     left: Option<&'static Lesson>,
-    /// The path that the visitor has chosen.
+    /// The path through the course that the visitor has chosen.
     pub path: Path,
-    /// Whether the visitor has chosen that path, which may be the default one.
+    /// Whether the visitor has explicitly chosen `path`, even if they chose the default path.
     pub has_chosen_path: bool,
-    /// The things to try that have succeeded in free play.
+    /// The suggested experiments ("things to try") that the visitor has completed in free play.
     pub tried: Feats,
-    /// The visitor's tests for broken servers.
+    /// The tests that the visitor has written to catch flawed servers.
     pub tests: TestRecord,
-    /// The questions that come back.
+    /// The schedule for asking questions again.
     pub reviews: Reviews,
-    /// The stored text as this tab has last read or written it.
+    /// The progress text in the browser's storage, as this tab last read or wrote it.
     pub stored: String,
 }
 
@@ -49,7 +50,7 @@ pub struct LearningProgress {
 #[derive(Clone, Copy)]
 struct Done {
     lesson: &'static Lesson,
-    /// Whether the first answer to one of its questions was wrong, or there was none.
+    /// Whether the first answer to any of the lesson's questions was wrong or missing.
     missed: bool,
 }
 
@@ -58,7 +59,7 @@ impl LearningProgress {
     pub const KEY: &str = "raft-playground progress";
     /// The storage key of the preferences.
     pub const PREFERENCES: &str = "raft-playground habits";
-    /// Before the lesson that was left, in the preferences and in a file.
+    /// The prefix of the line that names the unfinished lesson, in the preferences and in a progress file.
     pub const LEFT: &str = "lesson ";
 
     /// Whether any lesson was read to its end.
@@ -86,16 +87,17 @@ impl LearningProgress {
         self.left.filter(|lesson| self.is_ahead(lesson))
     }
 
-    /// Records that a lesson was opened. False if that changes nothing.
+    /// Records that a lesson was opened. Returns false if the lesson is finished or was already the most recently opened one.
     pub fn record_opened(&mut self, lesson: &'static Lesson) -> bool {
         !self.has_done(lesson) && self.left.replace(lesson) != Some(lesson)
     }
 
-    /// The lesson to continue with: the one that was left, or else the path's next unfinished one after the latest finished
-    /// one. Tasks whose solution was shown are passed.
+    /// The lesson to continue with. This is the lesson that the visitor left unfinished, or else the next unfinished lesson on their
+    /// path after the lesson that they finished most recently. Tasks whose solution was shown are skipped.
     pub fn next(&self) -> Option<&'static Lesson> {
         let latest = self.done.last().map(|done| done.lesson);
-        // A lesson off the path doesn't stand for those on it, which come first in their chapter.
+        // After a lesson that isn't on the core path, search from the start of its chapter. The core lessons come first in a chapter,
+        // and finishing another lesson is no reason to skip them.
         let from = latest.map(|lesson| match lesson.chapter() {
             Some(chapter) if !Path::Core.has(Stop::Lesson(lesson)) => &chapter.lessons[0],
             _ => lesson,
@@ -110,8 +112,8 @@ impl LearningProgress {
         self.next().map_or(Stop::End, Stop::Lesson)
     }
 
-    /// The lesson to ask about again: one with a wrong answer, or else the one that was read the longest
-    /// time ago.
+    /// The finished lesson whose questions should be asked again: a lesson with a wrong answer, or else the lesson that was finished
+    /// longest ago.
     pub fn to_ask_again(&self) -> Option<&'static Lesson> {
         let done = || self.done.iter().filter(|done| done.lesson.questions() != 0);
         done().find(|done| done.missed).or_else(|| done().next()).map(|done| done.lesson)
@@ -133,7 +135,8 @@ impl LearningProgress {
         )
     }
 
-    /// Takes over the stored text, which other tabs write, too. The lines that this tab has added or removed since stay so.
+    /// Merges in the stored text, which other tabs may have changed. Keeps the additions and removals that this tab has made since it
+    /// last read or wrote the text.
     pub fn follow(&mut self, stored: &str) {
         if stored == self.stored {
             return;
@@ -150,14 +153,14 @@ impl LearningProgress {
         self.add(&text);
     }
 
-    /// What an embedded playground stores: the tests that the visitor has written, and no new results. `None` if the storage
-    /// needs no change. Call [`LearningProgress::follow`] first.
+    /// The text that an embedded playground should store. It contains the visitor's tests and the results that were already stored, but
+    /// no new results. Returns `None` if the storage needs no change. Call [`LearningProgress::follow`] first.
     pub fn text_without_new_results(&self) -> Option<String> {
         let results_in = |text: &str| -> String {
             let results = text.lines().skip(1).filter(|line| !line.starts_with(record::PREFIX));
             results.flat_map(|line| [line, "\n"]).collect()
         };
-        // After *Reset*, the stored results go, too.
+        // If the visitor has pressed *Reset*, remove the stored results too.
         let is_reset = results_in(&self.text()).is_empty();
         let results = if is_reset { String::new() } else { results_in(&self.stored) };
         let lines = results + &self.tests.lines();
@@ -173,14 +176,14 @@ impl LearningProgress {
         self.left = None;
     }
 
-    /// Forgets what is in the text.
+    /// Clears all the progress that `text` writes out.
     fn clear(&mut self) {
         let (stored, today) = (std::mem::take(&mut self.stored), self.reviews.today);
         *self = LearningProgress { left: self.left, stored, ..Default::default() };
         self.reviews.today = today;
     }
 
-    /// Adds what was stored. Lessons that no longer exist are ignored.
+    /// Adds the progress from a stored text. Lessons that no longer exist are ignored.
     pub fn add(&mut self, text: &str) {
         for line in text.lines() {
             self.tests.add(line);
@@ -201,7 +204,8 @@ impl LearningProgress {
             let name = line.strip_suffix(MISSED).unwrap_or(line);
             if let Some(lesson) = Lesson::named(name) {
                 self.finish(lesson, name != line);
-                // Earlier versions kept no dates, and one result for all questions. It counts as yesterday's.
+                // Earlier versions stored no dates, and only one result for all questions of a lesson. Treat that result as yesterday's
+                // answer to each question.
                 for question in (0..lesson.questions()).map(|index| ReviewItem::Question(lesson, index)) {
                     if !self.reviews.knows(question) {
                         self.reviews.answer(question, name == line, self.reviews.today.saturating_sub(1));
@@ -215,14 +219,15 @@ impl LearningProgress {
         self.reviews.answer(question, is_right, self.reviews.today);
     }
 
-    /// Records a practice answer. A kind of practice comes back once an answer was wrong.
+    /// Records the answer to a practice question. A kind of practice is only scheduled for review once the visitor has answered it
+    /// wrongly.
     pub(crate) fn record_practice(&mut self, kind: Practice, is_right: bool) {
         if !is_right || self.reviews.knows(ReviewItem::Practice(kind)) {
             self.answered(ReviewItem::Practice(kind), is_right);
         }
     }
 
-    /// Whether the course still leads to a lesson: it is neither done nor a task whose solution was shown.
+    /// Whether a lesson is still to be done, which means that the visitor has neither finished it nor watched its solution.
     pub fn is_ahead(&self, lesson: &Lesson) -> bool {
         !self.has_done(lesson) && !self.shown.contains(&lesson)
     }
@@ -234,7 +239,7 @@ impl LearningProgress {
         }
     }
 
-    /// Marks a lesson as finished. The latest one comes last.
+    /// Marks a lesson as finished, and moves it to the end of `done`, which is ordered by when lessons were finished.
     pub(crate) fn finish(&mut self, lesson: &'static Lesson, missed: bool) {
         self.done.retain(|known| known.lesson != lesson);
         self.done.push(Done { lesson, missed });

@@ -1,4 +1,4 @@
-//! The open scenario, the position in it, and the answers to its questions.
+//! The open scenario, the reader's position in it, and the reader's answers to its questions.
 
 mod aside;
 mod completion;
@@ -30,75 +30,75 @@ pub use questions::ANSWER_FIRST;
 pub(crate) use questions::link_reasons;
 pub use task::{TaskLine, TaskState};
 
-/// The open scenario, and the position in it.
+/// The open scenario, and the reader's position in it.
 #[derive(Default)]
 pub struct Reading {
     pub(crate) phase: Phase,
     pub(crate) opened: Option<OpenScenario>,
-    /// The selected step, if there are several at this moment.
+    /// A moment and the index of the step that is selected there. Needed when several steps share one moment.
     pub(crate) chosen: Option<(Moment, usize)>,
     /// The moment whose steps the reader has finished during auto-play.
     pub(crate) finished_at: Option<Moment>,
-    /// The answers to the questions.
     pub(crate) answers: Answers,
-    /// Whether its last step was reached.
+    /// Whether the reader has reached the scenario's last step.
     pub(crate) is_finished: bool,
-    /// The lesson, if this run is a detour or a replay of it.
+    /// The suspended lesson, if the current run is a detour for a wrong answer or a replay of the lesson's task.
     pub(crate) aside: Option<Box<Aside>>,
-    /// The latest replay of free play.
+    /// In free play, the latest replay of the visitor's actions without the flaws.
     pub(crate) rerun: Option<Box<Rerun>>,
-    /// Whether there is the run of a learner's servers instead of a scenario.
+    /// Whether the run shows the servers that a learner has implemented, rather than a scenario.
     pub(crate) has_guests: bool,
-    /// The entries that the failure of that run is about.
+    /// The entries to highlight because a failure of the learner's servers involves them.
     pub(crate) guests_entries: Vec<(ServerSet, u64)>,
 }
 
-/// Where a lesson is.
+/// How the lesson advances.
 #[derive(Default)]
 pub(crate) enum Phase {
-    /// It stops at each step.
+    /// Playback stops at each step.
     #[default]
     Manual,
-    /// It plays from step to step, with time to read each one.
+    /// Playback continues from step to step, and leaves time to read each step.
     AutoPlay,
 
-    /// It waits while the visitor tries a question with a cluster of their own.
+    /// The lesson is suspended while the visitor experiments with a question in a separate cluster (*Try it*).
     Trying(Box<(SuspendedLesson, Quiz)>),
 }
 
 /// A scenario as it was opened.
 #[derive(Clone, Default)]
 pub(crate) struct OpenScenario {
-    /// Its name, if it is a lesson.
+    /// The lesson's name, if the scenario is a lesson.
     pub(crate) name: Option<&'static str>,
     pub(crate) text: Rc<str>,
-    /// The `# focus` comments in the text, once a picture has needed them.
+    /// The `# focus` comments in the text, parsed on first use.
     pub(crate) comments: OnceCell<Rc<Comments>>,
-    /// The parsed text. It has the solution, which the running scenario lacks.
+    /// The parsed text. Unlike the running scenario, it includes the solution.
     pub(crate) whole: Option<Rc<Scenario>>,
-    /// The line number of each statement, if the scenario was read from another text.
+    /// The line number of each statement in `text`, if the running scenario was parsed from a different text.
     pub(crate) numbers: Option<Vec<u32>>,
-    /// Whether it is a practice question.
+    /// The kind of practice, if the scenario is a practice question.
     pub(crate) practice: Option<Practice>,
-    /// For a practice question, the session's line `practice KIND LEVEL SEED`, from which it can be written in any language.
+    /// For a practice question, the session line `practice KIND LEVEL SEED`, from which the question can be regenerated in any
+    /// language.
     pub(crate) recipe: Option<String>,
-    /// Its questions that came back, if it was opened for them.
+    /// The questions that are due for review, if the scenario was opened for a review.
     pub(crate) reviewed: Vec<ReviewItem>,
-    /// The student's attempt at it, if it is homework.
+    /// The student's attempt, if the scenario is homework.
     pub(crate) attempt: Option<Rc<Attempt>>,
-    /// The line of each question of a variant, with the answer that gets a point.
+    /// For a generated variant of a lesson, the line of each question and the answer that earns a point.
     pub(crate) answer_key: Vec<(u32, Option<QuizAnswer>)>,
-    /// The line of each question of a variant, with the order of its choices.
+    /// For a generated variant of a lesson, the line of each question and the order in which its choices are shown.
     pub(crate) choice_orders: Vec<(u32, Vec<u8>)>,
 }
 
 impl OpenScenario {
-    /// For a scenario without a text of its own, such as one from a link.
+    /// Generates the text by printing the scenario. Used when there is no source text, such as for a scenario from a link.
     fn printed(scenario: &Scenario) -> OpenScenario {
         OpenScenario::of_printed_text(scenario.to_string())
     }
 
-    /// For a scenario that was printed, and perhaps given its comments back.
+    /// Opens the printed text of a scenario, which may have had its comments added back.
     pub(crate) fn of_printed_text(text: String) -> OpenScenario {
         let whole = Scenario::parse(&text).ok().map(Rc::new);
         let numbers = whole.as_ref().map(|whole| whole.lines.iter().map(|line| line.number).collect());
@@ -107,7 +107,7 @@ impl OpenScenario {
 }
 
 impl Reading {
-    /// The beginning of a run whose scenario has this text.
+    /// The initial state for a run whose scenario has this text.
     pub(crate) fn with_text(text: Rc<str>) -> Reading {
         let whole = Scenario::parse(&text).ok().map(Rc::new);
         Reading {
@@ -116,7 +116,8 @@ impl Reading {
         }
     }
 
-    /// The beginning of a run. Its scenario is printed, because it may have been opened without a text.
+    /// The initial state for a run. The text is generated by printing the scenario, because the run may have been opened without a
+    /// source text.
     pub(crate) fn of(run: &Experiment) -> Reading {
         let scenario = run.scenario();
         let opened = (!scenario.lines.is_empty()).then(|| OpenScenario::printed(scenario));
@@ -128,7 +129,7 @@ impl Reading {
         matches!(self.phase, Phase::AutoPlay)
     }
 
-    /// The servers that the reader has chosen so far, if the answer can be several.
+    /// The servers that the reader has chosen so far, for a question whose answer is a set of servers.
     pub fn chosen_servers(&self) -> ServerSet {
         self.answers.chosen
     }
@@ -138,7 +139,7 @@ impl Reading {
         &self.answers.typed
     }
 
-    /// Its `# focus` comments.
+    /// The `# focus` comments of the open scenario.
     pub fn comments(&self) -> Option<&Comments> {
         let opened = self.opened.as_ref()?;
         Some(opened.comments.get_or_init(|| Rc::new(Comments::parse(&opened.text))))
@@ -154,7 +155,7 @@ impl Reading {
         self.opened.as_ref().filter(|opened| opened.name.is_none()).map(|opened| &*opened.text)
     }
 
-    /// What the reader knows at the end of the open scenario; empty if it doesn't say.
+    /// The open scenario's closing summary of what the reader has learned; empty if there is none.
     pub fn known(&self) -> String {
         self.opened.as_ref().map_or_else(String::new, |opened| lessons::known(&opened.text))
     }
@@ -170,40 +171,40 @@ impl Reading {
 pub(crate) struct Answers {
     /// The first answer to each question, by the line that asks it; `None` for *Show answer*.
     pub(crate) given: Vec<(u32, Option<QuizAnswer>)>,
-    /// The question that is open again after a detour.
+    /// The line of the question that is asked again, after a detour has shown the consequences of a wrong answer.
     pub(crate) reopened: Option<u32>,
-    /// The answers to such questions, the latest last.
+    /// The answers to questions that were asked again, oldest first.
     pub(crate) retried: Vec<(u32, Option<QuizAnswer>)>,
-    /// The servers chosen so far, if the answer can be several.
+    /// The servers chosen so far, for a question whose answer is a set of servers.
     pub(crate) chosen: ServerSet,
     /// The number that is being typed.
     pub(crate) typed: String,
     /// How many hints the reader has asked for.
     pub(crate) hints: usize,
 
-    /// The answer that is shown, and the decision of Raft behind it.
+    /// The branch and line of the answer that is shown, and the sentence that describes the Raft decision behind that answer.
     pub(crate) shown: Option<((BranchId, u32), Option<Sentence>)>,
 }
 
-/// The question at which the reader is.
+/// The question that the reader is currently at.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Quiz {
-    /// The question. It has the right answer only when the reader may see it.
+    /// The question. Its `answer` is `None` until the reader may see the right answer.
     pub question: QuizQuestion,
-    /// How far the reader is with it.
+    /// Whether the question is open, answered or decided.
     pub stage: QuizStage,
-    /// The reader's answer, if there was one: the first, unless the question came back after a detour.
+    /// The reader's answer, if any. This is their first answer, unless the question was asked again after a detour for a wrong answer.
     pub given: Option<QuizAnswer>,
 }
 
-/// How far the reader is with a question.
+/// The stages that a question goes through.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum QuizStage {
-    /// Time waits for an answer.
+    /// Playback is paused until the reader answers.
     Open,
-    /// The cluster shows what happens.
+    /// The reader has answered, and the cluster is playing out what happens.
     Answered,
-    /// The run has decided.
+    /// The run has revealed the right answer.
     Decided,
 }
 
@@ -218,21 +219,21 @@ impl Answers {
     }
 }
 
-/// A lesson that waits for a detour or a replay.
+/// A lesson that is suspended during a detour or a replay.
 pub(crate) struct Aside {
     pub(crate) lesson: SuspendedLesson,
     pub(crate) kind: AsideKind,
 }
 
-/// Why a lesson waits.
+/// Why a lesson is suspended.
 pub(crate) enum AsideKind {
-    /// A wrong answer plays on. This is the reply to it.
+    /// A detour plays out the consequences of a wrong answer. The value is the lesson's reply to that answer.
     Detour(Option<String>),
-    /// The reader's moves play again.
+    /// The reader's actions in a task are being replayed.
     Replay(Option<Box<Replay>>),
 }
 
-/// A lesson that waits while another run is shown.
+/// The saved state of a lesson while another run is shown.
 pub(crate) struct SuspendedLesson {
     pub(crate) run: Experiment,
     pub(crate) start: Moment,

@@ -1,4 +1,4 @@
-//! The visitor's own requests.
+//! Finds the visitor's own requests. A `Receipt` records a request and what became of it.
 
 use experiment::{Fate, Feat, Feats, Receipt};
 use raft::ClientId;
@@ -6,13 +6,13 @@ use sim::{Client, World};
 
 use crate::{Player, Scene};
 
-/// Whether a client is one of those that send the visitor's taps.
+/// Whether `client` is one of the one-shot clients that send the visitor's requests in free play.
 pub fn is_visitors(client: ClientId) -> bool {
     Client::is_one_shot(client) && client != World::START_PAGE
 }
 
 impl Player {
-    /// Whether the visitor plays with our own cluster, without a scenario.
+    /// Whether the visitor is in free play, which means that they use the playground's own Raft implementation without a scenario.
     pub fn is_free_play(&self) -> bool {
         self.scene == Scene::Frame
             && !self.has_scenario()
@@ -20,7 +20,7 @@ impl Player {
             && !self.has_guests()
     }
 
-    /// The requests of the figure *You*, in the order in which they were sent.
+    /// The requests that belong to the client labeled *You* in the picture, in the order in which they were sent.
     pub fn receipts(&self) -> Vec<&Receipt> {
         let replays_taps = self.replays_taps();
         let is_own = |receipt: &&Receipt| {
@@ -30,10 +30,11 @@ impl Player {
         self.run.chronicle().receipts().filter(is_own).collect()
     }
 
-    /// The things to try that have succeeded in this run.
+    /// The suggested experiments ("things to try") that the visitor has completed in this run.
     pub fn feats(&self) -> Feats {
         let mut feats = self.run.chronicle().feats();
-        // The chronicle leaves out the first client.
+        // The chronicle doesn't count commits of the first client, `C1`. Count them here if the visitor's requests come from that
+        // client.
         let is_done = |receipt: &Receipt| receipt.fate == Fate::Done && 0 < receipt.runs();
         feats.insert_if(
             Feat::Commit,

@@ -1,4 +1,4 @@
-//! Why something is not available.
+//! The reasons why an action can be unavailable, and their messages.
 
 use language::{tr, translatable, translated};
 use raft::{ChangeRefusal, ServerId, TransferRefusal};
@@ -7,40 +7,40 @@ use sim::Refused;
 
 use crate::text;
 
-/// Why a locked action does nothing.
+/// The message for an action that the host page has locked.
 pub const LOCKED: &str = translatable("This page does not allow that");
 
-/// Why something is not available. The sentence is only made when it is needed.
+/// Why an action is unavailable. The message is only built when it is needed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unavailable {
-    /// A reason of the page itself, with its message in English.
+    /// A reason that comes from the page rather than the simulation. The value is the message, in English.
     Message(&'static str),
-    /// The request is invalid.
+    /// The request that the visitor has typed is invalid.
     Request,
-    /// The host page has locked it, so it has no button.
+    /// The host page has locked the action, so the action has no button.
     Locked,
-    /// The world refuses it.
+    /// The simulation refuses the action.
     World(Refused),
     /// The leader would reject the membership change.
     Change {
-        /// The leader.
+        /// The leader that would receive the membership change.
         leader: ServerId,
-        /// Why.
+        /// Why the leader would reject the change.
         because: ChangeRefusal,
     },
-    /// The leader would reject the transfer.
+    /// The leader would reject the leadership transfer.
     Transfer {
-        /// The leader.
+        /// The leader that would hand over leadership.
         leader: ServerId,
-        /// The new leader.
+        /// The server that would become the new leader.
         to: ServerId,
-        /// Why.
+        /// Why the leader would reject the transfer.
         because: TransferRefusal,
     },
 }
 
 impl Unavailable {
-    /// What is wrong, and what to do.
+    /// The translated message, which says what is wrong and what to do.
     pub fn sentence(self) -> String {
         match self {
             Unavailable::Message(why) => translated(why).to_owned(),

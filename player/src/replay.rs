@@ -1,4 +1,5 @@
-//! What there is to tell about a replay with the rule. The code that finds it, and its words, are in a part.
+//! Describes a replay of the visitor's actions in which a previously missing Raft rule is switched on. The code that analyzes the
+//! replay and words the result is in a lazily loaded chunk.
 
 pub(crate) mod compare;
 mod moves;
@@ -9,24 +10,24 @@ use raft::{LogIndex, ServerSet, Time};
 use scenario::{Scenario, Sentence};
 use sim::{BranchId, Moment};
 
-/// The visitor's moves, and the first decision that the rule changes.
+/// The visitor's actions in a replay, and the first decision that changes because the missing Raft rule is switched on.
 pub(crate) struct Replay {
-    /// Each with its time in the replay.
+    /// The name of each action, with its time in the replay.
     pub(crate) moves: Vec<(Time, String)>,
     pub(crate) turning_point: Option<TurningPoint>,
 }
 
-/// The first decision that a server makes only with the rule.
+/// The first decision in a replay that a server only makes because the previously missing Raft rule is switched on.
 pub struct TurningPoint {
     pub(crate) moment: Moment,
     /// What the server does, and why.
     pub sentence: Sentence,
-    /// The servers and the entry that the picture points out.
+    /// The servers that the picture highlights, together with `entry`.
     pub(crate) servers: ServerSet,
     pub(crate) entry: Option<LogIndex>,
 }
 
-/// A replay in free play, where it is a stretch of a branch.
+/// A replay in free play, where the replay is a section of a branch rather than a separate run.
 pub(crate) struct Rerun {
     pub(crate) branch: BranchId,
     pub(crate) start: Moment,
@@ -41,14 +42,15 @@ crate::linked! {
 }
 
 impl Replay {
-    /// For the replay of a task, which is at its first step.
+    /// Analyzes the replay of a task. `run` is the replay, and must be at its first step.
     pub(crate) fn of(task: &Scenario, run: &Experiment) -> Option<Replay> {
         comparer()?(task, run)
     }
 }
 
 impl Rerun {
-    /// The virtual time between the moves or stops before and after a time, in microseconds.
+    /// The length of the pause that contains `now`, in virtual microseconds. Pauses lie between the replay's start, its actions, its
+    /// turning point and its end.
     pub(crate) fn pause_us(&self, now: Time) -> u64 {
         let (mut from, mut to) = (self.start.at, self.end.at);
         let turn = self.replay.turning_point.as_ref().map(|point| point.moment.at);

@@ -9,13 +9,13 @@ use crate::refusal::Unavailable;
 
 /// The visitor's next request.
 pub struct NextRequest {
-    /// As typed.
+    /// The request as the visitor typed it.
     pub text: String,
-    /// The latest text that the visitor has tried to send in vain.
+    /// The latest text that the visitor tried to send and that was refused.
     refused: Option<String>,
-    /// The client that sends it. In free play, one-shot clients stand in for the first.
+    /// The client that sends the request. In free play, if this is the first client, one-shot clients send the requests in its place.
     pub client: ClientId,
-    /// Whether the host page watches `C1`. Its visitor's requests must then come from that client.
+    /// Whether the host page refers to client `C1`. If so, the visitor's requests must come from that client.
     pub(crate) is_watched: Cell<bool>,
 }
 
@@ -31,63 +31,66 @@ impl Default for NextRequest {
 }
 
 impl NextRequest {
-    /// After a write, the next one has the next value, so that both can be told apart in the logs.
+    /// Increments the value of a `set` request, so that consecutive writes can be told apart in the logs.
     pub(crate) fn count_up(&mut self) {
         if let Ok(Operation::Set { key, value }) = self.operation() {
             self.text = Operation::Set { key, value: value.saturating_add(1) }.to_string();
         }
     }
 
-    /// What is wrong with it, if anything.
+    /// The parse error in the typed request, if any.
     pub fn error(&self) -> Option<OperationError> {
         parse(&self.text).err()
     }
 
-    /// Notes that the visitor has tried to send it.
+    /// Records that the visitor has tried to send the current text, so that `complaint` reports its error.
     pub fn note_refusal(&mut self) {
         self.refused = Some(self.text.clone());
     }
 
-    /// Its error, once the visitor has tried to send it. Every request is wrong while it is being typed.
+    /// The parse error, but only after the visitor has tried to send the request. Reporting it earlier would flag every half-typed
+    /// request.
     pub fn complaint(&self) -> Option<OperationError> {
         if self.refused.as_ref() == Some(&self.text) { self.error() } else { None }
     }
 
-    /// What it asks for.
+    /// Parses the typed request into an operation.
     ///
     /// # Errors
     ///
-    /// If it is invalid.
+    /// Fails if the typed request is invalid.
     pub fn operation(&self) -> Result<Operation, Unavailable> {
         parse(&self.text).map_err(|_| Unavailable::Request)
     }
 
-    /// The read of its key. A key alone is enough for that.
+    /// A `get` operation for the key in the typed request. The text may also be just a key.
     ///
     /// # Errors
     ///
-    /// If it is invalid.
+    /// Fails if the typed text is neither a valid request nor a key.
     pub fn read(&self) -> Result<Operation, Unavailable> {
         let typed = parse(&self.text).or_else(|_| Operation::parse(&format!("get {}", self.text.trim())));
         typed.map(|operation| Operation::Get { key: operation.key() }).map_err(|_| Unavailable::Request)
     }
 
-    /// The action that sends it to a server, or to the one that the client believes to be the leader.
+    /// The action that sends the typed request to `via`. If `via` is `None`, the request goes to the server that the client believes to
+    /// be the leader.
     ///
     /// # Errors
     ///
-    /// If it is invalid.
+    /// Fails if the typed request is invalid.
     pub fn ask(&self, via: Option<ServerId>) -> Result<sim::Action, Unavailable> {
         Ok(self.ask_for(via, self.operation()?))
     }
 
-    /// The action by which this client sends another operation.
+    /// Like `ask`, but sends `operation` instead of the typed request.
     pub fn ask_for(&self, via: Option<ServerId>, operation: Operation) -> sim::Action {
         sim::Action::Cluster(ClusterAction::Request { client: self.client, via, operation })
     }
 }
 
-/// Reads a request of the scenario language, or one as people type it and the logs show it: `42`, `x=42`, `x←42`, `x+5` or `x?`.
+/// Parses a request in the scenario language. Also accepts the shorthand that people type and the logs show: `42`, `x=42`, `x←42`,
+/// `x+5` or `x?`.
 fn parse(text: &str) -> Result<Operation, OperationError> {
     let text = text.trim();
     let exact = Operation::parse(text);
@@ -106,7 +109,7 @@ fn parse(text: &str) -> Result<Operation, OperationError> {
         return exact;
     };
     match Operation::parse(&statement) {
-        // The error quotes what was typed.
+        // Return the original error, so that it quotes what was typed rather than the rewritten text.
         Err(OperationError::NotAnOperation(_)) => exact,
         result => result,
     }

@@ -1,4 +1,4 @@
-//! The run, where it begins, and how many events fit into a frame.
+//! Helpers for creating and inspecting a run, and the limits on how many events are simulated per frame.
 
 use experiment::{Destination, Experiment};
 use raft::{ClientId, Duration};
@@ -6,26 +6,24 @@ use sim::{BranchError, BranchId, ClusterAction, Host, Key, Moment, Operation, Se
 
 use crate::Player;
 
-/// The event budget of a frame. Beyond it, playback slows down, and a long jump takes several frames. This is just
-/// enough to go from a snapshot to any moment before the next one.
+/// The most events to simulate in one frame. If more are needed, playback slows down, and a long jump takes several frames. The limit
+/// is just enough to get from a snapshot of the simulation to any moment before the next snapshot.
 pub(crate) const MAX_EVENTS_PER_FRAME: u64 = 4_200;
-/// The event budget of a frame for opening a session, for jumps to a named place, and before the first rendering. These show
-/// their progress, so a frame may take longer.
+/// The most events to simulate in one frame while opening a session, while jumping to a position that the host page has requested, and
+/// before the first render. These operations show their progress, so a frame may take longer.
 pub(crate) const MAX_EVENTS_PER_LOADING_FRAME: u64 = 30_000;
 
-/// A moment of a branch.
+/// A moment on a particular branch of the history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct BranchMoment {
-    /// The branch.
     pub(crate) branch: BranchId,
-    /// The moment.
     pub(crate) moment: Moment,
 }
 
-/// The time before the first election. At 1/50 this takes a second.
+/// How long before the first election a new run starts. At the speed 1/50, this takes a second.
 const LEAD_IN: Duration = Duration::from_millis(20);
 
-/// A run shortly before its first event, so that the visitor does not have to wait.
+/// Creates a run and advances it to shortly before its first event, so that the visitor does not have to wait.
 pub fn fresh(setup: Setup) -> Experiment {
     let Ok(mut run) = Experiment::bare(setup) else {
         unreachable!("the options allow only setups that work")
@@ -39,14 +37,16 @@ pub fn fresh(setup: Setup) -> Experiment {
 /// The value of `x` with which the start page and free play begin.
 pub(crate) const FIRST_VALUE: i64 = 7;
 
-/// Whether a request is the write that the page sends after so many `earlier` ones. The start page and free play begin with the first.
+/// Whether a request is the automatic write that the page sends after `earlier` previous automatic writes. The start page and free play
+/// both begin with the first such write.
 pub(crate) fn is_own_write(client: ClientId, operation: Operation, earlier: i64) -> bool {
     let sender = if earlier == 0 { World::VISITOR } else { World::START_PAGE };
     client == sender
         && matches!(operation, Operation::Set { key, value } if key.name() == "x" && value == FIRST_VALUE + earlier)
 }
 
-/// Whether an action is one that the page takes by itself. Only the first action of a run can be the page's first write.
+/// Whether the page performs this action automatically. The page's first write looks like a visitor's request, but can only be the
+/// first action of a run, so it is only recognized if `may_be_first` is true.
 pub fn is_by_page(action: &sim::Action, may_be_first: bool) -> bool {
     match *action {
         sim::Action::Cluster(ClusterAction::GiveUp(client)) => client == World::START_PAGE,
@@ -57,7 +57,7 @@ pub fn is_by_page(action: &sim::Action, may_be_first: bool) -> bool {
     }
 }
 
-/// A cluster that has a leader and keeps a value, at a quiet moment.
+/// Creates a run and advances it until there is a leader, all servers store `FIRST_VALUE` for `x`, and no message is in flight.
 pub(crate) fn with_value(setup: &Setup) -> Experiment {
     let Ok(mut run) = Experiment::bare(Setup { load_interval: None, ..setup.clone() }) else {
         unreachable!("the setup already works")
@@ -76,7 +76,8 @@ pub(crate) fn with_value(setup: &Setup) -> Experiment {
     run
 }
 
-/// Where a run begins that was reopened at the cursor: at the same moment as a new one.
+/// The start moment of a run that is reopened in the middle of its history. It is the moment at which a new run with the same scenario
+/// would start.
 pub(crate) fn start_of(run: &Experiment) -> Moment {
     let scenario = run.scenario();
     match scenario.lines.is_empty() {
@@ -96,7 +97,7 @@ impl Player {
         self.run.world()
     }
 
-    /// The beginning, or the oldest moment that is still in memory.
+    /// The earliest moment that the visitor can go to: the start of the run, or the oldest moment that is still in memory.
     pub fn beginning(&self) -> Moment {
         self.start.max(self.run.history().begins_at())
     }
@@ -108,12 +109,12 @@ impl Player {
 
     /// The moment before an event.
     pub(crate) fn before(&self, after: Moment) -> Destination {
-        // The time only matters before the first event. Later, the time of the event counts.
+        // `at` only matters for moments before the first event. For later moments, the time of the event is used instead.
         let before = Moment { events: after.events.saturating_sub(1), at: self.start.at };
         Destination::Moment(before.max(self.beginning()))
     }
 
-    /// Starts a jump, but not to before the beginning.
+    /// Starts a jump. A destination before the beginning is clamped to the beginning.
     pub(crate) fn set_destination(&mut self, destination: Destination) -> Result<(), BranchError> {
         self.run.set_out(match destination {
             Destination::Beginning => Destination::Moment(self.beginning()),
@@ -142,7 +143,7 @@ impl Player {
         self.run.director().has_ended()
     }
 
-    /// Everything that was done up to now, as a scenario that replays it.
+    /// The text of a scenario that replays all actions up to the current moment.
     pub fn actions_as_scenario(&self) -> Option<String> {
         self.run.scenario_here().ok().map(|scenario| scenario.to_string())
     }

@@ -1,21 +1,21 @@
-//! What the page is about.
+//! The top-level views of the page.
 
-/// What the page is about.
+/// The top-level view that the page shows.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Scene {
-    /// What Raft is for, and where to begin.
+    /// The start page, which says what Raft is for and where to begin.
     Welcome,
     /// The list of lessons.
     Lessons,
-    /// What there is for one kind of visitor.
+    /// An overview of the features for one kind of visitor.
     For(Audience),
-    /// What the logs of a real cluster show.
+    /// The analysis of a real cluster's log files.
     Incident,
-    /// A cluster that is planned.
+    /// The tool for planning a cluster.
     Plan,
-    /// Logs that the visitor has drawn.
+    /// The tool in which the visitor draws logs.
     Exam,
-    /// The steps of the run, as its author edits them.
+    /// The editor in which an author edits the steps of a figure (a recorded run with captions).
     Figure,
     /// A lesson, or a cluster to play with.
     #[default]
@@ -25,21 +25,21 @@ pub enum Scene {
 /// Visitors who aren't new to Raft.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Audience {
-    /// They have written Raft.
+    /// People who have implemented Raft.
     Implementers,
-    /// They run a cluster.
+    /// People who operate a cluster.
     Operators,
-    /// They teach.
+    /// People who teach Raft.
     Lecturers,
 }
 
 impl Audience {
-    /// All of them, in the order of the start page.
+    /// All audiences, in the order in which the start page lists them.
     pub const ALL: [Audience; 3] = [Audience::Implementers, Audience::Operators, Audience::Lecturers];
 }
 
 impl Scene {
-    /// Its name in a session.
+    /// The name under which a session stores this scene.
     pub fn name(self) -> &'static str {
         match self {
             Scene::Welcome => "welcome",
@@ -55,7 +55,7 @@ impl Scene {
         }
     }
 
-    /// The one with this name.
+    /// The scene with this name, if any.
     pub fn named(name: &str) -> Option<Scene> {
         let others = [
             Scene::Welcome,
@@ -69,7 +69,7 @@ impl Scene {
         others.into_iter().chain(Audience::ALL.map(Scene::For)).find(|scene| scene.name() == name)
     }
 
-    /// Whether it is something to read or to choose from, without our cluster.
+    /// Whether the scene only has content to read or choose from, and doesn't show the simulated cluster.
     pub fn is_list(self) -> bool {
         !matches!(self, Scene::Welcome | Scene::Frame)
     }

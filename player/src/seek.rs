@@ -1,4 +1,4 @@
-//! Jumps to a place that the host page has named, at the start or later: a time, or a line of the scenario.
+//! Jumps to a time or a scenario line that the host page has requested, either at startup or later.
 
 mod pin;
 mod place;
@@ -16,40 +16,42 @@ pub use place::Place;
 
 /// The maximum number of events to simulate. Going further would take half a minute on a slow machine.
 const MAX_EVENTS: u64 = if cfg!(test) { 150_000 } else { 2_000_000 };
-/// No scenario takes longer, because a statement that waits for more than a day does not parse.
+/// An upper bound on a scenario's duration. No scenario takes longer, because the parser rejects a statement that waits for more than a
+/// day.
 const MAX_DURATION: Duration = Duration::from_millis(100 * 24 * 60 * 60 * 1_000);
 
-/// Where a run starts, and how.
+/// The position at which a run starts, and whether it starts playing.
 #[derive(Default)]
 pub struct StartPosition {
-    /// The place; `None` for where the run is.
+    /// The position to go to; `None` to stay at the current moment.
     pub place: Option<Place>,
-    /// What the cluster was like there, when the place was chosen.
+    /// A fingerprint of the cluster at `place`, taken when the position was chosen.
     pub pin: Option<Pin>,
-    /// Whether it plays from there.
+    /// Whether playback starts on arrival.
     pub plays: bool,
 }
 
-/// A place that may exist.
+/// A `Place` that has been resolved against the open scenario. The run may still never reach it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum SeekTarget {
     Beginning,
     End,
-    /// A time, with or without an event.
+    /// A virtual time, whether or not an event happens at that time.
     Time(Time),
-    /// The beginning of a line of the scenario, by its own number and its number in the visible text.
+    /// The beginning of a scenario line. `own` is the line's number in the running scenario, and `shown` is the number that host pages
+    /// use.
     Line {
         own: u32,
         shown: u32,
     },
 }
 
-/// A jump to a place that the host page has named.
+/// A jump in progress to a position that the host page has requested.
 pub(crate) struct Seek {
     target: SeekTarget,
     from: Time,
     start: StartPosition,
-    /// Whether it must get there, even if that discards what was done by hand since the start.
+    /// Whether the jump may discard the manual actions since the start, if that is necessary to reach the target.
     discards_changes: bool,
 }
 
@@ -72,13 +74,13 @@ impl Seek {
 }
 
 impl Player {
-    /// The progress of the jump to a named place in percent; `None` if there is no such jump.
+    /// The progress of the jump to a requested position, in percent; `None` if there is no such jump.
     pub fn seek_percent(&self) -> Option<u64> {
         let seek = self.seek.as_ref().filter(|_| matches!(self.playback.motion, Motion::Seeking))?;
         Some(seek.percent(&self.run))
     }
 
-    /// Why the open scenario has no such place, if so.
+    /// An error message if the open scenario has no such position; otherwise `None`.
     pub fn seek_error(&self, place: Place) -> Option<String> {
         self.find(place).err()
     }
@@ -96,7 +98,7 @@ impl Player {
             }
             Place::Line(number) => {
                 let mut lines = self.run.scenario().lines.iter().map(|line| line.number);
-                // An empty line stands for the next statement.
+                // If the line has no statement, use the next line that has a statement.
                 let line = lines.find(|line| number <= self.line_for_hosts(*line));
                 target(
                     line.ok_or_else(|| format!("the scenario has no statement at or after line {number}"))?,
@@ -108,7 +110,8 @@ impl Player {
     /// Goes to a place and pauses there.
     pub fn seek(&mut self, place: Place) {
         self.set_playing(false);
-        // A host page's button that goes back and acts opens a branch each time, and its readers may have no way to delete one.
+        // A host page's button that seeks back and then acts creates a branch on each press, and readers may have no way to delete
+        // branches. So restart the scenario when the branch limit is reached.
         let is_full = self.run.history().branches().len() == sim::History::<()>::MOST_BRANCHES;
         if is_full && matches!(self.find(place), Ok(SeekTarget::Line { .. })) {
             self.begin_without_changes();
@@ -116,7 +119,7 @@ impl Player {
         self.start_seek(StartPosition { place: Some(place), ..StartPosition::default() }, true);
     }
 
-    /// Goes to where the run starts.
+    /// Goes to the position that `start` describes, and starts playback there if `start.plays` is true.
     pub fn start_at(&mut self, start: StartPosition) {
         self.start_seek(start, false);
     }
@@ -151,7 +154,7 @@ impl Player {
             Ok(false) => (self.playback.motion, self.seek) = (Motion::Seeking, Some(seek)),
             Ok(true) => {
                 self.arrive(None);
-                // Several steps can be at the last moment.
+                // Several steps can share the last moment, so select the last of them.
                 if let (SeekTarget::End, Some(last)) = (seek.target, self.last_stop()) {
                     self.select_stop(last);
                 }
@@ -176,7 +179,7 @@ impl Player {
     fn finish_seek(&mut self, start: &StartPosition) {
         let differences = start.pin.and_then(|pin| pin.differences(&Pin::of(self.world())));
         if let Some(differences) = differences {
-            // This notice says more than the one about the link.
+            // The list of differences is more specific than the general warning that the link is from another version.
             self.notices.drop_version_warning();
             self.notify(differences);
         }
@@ -189,7 +192,8 @@ impl Player {
     }
 }
 
-/// Continues the jump; true once it has arrived. A jump that was already under way comes first.
+/// Advances `run` toward `target` for one frame, and returns true once it has arrived. First finishes any jump that was already in
+/// progress.
 fn advance_to(run: &mut Experiment, target: SeekTarget) -> Result<bool, String> {
     if run.go_on(MAX_EVENTS_PER_LOADING_FRAME) == Arrival::Underway {
         return Ok(false);
@@ -224,7 +228,7 @@ fn never_reached(run: &Experiment, line: u32) -> String {
     format!("the run never reaches line {line} of the scenario{why}")
 }
 
-/// Whether a line of the scenario begins at the current moment. Several lines can.
+/// Whether `line` of the scenario begins at the current moment. Several lines can begin at the same moment.
 fn begins_here(experiment: &Experiment, line: u32) -> bool {
     let here = experiment.moment();
     let mut items = experiment.feed().latest(false).take_while(|item| item.moment() == here);

@@ -1,4 +1,4 @@
-//! What the visitor looks at: a server, a message or an entry.
+//! The visitor's selection: a server, a message or an entry.
 
 use std::rc::Rc;
 
@@ -24,21 +24,21 @@ pub struct Inspection {
     pub sight: Option<Rc<Sight>>,
 }
 
-/// The server or message that the visitor looks at.
+/// The server or message that the visitor has selected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Selected {
-    /// A server.
+    /// A server, whether it is running or crashed.
     Server(ServerId),
-    /// A message.
+    /// A message that is in flight.
     Message(MessageId),
 }
 
 /// A cell in the table of logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogCell {
-    /// The server of its row.
+    /// The server whose row contains the cell.
     pub server: ServerId,
-    /// The index of its column; `None` for the column with the state machine.
+    /// The log index of the cell's column; `None` for the column with the state machine.
     pub index: Option<LogIndex>,
 }
 
@@ -57,12 +57,12 @@ impl Player {
         }
     }
 
-    /// The machine of the selected server.
+    /// The simulated machine on which the selected server runs.
     pub fn selected_host(&self) -> Option<&sim::Host> {
         self.world().host(self.selected_server()?)
     }
 
-    /// Selects a server, or a message that is in flight. With `holds_time`, time stands still until it is deselected.
+    /// Selects a server, or a message that is in flight. If `holds_time` is true, playback pauses until the selection is cleared.
     pub fn select(&mut self, selection: Selected, holds_time: bool) {
         if self.is_there(selection) {
             self.deselect();
@@ -74,20 +74,21 @@ impl Player {
         }
     }
 
-    /// Selects no server and no message.
+    /// Clears the selected server or message.
     pub fn deselect(&mut self) {
         self.inspection.selection = None;
         self.playback.decision = None;
         self.release();
     }
 
-    /// Selects an entry, or none. The question follows the selection again.
+    /// Selects a log cell, or clears the selected cell. Also resets the *Why not?* question, so that it is about the selection again.
     pub fn select_cell(&mut self, cell: Option<LogCell>) {
         (self.inspection.cell, self.inspection.asked) = (cell, None);
         self.events.push(PlayerEvent::Selected);
     }
 
-    /// A decision selects its server until time moves on, and a message is selected until it is gone.
+    /// Updates the selection. While a decision's card is open, selects the server that made the decision, until time moves on.
+    /// Deselects a message that is no longer in flight.
     pub(crate) fn sync_selection(&mut self) {
         if let Some(decision) = self.playback.decision
             && !self.is_under_way()

@@ -1,4 +1,4 @@
-//! Questions about all servers and links of a world.
+//! Queries about the servers and links of a world.
 
 use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 use scenario::connected_with;
@@ -21,7 +21,7 @@ pub(crate) fn has_entry(host: &Host, (term, index): (Term, LogIndex)) -> bool {
     index <= host.log().base_index() || host.log().term_at(index) == Some(term)
 }
 
-/// The links that are cut: from one server to another.
+/// The links that are cut, as pairs of sender and receiver.
 pub fn cut(world: &World) -> impl Iterator<Item = (ServerId, ServerId)> {
     let all = all_servers(world);
     let links = Links { from: all, to: all, both_ways: false };
@@ -33,11 +33,12 @@ pub fn is_any_cut(world: &World) -> bool {
     cut(world).next().is_some()
 }
 
-/// The configuration of the leader that a server follows, or of the latest leader, or else its own.
+/// The configuration by which to judge a server: that of the leader it follows, or else that of the latest leader. Without a leader, it
+/// is the committed configuration if the server's log lacks it, and otherwise the server's own.
 pub fn membership_for(host: &Host, world: &World) -> Membership {
     let leaders =
         world.hosts().iter().filter(|other| other.leading().is_some() && other.term() == host.term());
-    // With a flaw, a term can have two.
+    // With a flaw, a term can have two leaders. Prefer the leader that this server voted for.
     let followed = leaders.min_by_key(|leader| host.vote() != Some(leader.id()));
     let leader = followed
         .map(Host::id)
@@ -49,8 +50,8 @@ pub fn membership_for(host: &Host, world: &World) -> Membership {
     }
 }
 
-/// The committed configuration, if it is newer than the one in a server's own log. So a removed server that has never heard of its
-/// removal doesn't become a member again when the leader steps down.
+/// The committed configuration, if the server's own log is behind the latest committed entry. Using it ensures that a removed server
+/// that never heard of its removal isn't shown as a member again when the leader steps down.
 fn missed_membership(host: &Host, world: &World) -> Option<Membership> {
     let others = world.hosts().iter().filter(|other| !world.are_in_two_clusters(host.id(), other.id()));
     let best =
@@ -59,13 +60,14 @@ fn missed_membership(host: &Host, world: &World) -> Option<Membership> {
     is_behind.then(|| best.log().membership_at(best.commit_index()))
 }
 
-/// How many of the old and of the new voters are among these servers, and how many there are, if the configuration is joint (§6).
+/// For a joint configuration (§6), returns one pair for the old voters and one for the new voters. Each pair is the number of those
+/// voters in `servers`, and their total number. Returns `None` for other configurations.
 pub fn halves(servers: ServerSet, members: Membership) -> Option<[(u32, u32); 2]> {
     let share = |half: ServerSet| (servers.intersection(half).len(), half.len());
     members.is_joint().then(|| [share(members.outgoing), share(members.voters)])
 }
 
-/// The sets of servers that can reach each other; none if all can.
+/// The sides of a network partition: the sets of servers that can reach each other. Empty if there is no partition.
 pub fn sides(world: &World) -> Vec<ServerSet> {
     let (mut rest, mut sides) = (all_servers(world), Vec::new());
     while let Some(first) = rest.iter().next() {
@@ -76,13 +78,13 @@ pub fn sides(world: &World) -> Vec<ServerSet> {
     if sides.len() < 2 { Vec::new() } else { sides }
 }
 
-/// Those of the servers that run and aren't paused.
+/// The subset of `servers` that is neither crashed nor paused.
 pub fn available(world: &World, servers: ServerSet) -> ServerSet {
     let is_able = |host: &&Host| servers.contains(host.id()) && host.server().is_some() && !host.is_paused();
     world.hosts().iter().filter(is_able).map(Host::id).collect()
 }
 
-/// The available servers that get a server's messages, with itself.
+/// The running, unpaused servers that can receive messages from `sender`, including `sender` itself.
 pub(crate) fn listeners(world: &World, sender: ServerId) -> ServerSet {
     available(world, world.servers_where(&|host| host.id() == sender || !world.link(sender, host.id()).cut))
 }
@@ -93,7 +95,7 @@ pub fn has_quorum(world: &World, servers: ServerSet) -> bool {
     world.hosts().iter().any(|host| available.contains(host.id()) && host.membership().is_quorum(available))
 }
 
-/// Whether a majority of the servers runs and can reach each other.
+/// Whether a majority of the servers are running and can reach each other.
 pub(crate) fn can_elect(world: &World) -> bool {
     all_servers(world).iter().any(|server| has_quorum(world, connected_with(world, server)))
 }

@@ -1,4 +1,5 @@
-//! What a session keeps besides the run: the lines of its view.
+//! Saves and restores the view state of a session, such as the selection and the current step. A session stores this state as lines of
+//! text, alongside the run.
 
 use experiment::{Session, SessionError};
 use lessons::Lesson;
@@ -18,17 +19,17 @@ use crate::servers::all_servers;
 /// The maximum number of characters in the sender's note.
 pub const MAX_NOTE_LENGTH: usize = 200;
 
-/// How the lines of a view begin that carry comments (`docs/sessions.md`).
+/// The prefixes of the view state lines that store a scenario's comments (see `docs/sessions.md`).
 const FOCUS_LINE: &str = "focus ";
 const SUMMARY_LINE: &str = "summary ";
 
 impl Player {
-    /// The session as text, for links, files and reloads. `view` has the lines that the player's views add; see
-    /// [`PlayerEvent::Reopened`].
+    /// Serializes the session for a link, a file or a reload. `view` contains the lines of state that the player's views want to add;
+    /// see [`PlayerEvent::Reopened`].
     ///
     /// # Errors
     ///
-    /// If the beginning of the run is no longer in memory.
+    /// Fails if the beginning of the run is no longer in memory, or if the text would exceed `Session::MAX_BYTES`.
     pub fn session_with(&self, mut view: Vec<String>) -> Result<String, SessionError> {
         view.extend(self.inspection.selection.map(|selection| match selection {
             Selected::Server(server) => format!("select {}", server.number()),
@@ -58,12 +59,12 @@ impl Player {
         text.lines().find_map(|line| Lesson::named(line.strip_prefix("lesson ")?.trim_end()))
     }
 
-    /// The server with this number in a line of the view, if there is one.
+    /// The server whose number is written as `number` in a line of view state, if that server exists.
     fn server_numbered(&self, number: &str) -> Option<ServerId> {
         all_servers(self.world()).iter().find(|server| server.number().to_string() == number)
     }
 
-    /// Gives the printed scenario of a session its comments back.
+    /// Restores the scenario's comments from the view state. A session stores the scenario itself without comments.
     fn restore_comments(&mut self, view: &[String]) {
         let placed = |line: &String| {
             let (step, words) = line.strip_prefix(FOCUS_LINE)?.split_once(' ')?;
@@ -73,7 +74,7 @@ impl Player {
         let summary = view.iter().find_map(|line| line.strip_prefix(SUMMARY_LINE)).unwrap_or_default();
         if self.has_scenario() && !(comments.is_empty() && summary.is_empty()) {
             let opened = OpenScenario::of_printed_text(printed_with(self.run.scenario(), &comments, summary));
-            // With its comments, the text may be longer than a scenario can be.
+            // With the comments added, the text may exceed the maximum length of a scenario and fail to parse.
             if opened.whole.is_some() {
                 self.reading.opened = Some(opened);
             }
@@ -131,8 +132,8 @@ impl Player {
     }
 }
 
-/// The lines of a view that carry a text's `# focus` comments and its closing summary. A solution that the session's scenario
-/// lacks has its comments left out, too.
+/// Builds the lines of view state that store the `# focus` comments and the closing summary of `text`. If `scenario` doesn't include
+/// the solution, the solution's comments are left out too.
 pub fn comments_for_view(text: &str, scenario: &Scenario) -> Vec<String> {
     let steps = scenario.statements().filter(|statement| statement.is_step()).count();
     let comments = placed_in(text).into_iter().filter(|comment| comment.step <= steps);
@@ -143,7 +144,7 @@ pub fn comments_for_view(text: &str, scenario: &Scenario) -> Vec<String> {
     lines
 }
 
-/// The text of a scenario with comments, and with a closing summary unless that is empty.
+/// Prints a scenario with `comments` inserted, and appends `summary` unless it is empty.
 pub fn printed_with(scenario: &Scenario, comments: &[Placed], summary: &str) -> String {
     let mut text = with_comments(&scenario.to_string(), comments);
     if !summary.is_empty() {
@@ -152,13 +153,14 @@ pub fn printed_with(scenario: &Scenario, comments: &[Placed], summary: &str) -> 
     text
 }
 
-/// Whether the lesson and the scene of a session come back with its run. A host page names its panels itself.
+/// Whether opening a session also restores its lesson and scene. A session from a host page doesn't, because the host page chooses its
+/// own panels.
 fn restores_scene(view: &[String], source: SessionSource) -> bool {
     source.is_restore()
         || source != SessionSource::HostPage && view.iter().any(|line| line.starts_with("scene "))
 }
 
-/// Today's text of the lesson that comes back with a session.
+/// Parses the current text of the lesson that a session restores, if any.
 pub(crate) fn lesson_of(view: &[String], source: SessionSource) -> Option<Scenario> {
     let lesson = view.iter().find_map(|line| Player::lesson_in_session(line));
     Scenario::parse(lesson.filter(|_| restores_scene(view, source))?.loaded_text()?).ok()
@@ -173,7 +175,7 @@ fn line_of(question: Question) -> String {
     }
 }
 
-/// The question in the rest of a `why-not` line, if it is about a server or a client that exists.
+/// Parses the rest of a `why-not` line. Returns `None` unless the question is about a server or client that exists.
 fn question_in(words: &str, player: &Player) -> Option<Question> {
     let words: Vec<&str> = words.split(' ').collect();
     let server = player.server_numbered(words.get(1)?);

@@ -1,5 +1,5 @@
-//! What the buttons of free play do. One tap is one request, so each has a one-shot client of its own. Lessons and scenarios
-//! have the realistic client instead, which queues and retries.
+//! Implements the buttons of free play. Each press of *Send* is exactly one request, so each request gets its own one-shot client,
+//! which never retries. Lessons and scenarios use the realistic client instead, which queues requests and retries them.
 
 use experiment::{Fate, Receipt};
 use raft::{Body, ClientId, Message, ServerId, ServerSet};
@@ -14,12 +14,12 @@ use crate::receipts::is_visitors;
 use crate::servers::{all_servers, available, has_quorum, sides};
 use crate::traffic::will_arrive;
 
-/// A button of free play that records more than its own action.
+/// A button of free play that records extra actions in addition to its main action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tap {
-    /// [`Player::crash_as_seen`].
+    /// The *Crash* button, which can also drop messages; see [`Player::crash_as_seen`].
     Crash,
-    /// [`Player::deliver_requests`], after a request.
+    /// The *Send* button, which can also deliver the request; see [`Player::deliver_requests`].
     Send,
 }
 
@@ -50,19 +50,21 @@ impl Tap {
     }
 }
 
-/// Whether a server leads, and its log shows an entry that isn't on its disk yet.
+/// Whether `server` is a leader whose log has an entry that isn't on its disk yet.
 fn is_saving_entries(server: ServerId, world: &World) -> bool {
     let leader = world.host(server).and_then(Host::leading);
     leader.is_some_and(|(state, _)| state.log().durable_index() < state.log().last_index())
 }
 
-/// The sender of an AppendEntries that was sent in this instant, so that the picture doesn't show it on its way yet.
+/// The sender of `flight`, if it is an AppendEntries that was sent at this very instant. The picture doesn't show such a message in
+/// transit yet.
 fn sender_if_unsent(flight: &Flight, world: &World) -> Option<ServerId> {
     let Packet::Raft(Message { from, body: Body::AppendEntries(_), .. }) = flight.packet else { return None };
     (flight.sent == world.now()).then_some(from)
 }
 
-/// Whether a message arrives at once during a pause: a one-shot request or its redirect.
+/// Whether a message is delivered immediately while playback is paused. This applies to a one-shot client's request, and to a redirect
+/// in reply to it.
 fn is_hurried(flight: &Flight, world: &World) -> bool {
     let is_on_way_to_leader = matches!(
         flight.packet,
@@ -78,8 +80,8 @@ impl Player {
         self.is_free_play() && self.request.client == World::VISITOR && !self.request.is_watched.get()
     }
 
-    /// Notes whether a text of the host page names `C1`, which was the visitor's only client once. Returns the text with the client
-    /// of the visitor's latest request in its place.
+    /// Rewrites a host page's text so that `C1` refers to the client of the visitor's latest request. Host pages may assume that `C1`
+    /// is the visitor's only client. If the text mentions `C1`, the visitor's later requests are also sent from `C1`.
     pub fn follow_visitor(&self, text: &str) -> String {
         let latest = self
             .receipts()
@@ -96,7 +98,7 @@ impl Player {
         text.split(' ').map(word).collect::<Vec<_>>().join(" ")
     }
 
-    /// Sends the request that the visitor has typed, to this server or else to the best guess.
+    /// Sends the request that the visitor has typed to `via`, or else to the server that is most likely the leader.
     pub fn send(&mut self, via: Option<ServerId>) {
         match self.request.operation() {
             Ok(operation) if self.has_one_shot_clients() => {
@@ -107,7 +109,7 @@ impl Player {
         }
     }
 
-    /// Sends the typed request as the chosen realistic client.
+    /// Sends the typed request from the selected client, which queues and retries requests like a real client.
     pub fn send_with_retries(&mut self, via: Option<ServerId>) {
         let via = via.or_else(|| self.leader_for_request());
         if self.act_if_possible(self.request.ask(via)) {
@@ -115,7 +117,7 @@ impl Player {
         }
     }
 
-    /// Sends a new request.
+    /// Sends `operation` as a new request to `via`, or else to the server that is most likely the leader.
     pub fn send_operation(&mut self, via: Option<ServerId>, operation: Operation) {
         if !self.has_one_shot_clients() {
             return self.act(self.request.ask_for(via, operation));
@@ -126,7 +128,8 @@ impl Player {
         self.act_all_or_report(give_up.into_iter().chain([request]).map(Action::Cluster).collect());
     }
 
-    /// Whether a request has ended without an answer that says *done*, and no new request has taken its place.
+    /// Whether the visitor can resend a request. The request must have ended without a successful answer. Unless it may still be
+    /// applied, it must also not have been replaced by a newer request for the same operation.
     pub fn can_ask_again(&self, receipt: &Receipt) -> bool {
         let is_repeat =
             |other: &Receipt| receipt.number < other.number && other.operation == receipt.operation;
@@ -134,7 +137,8 @@ impl Player {
             && (self.may_still_run(receipt) || !self.run.chronicle().receipts().any(is_repeat))
     }
 
-    /// Sends a request again, to the latest leader. One that may still run keeps its serial number, so that a session can skip it (§8).
+    /// Resends a request to the latest leader. If the original request may still be applied, the retry keeps its serial number, so that
+    /// a client session can skip the duplicate (§8).
     pub fn ask_again_for(&mut self, number: u64) {
         let Some(receipt) = self.run.chronicle().receipt(number) else { return };
         let Receipt { client, operation, .. } = *receipt;
@@ -150,10 +154,12 @@ impl Player {
         receipt.is_open(self.world()) && receipt.fate != Fate::Overwritten
     }
 
-    /// The first idle one-shot client. If all are busy, the one with the oldest request has to give up.
+    /// Chooses a one-shot client for the next request, and returns whether that client is busy. Prefers the first idle client. If all
+    /// are busy, chooses the client with the oldest request, which then has to give that request up.
     fn next_client(&self) -> (ClientId, bool) {
         let world = self.world();
-        // In a replay with the rule, a client that has its answer here may still wait.
+        // While a flaw is on, prefer an unused client. In a later replay without the flaw, a client that got its answer in this run may
+        // still be waiting.
         let wants_unused = !world.setup().flaws().is_empty();
         let rank =
             |id: &ClientId| match self.run.chronicle().receipts().rfind(|receipt| receipt.client == *id) {
@@ -168,14 +174,14 @@ impl Player {
         (client, rank(&client).0)
     }
 
-    /// Where *Send* goes, if several servers think that they lead.
+    /// The server that the *Send* button would send to, if several servers think that they are the leader.
     pub fn choice_of_leader(&self) -> Option<ServerId> {
         let leaders = self.world().servers_where(&|host| host.leading().is_some());
         if leaders.len() > 1 && self.has_one_shot_clients() { self.best_guess() } else { None }
     }
 
-    /// The server that has answered last, as long as it thinks that it leads and no request waits there. Otherwise the latest leader,
-    /// or without one the first server that runs.
+    /// Guesses where to send a request. Prefers the server that answered most recently, as long as it still thinks that it is the
+    /// leader and no request is waiting there. Otherwise chooses the latest leader, or the first running server if there is no leader.
     fn best_guess(&self) -> Option<ServerId> {
         let (world, receipts) = (self.world(), self.receipts());
         let running = available(world, all_servers(world));
@@ -186,13 +192,15 @@ impl Player {
                 && !receipts.iter().any(|receipt| receipt.fate == Fate::Waiting && receipt.server == *server)
         };
         let last = done.max_by_key(|receipt| receipt.changed).map(|receipt| receipt.server);
-        // Before any answer, the visitor knows only the earliest leader, however long they wait after a split.
+        // Until a request has been answered, prefer the leader with the lowest term. The visitor only knows about that leader, however
+        // long they wait after a partition.
         let earliest =
             world.hosts().iter().filter(|host| host.leading().is_some()).min_by_key(|host| host.term());
         last.or(earliest.map(Host::id)).filter(is_promising).or(world.leader()).or(running.iter().next())
     }
 
-    /// During a pause, takes the one-shot requests and their redirects to their servers, so that the visitor sees them in a log.
+    /// While playback is paused, immediately delivers the one-shot clients' requests and redirects, so that the visitor sees each
+    /// request appear in a log.
     pub fn deliver_requests(&mut self) {
         while !self.is_playing() && self.has_one_shot_clients() {
             let next = self.world().flights().find(|(_, flight)| is_hurried(flight, self.world()));
@@ -203,7 +211,8 @@ impl Player {
         }
     }
 
-    /// Crashes a server as the picture shows it: a leader keeps its newest entry, and copies that haven't left yet are never sent.
+    /// Crashes a server so that the result matches what the picture shows. A leader keeps its newest entry even if the entry wasn't on
+    /// its disk yet, and AppendEntries messages that haven't visibly left the leader are dropped.
     pub fn crash_as_seen(&mut self, server: ServerId) {
         let world = self.world();
         if !is_saving_entries(server, world) {
@@ -218,15 +227,15 @@ impl Player {
         );
     }
 
-    /// The server that *Time out* means: a follower, so that repeated taps make several candidates.
+    /// The server that the *Time out* button acts on. Followers are preferred, so that repeated presses create several candidates.
     pub fn next_to_time_out(&self) -> ServerId {
         let with = |status| self.world().servers_where(&|host| host.status() == status && !host.is_paused());
         let (followers, candidates) = (with(Status::Follower), with(Status::Candidate));
         followers.iter().next().or(candidates.iter().next()).unwrap_or(ServerId::new(1))
     }
 
-    /// The side that *Split* cuts off: the leader and its neighbors in the ring, so that one line divides the picture. The other side
-    /// keeps a majority, if it can.
+    /// The servers that the *Split* button cuts off: the leader and its neighbors in the ring of servers, so that a single line divides
+    /// the picture. If possible, the other side keeps a majority.
     pub fn smaller_side(&self) -> ServerSet {
         let (world, all) = (self.world(), all_servers(self.world()));
         let side = |size| {
@@ -240,20 +249,20 @@ impl Player {
         sides.find(|side| has_quorum(world, all.difference(*side))).unwrap_or_else(|| side(1))
     }
 
-    /// What undoes a server's *Cut off*, and nothing else.
+    /// The actions that heal the links that the *Cut off* button has cut for `server`. Other cut links stay cut.
     pub fn reconnection(&self, server: ServerId) -> Vec<Action> {
         let links = self.run.cut_offs().links_to_heal(server);
         links.into_iter().map(|links| Action::Links(links, LinkAction::Heal)).collect()
     }
 
-    /// What moves a server to another side of the split.
+    /// The action that moves `server` to another `side` of the network partition.
     pub fn joining(&self, server: ServerId, side: ServerSet) -> Action {
         let moved = |other: ServerSet| {
             if other == side { side.union(ServerSet::from_iter([server])) } else { other.without(server) }
         };
         let mut sides: Vec<ServerSet> =
             sides(self.world()).into_iter().map(moved).filter(|side| !side.is_empty()).collect();
-        // The largest side needs no name, and gets the servers that are added later.
+        // The partition doesn't have to list the largest side. Leaving it out means that servers that are added later join that side.
         let largest = sides.iter().copied().max_by_key(|side| side.len());
         sides.retain(|side| Some(*side) != largest);
         if sides.is_empty() {

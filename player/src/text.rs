@@ -1,4 +1,4 @@
-//! Short texts that aren't sentences of `crates/scenario`.
+//! Formats short texts such as numbers, names and labels. The sentences that narrate a run are in `crates/scenario`.
 
 use experiment::{Item, Landmark, News};
 use language::{gap, tr, translatable, translated};
@@ -16,7 +16,8 @@ pub fn short(text: &str) -> String {
     }
 }
 
-/// The name of a saved file, without spaces and dots, over which LaTeX and Markdown stumble.
+/// Turns a title into a file name without an extension. The name has no spaces or dots, because they cause problems in LaTeX and
+/// Markdown.
 pub fn file_stem(title: &str) -> String {
     const MAX_LENGTH: usize = 48;
     let title = title.to_ascii_lowercase().replace(['\'', '’'], "");
@@ -43,7 +44,7 @@ pub fn duration(length: raft::Duration) -> String {
     format!("{} ms", thousands((length.as_micros() + 500) / 1_000))
 }
 
-/// The sentence for an item of the feed. It says so if an action is the visitor's.
+/// The sentence for an item of the event feed. For an action of the visitor, the detail begins with *You did this.*
 pub fn sentence(item: &Item) -> Option<Sentence> {
     let mut sentence = item.sentence()?;
     if let News::Happened(event) = &item.news
@@ -57,7 +58,7 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
     Some(sentence)
 }
 
-/// The sentence that the list of events has for a reason.
+/// The sentence that the event list shows when `server` makes a decision for this `reason`.
 pub fn reason(server: ServerId, reason: raft::Reason) -> Sentence {
     let event = sim::Event { at: Time::ZERO, step: 0, kind: sim::EventKind::Explained { server, reason } };
     scenario::narrate(&event).expect("each reason has a sentence")
@@ -65,13 +66,13 @@ pub fn reason(server: ServerId, reason: raft::Reason) -> Sentence {
 
 /// The text with a capital first letter.
 pub fn capitalize(text: &str) -> String {
-    // A Chinese sentence only begins with a letter if that is a name, such as the key x.
-    // In English, a word of one letter is a key, too, unless it is the article.
+    // Don't capitalize names. If a Chinese sentence begins with a Latin letter, that letter is a name, such as the key x. In English, a
+    // one-letter word is also a key, except for the article "a".
     if text.contains(language::is_wide) || matches!(text.as_bytes(), [b'b'..=b'z', b' ', ..]) {
         return text.to_owned();
     }
     let mut chars = text.chars();
-    // Without `to_uppercase`, which would add tables for all scripts to the download.
+    // Avoid `to_uppercase`, which would add Unicode tables for all scripts to the download.
     chars
         .next()
         .map_or_else(String::new, |first| std::iter::once(first.to_ascii_uppercase()).chain(chars).collect())
@@ -204,12 +205,12 @@ pub fn entry_label(command: &Command) -> String {
     }
 }
 
-/// The two counts of a joint configuration: *1 of 3 old*, and *3 of 5 new*.
+/// Formats the old and new voter counts of a joint configuration: *1 of 3 old* and *3 of 5 new*.
 pub fn halves([old, new]: [(u32, u32); 2]) -> [String; 2] {
     [tr!("{} of {} old", old.0, old.1), tr!("{} of {} new", new.0, new.1)]
 }
 
-/// An entry as host pages get it: *x←3*.
+/// An entry's command in the untranslated form that host pages receive: *x←3*.
 pub fn assignment(command: &Command) -> String {
     match command {
         Command::Noop => "no-op".to_owned(),
@@ -297,7 +298,7 @@ pub fn says_nothing(text: &str) -> bool {
     text.lines().map(str::trim).all(|line| line.is_empty() || line.starts_with('#'))
 }
 
-/// The first error, and the number of all errors.
+/// The first error's message. If there are several errors, the message also says how many.
 pub fn first_error(ScenarioErrors(errors): &ScenarioErrors) -> String {
     let first = errors.first().map_or(String::new(), ToString::to_string);
     if errors.len() < 2 { first } else { format!("{first} (the first of {} errors)", errors.len()) }

@@ -1,4 +1,4 @@
-//! What the messages in flight mean to someone who watches.
+//! Classifies the messages in flight by whether they are worth watching.
 
 use raft::{AppendOutcome, Body, Message};
 use sim::{Endpoint, Flight, Host, Packet, World};
@@ -10,7 +10,7 @@ pub fn is_heartbeat(packet: &Packet) -> bool {
     matches!(packet, Packet::Raft(Message { body: Body::AppendEntries(request), .. }) if request.entries.is_empty())
 }
 
-/// Whether a message is an OK that tells its leader nothing new, as the reply to most heartbeats does.
+/// Whether a message is a successful AppendEntries reply that tells the leader nothing new, like most replies to heartbeats.
 pub fn is_routine_reply(packet: &Packet, world: &World) -> bool {
     let Packet::Raft(Message { from, to, body: Body::AppendEntriesReply(reply), .. }) = packet else {
         return false;

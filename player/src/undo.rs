@@ -1,4 +1,4 @@
-//! Where the visitor was before each action, and before each undo.
+//! The undo and redo stacks, which store the cursor's position before each action and before each undo.
 
 use sim::{BranchId, Moment};
 
@@ -24,22 +24,23 @@ impl Undo {
         self.undone.clear();
     }
 
-    /// Where an undo leads. A redo returns here.
+    /// Pops the position that an undo goes to, and pushes `here` onto the redo stack.
     pub(crate) fn back(&mut self, here: BranchMoment) -> Option<BranchMoment> {
         self.done.pop().inspect(|_| self.undone.push(here))
     }
 
-    /// Where a redo leads.
+    /// Pops the position that a redo goes to, and pushes `here` onto the undo stack.
     pub(crate) fn forward(&mut self, here: BranchMoment) -> Option<BranchMoment> {
         self.undone.pop().inspect(|_| self.done.push(here))
     }
 
-    /// Where the visitor has acted before a moment, the latest action last.
+    /// The moments before `end` at which the visitor has acted, oldest first.
     pub(crate) fn actions_before(&self, end: Moment) -> impl Iterator<Item = Moment> {
         self.done.iter().map(|entry| entry.moment).filter(move |moment| moment.events < end.events)
     }
 
-    /// Keeps the entries for a copy of the run that has one branch, and ends here.
+    /// Adapts the stacks to a copy of the run that has a single branch and ends at `end`. Keeps the undo entries before `end`, moves
+    /// them to that branch, and clears the redo stack.
     pub(crate) fn end_at(&mut self, end: BranchMoment) {
         self.done = self.actions_before(end.moment).map(|moment| BranchMoment { moment, ..end }).collect();
         self.undone.clear();
@@ -58,7 +59,7 @@ impl Player {
         !self.undo.done.is_empty()
     }
 
-    /// Whether the visitor has acted, also before the run was reopened.
+    /// Whether the visitor has acted on the cluster. Actions from before the run was reopened count too.
     pub fn has_changed_run(&self) -> bool {
         let chronicle = self.run.chronicle();
         self.can_undo()

@@ -1,4 +1,4 @@
-//! Free play that begins with the logs of another cluster.
+//! Starts free play with the logs of another cluster.
 
 use experiment::Experiment;
 use sim::{Action, Host, PlacedState, ServerAction, Setup, World};
@@ -7,8 +7,8 @@ use crate::act::PATIENCE_US;
 use crate::{Player, Scene};
 
 impl Player {
-    /// Begins free play with the terms, votes, logs and commit indexes of this world's servers. All of them start as followers, with
-    /// the usual timers and working links.
+    /// Starts free play with the terms, votes, logs and commit indexes of the servers in `world`. All servers start as followers, with
+    /// the default timers and working links.
     pub fn play_on_from(&mut self, world: &World) {
         let Setup { seed, compact_after, .. } =
             self.free_setup.take().unwrap_or(self.world().setup().clone());
@@ -22,7 +22,7 @@ impl Player {
         self.deselect();
         self.scene = Scene::Frame;
         self.set_playing(true);
-        // The visitor may want to choose the first candidate.
+        // Don't accelerate playback yet, because the visitor may want to choose the first candidate.
         self.playback.patience_us = PATIENCE_US;
     }
 }

@@ -6,15 +6,16 @@ use sim::{BranchError, BranchId};
 use crate::Player;
 use crate::run::MAX_EVENTS_PER_FRAME;
 
-/// Another branch at the same time as the current one.
+/// A side-by-side comparison of the current branch and another branch, both at the same virtual time.
 pub struct BranchComparison {
     /// The current branch and the other one.
     pub branches: [BranchId; 2],
-    /// What has happened since the two branches split, on the current one and on the other one.
+    /// What has happened on each of the two branches since they split.
     pub found: Comparison,
-    /// A second cursor: the other branch at the current time, or at its end.
+    /// A second cursor into the history. It is on the other branch at the current time, or at the end of that branch if it ends
+    /// earlier.
     pub second: Experiment,
-    /// A function pointer, so that the code for comparing stays out of the page's main bundle.
+    /// Updates the comparison. This is a function pointer so that the comparison code stays out of the page's main bundle.
     sync: fn(&mut Player),
 }
 
@@ -57,8 +58,8 @@ impl Player {
         }
     }
 
-    /// Moves the second cursor to the time of the first. After a switch to another branch, two other
-    /// branches are compared.
+    /// Moves the second cursor to the time of the main cursor. If the visitor has switched branches, starts a new comparison for the
+    /// branch that is shown.
     fn move_second_cursor(&mut self) {
         let is_playing = self.is_playing();
         let Some(compare) = &mut self.branches else {
@@ -68,7 +69,7 @@ impl Player {
         if compare.branches[0] != shown {
             let [was_shown, other] = compare.branches;
             self.branches = None;
-            // Switching to the other branch shows the same two the other way round.
+            // If the visitor switched to the compared branch, the two branches swap places.
             let other = if other == shown { was_shown } else { other };
             return self.compare_with(Some(other));
         }
@@ -76,8 +77,8 @@ impl Player {
         if compare.second.moment().at != now && compare.second.set_out(Destination::Time(now)).is_ok() {
             compare.second.go_on(MAX_EVENTS_PER_FRAME);
         }
-        // The difference may come later. The search is repeated when the branch is a quarter longer, so
-        // that all searches together cost only a few times the last one.
+        // If no difference was found yet, one may still appear as the branch grows. During playback, the search is only repeated once
+        // the branch is a quarter longer, so that all searches together cost only a few times as much as the last search.
         let (known, all) = (compare.found.events[0], self.run.end().events - compare.found.parted.events);
         let is_due = known + known / 4 < all || !is_playing && known < all;
         if compare.found.difference.is_none()

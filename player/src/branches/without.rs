@@ -10,12 +10,12 @@ use crate::replay::compare;
 use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
-/// Why there is nothing to replay.
+/// The message for a visitor who asks for a replay without flaws, although no flaw was on.
 pub const NO_FLAW: &str = translatable("No flaw was on. Switch one on in the World panel (W)");
 
 impl Player {
-    /// Starts to replay the visitor's actions on a branch without the flaws. If it `reports`, a notice sums it up. If it `plays`, the
-    /// visitor watches the moves, up to the first decision that differs.
+    /// Starts to replay the visitor's actions on a branch without the flaws. If `reports` is true, a notice summarizes the result. If
+    /// `plays` is true, the visitor then watches the replay, up to the first decision that differs from the original run.
     pub fn begin_without_flaws(&mut self, reports: bool, plays: bool) {
         let here = self.here();
         self.set_playing(false);
@@ -39,9 +39,10 @@ impl Player {
         });
     }
 
-    /// Continues the repetition for one frame.
+    /// Continues replaying the actions for one frame.
     fn repeat(&mut self, mut repetition: Repetition) {
-        // A redo returns after each of its three stages. A short one is done in one frame, so that no other buttons flash up.
+        // `Experiment::redo` returns after each of its three stages. Call it up to three times, so that a short replay finishes in one
+        // frame and no other buttons appear briefly in between.
         let mut stages = (0..3).map(|_| self.run.redo(&mut repetition.redo, MAX_EVENTS_PER_FRAME));
         match stages.find(|is_done| *is_done != Ok(false)).unwrap_or(Ok(false)) {
             Ok(false) => self.playback.motion = Motion::Repeating(repetition, Player::repeat),
@@ -62,13 +63,13 @@ impl Player {
 
     fn play_rerun(&mut self, redo: &Redo) {
         let Some(rerun) = compare::branches(&self.run, redo) else { return };
-        // The branch has to reach the last stop, so that the visitor can skip there.
+        // Simulate the branch up to the end of the replay, so that the visitor can skip to that moment.
         self.run.run(rerun.end.at, u64::MAX, |run| run.moment() == rerun.end);
         self.start_jump(Destination::Moment(rerun.start), Jump { keeps_playing: true, ..Jump::default() });
         self.reading.rerun = Some(Box::new(rerun));
     }
 
-    /// The result: *Without vote-twice, no guarantee is broken. 2 of 14 actions were skipped.*
+    /// Summarizes a replay, for example: *Without vote-twice, no guarantee is broken. 2 of 14 actions were skipped.*
     fn replay_summary(&self, redo: &Redo) -> String {
         let flaws: Vec<&str> = redo.flaws().iter().map(raft::Flaw::name).collect();
         let run = if flaws.is_empty() {

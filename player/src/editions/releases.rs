@@ -11,7 +11,7 @@ use scenario::Scenario;
 
 use super::{NUMBER, released_number};
 
-/// The commits that were recorded, the oldest first.
+/// The file that lists the recorded commits, oldest first.
 const RELEASES: &str = "tests/released/releases.txt";
 const PAST_LESSONS: &str = "crates/homework/past-lessons.txt";
 const FIRST_WORDINGS: &str = "crates/homework/first-wordings.txt";
@@ -22,7 +22,7 @@ const NAMED_BY_SEED: [&str; 3] = ["c4e93200", "4c5fc951", "b932b577"];
 struct Record {
     commit: String,
     code: Code,
-    /// The points of that code, such as `2/2`.
+    /// The points that `code` earned, such as `2/2`.
     points: String,
     moments: Vec<u64>,
 }
@@ -87,7 +87,7 @@ fn todays_text(name: &str) -> &'static str {
     Lesson::named(name).expect(name).text()
 }
 
-/// The microsecond that a host page gets for each line number, up to the solution.
+/// For each line number before the solution, the virtual time in microseconds at which a host page that seeks to that line arrives.
 pub(super) fn moments(text: &str) -> Vec<u64> {
     let mut moments = Vec::new();
     let outcome = experiment::run(&without_solution(text), &mut |_, item| {
@@ -112,7 +112,7 @@ fn played(scenario: Scenario) -> Experiment {
     run
 }
 
-/// The code of a student who gives the right answers, and does by hand what the solution does.
+/// The completion code of a student who gives the right answers and manually performs the actions of the solution.
 fn best_code(name: &str, text: &str, naming: Naming) -> Code {
     let number = Number::read("4711").expect("a number");
     let Variant { text, questions } = Variant::with_naming(text, name, &number, naming);
@@ -129,13 +129,15 @@ fn best_code(name: &str, text: &str, naming: Naming) -> Code {
     Code::of_named(name, &number, &text, &student, answer).expect(name)
 }
 
-/// What today's checker gives for a code, with these earlier texts. None if it refuses the code.
+/// The points that the current checker awards for a completion code, given the earlier lesson texts in `past`. Returns `None` if the
+/// checker rejects the code.
 fn points(code: &Code, past: &str) -> Option<String> {
     let checked = check_with(code, Past::new(past)).ok()?;
     Some(format!("{}/{}", checked.points(), checked.most_points()))
 }
 
-/// Adds the released text of each lesson whose code is refused to the earlier texts. Students no longer need its first wording.
+/// For each recorded completion code that the checker rejects, adds the lesson's released text to `PAST_LESSONS`. Also removes the
+/// entries of `FIRST_WORDINGS` that no longer match their lesson, because students don't need them any more.
 fn keep_released_texts(records: &[Record]) {
     let mut past = read(PAST_LESSONS);
     for record in records {
@@ -188,7 +190,7 @@ fn a_student_who_does_what_the_solution_does_gets_all_points() {
     }
 }
 
-/// The parts of a code that say what the student did. The digest and the checksum are left out.
+/// The parts of a completion code that record what the student did. The digest and the checksum are left out.
 fn work_in(code: &Code) -> Vec<String> {
     let mut parts: Vec<String> = code.to_string().split('.').skip(4).map(str::to_owned).collect();
     parts.pop();
@@ -214,7 +216,7 @@ fn a_lesson_that_does_what_it_did_gives_a_student_who_has_begun_it_the_same_vari
 #[ignore = "slow"]
 fn in_each_lesson_a_code_from_before_a_change_of_its_actions_is_refused_unless_the_old_text_is_kept() {
     for lesson in LESSONS {
-        // The checker has today's texts built in, so the changed text stands for the released one.
+        // The checker has the current texts built in, so the test swaps the roles: the modified text acts as the released text.
         let released = format!("{}timers spread\n", lesson.text());
         let code = best_code(lesson.name, &released, Naming::default());
         assert_eq!(points(&code, ""), None, "{}", lesson.name);
@@ -225,7 +227,8 @@ fn in_each_lesson_a_code_from_before_a_change_of_its_actions_is_refused_unless_t
 #[test]
 fn each_released_line_of_a_lesson_keeps_its_moment() {
     let past = read(PAST_LESSONS);
-    // Earlier releases have no record. The list is in the order of time, and the promise begins with this text.
+    // Earlier releases have no record, so their texts come from `PAST_LESSONS`. That list is in chronological order, and line numbers
+    // are only guaranteed to be stable from the entry `read-you-answer` onward.
     let unrecorded = texts_in(&past).skip_while(|(name, _)| *name != "read-you-answer");
     let unrecorded = unrecorded.map(|(name, text)| (name.to_owned(), moments(text)));
     let recorded = Record::all().into_iter().map(|record| (record.code.lesson, record.moments));

@@ -1,4 +1,4 @@
-//! Quiet stretches pass quickly, so that readers don't wait for the next event.
+//! Fast-forwards through periods in which nothing happens, so that readers don't have to wait for the next event.
 
 use raft::Duration;
 use sim::World;
@@ -7,20 +7,21 @@ use crate::Player;
 use crate::servers::needs_leader;
 use crate::traffic::is_routine;
 
-/// How long nothing may happen, in wall-clock time, before time passes faster.
+/// Fast-forwarding starts after nothing has happened for this much wall-clock time.
 const FAST_FORWARD_DELAY_US: u64 = 1_500_000;
-/// How many times faster it passes then.
+/// How many times faster virtual time passes during fast-forwarding.
 const FAST_FORWARD_FACTOR: u64 = 10;
-/// A task sets a timeout this long so that it waits for the reader. Hurrying there would make a slow reader lose.
+/// A task sets a timeout of at least this length to give the reader time to act. Fast-forwarding to such a timeout would make a slow
+/// reader fail the task.
 const LONG_TIMEOUT: Duration = Duration::from_millis(10_000);
 
 impl Player {
-    /// Whether a quiet stretch passes quickly.
+    /// Whether playback is fast-forwarding because nothing has happened for a while.
     pub fn is_fast_forwarding(&self) -> bool {
         FAST_FORWARD_DELAY_US < self.playback.quiet_us
     }
 
-    /// The wall-clock time that a frame stands for.
+    /// Updates how long nothing has happened, and returns `elapsed_us`, multiplied by `FAST_FORWARD_FACTOR` during fast-forwarding.
     pub(crate) fn fast_forwarded_us(&mut self, elapsed_us: u64) -> u64 {
         let is_stuck =
             || awaits_election(self.world()) || self.has_own_buttons() && awaits_retry(self.world());

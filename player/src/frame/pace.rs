@@ -1,4 +1,4 @@
-//! The speed *auto*: slow while there are messages to follow, and fast while the cluster only waits for a timer.
+//! The *auto* playback speed, which is slow while there are messages to follow, and fast while the cluster only waits for a timer.
 
 use sim::{Host, Status, World};
 
@@ -6,13 +6,13 @@ use crate::servers::{can_elect, is_unresponsive, needs_leader};
 use crate::traffic::{is_routine, will_arrive};
 use crate::{Player, Speed};
 
-/// The longest wait for a timer takes this much wall-clock time: long enough to see the rings drain.
+/// The wall-clock time that the longest wait for a timer takes. It is long enough to see the timer rings run down.
 const WAIT_US: u64 = 1_500_000;
-/// However long the visitor has thought between two moves, their replay takes at most this much wall-clock time for it.
+/// In a replay, the pause between two of the visitor's actions takes at most this much wall-clock time, however long it originally was.
 const MAX_MOVE_US: u64 = 3_000_000;
 
 impl Player {
-    /// How fast virtual time passes at the moment. With *auto* that varies, but it never changes the run.
+    /// How fast virtual time passes at the moment. The *auto* speed varies, but the speed never affects what happens in the run.
     pub fn current_speed(&self) -> Speed {
         let (speed, world) = (self.speed(), self.world());
         if speed.is_auto()
@@ -20,7 +20,7 @@ impl Player {
         {
             return speed.at_least(Speed::showing(rerun.pause_us(world.now()), MAX_MOVE_US));
         }
-        // A lesson has its own way to skip quiet stretches, which leaves time to read.
+        // Don't accelerate a lesson here. Lessons skip quiet periods in their own way, which leaves time to read.
         if !speed.is_auto() || self.has_scenario() || self.playback.patience_us > 0 || !self.waits_for_timer()
         {
             return speed;
@@ -29,7 +29,7 @@ impl Player {
         speed.at_least(Speed::showing(longest.as_micros(), WAIT_US))
     }
 
-    /// Whether nothing will happen until a timer expires: an election timer, or that of the visitor's client.
+    /// Whether nothing will happen until an election timer or the timer of the visitor's client expires.
     fn waits_for_timer(&self) -> bool {
         let world = self.world();
         let has_no_leader =
@@ -48,14 +48,15 @@ impl Player {
                     .is_some_and(|server| server.leader().is_some() && server.deadline().is_some())
                 && !world.hosts().iter().any(leads)
         };
-        // Without a majority, waiting leads nowhere.
+        // Without a majority, no timeout can lead to progress, so there is no reason to accelerate.
         is_idle(world)
             && (has_no_leader() || asks_in_vain() || world.hosts().iter().any(is_unheard))
             && can_elect(world)
     }
 }
 
-/// Whether no message is worth following, nor waits for a disk to be sent.
+/// Whether the network is idle: every message in flight is routine or will never arrive, and no running server is waiting for a disk
+/// write before it sends a message.
 fn is_idle(world: &World) -> bool {
     let mut flights = world.flights().map(|(_, flight)| flight);
     flights.all(|flight| is_routine(&flight.packet, world) || !will_arrive(flight, world))
@@ -73,7 +74,7 @@ mod tests {
     const LIMIT_US: u64 = 6_000_000;
     const SEEDS: u64 = 100;
 
-    /// Plays until something holds, and returns the wall-clock time that this took.
+    /// Plays until `holds` returns true, and returns the elapsed wall-clock time in microseconds.
     fn play_until(player: &mut Player, holds: impl Fn(&Player) -> bool) -> u64 {
         player.set_playing(true);
         let mut frames = 0;

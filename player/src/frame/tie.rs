@@ -1,4 +1,4 @@
-//! In free play, a split vote stays long enough to be read.
+//! In free play, playback briefly pauses at a split vote, so that the visitor has time to read about it.
 
 use experiment::Experiment;
 use raft::{Body, Message};
@@ -9,7 +9,7 @@ use crate::account::{Account, Election};
 
 pub(super) const REST_US: u64 = 2_000_000;
 
-/// Whether the election that the visitor has caused is at a tie, and each Yes has arrived.
+/// Whether an election that the visitor has caused is tied, and all granted votes have arrived.
 pub(super) fn is_tied(run: &Experiment) -> bool {
     let Some(episode) = Account::of(run).and_then(Account::open_election) else { return false };
     let Some(round) = episode.election().and_then(Election::standing_tie) else { return false };
@@ -26,7 +26,7 @@ pub(super) fn is_tied(run: &Experiment) -> bool {
 }
 
 impl Player {
-    /// Whether time stands still in this frame.
+    /// Counts down the pause at a split vote, and returns whether virtual time must stand still in this frame.
     pub(super) fn rests_at_tie(&mut self, elapsed_us: u64) -> bool {
         let left_us = self.playback.tie_us.saturating_sub(elapsed_us);
         self.playback.tie_us = if left_us > 0 && is_tied(&self.run) { left_us } else { 0 };

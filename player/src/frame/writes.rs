@@ -1,7 +1,8 @@
-//! On the start page a client writes again and again, so that there is something to watch, and something to lose.
+//! On the start page, a client keeps sending writes, so that the visitor has something to watch and the cluster has data that it could
+//! lose.
 //!
-//! It is a one-shot client. A client that retries could run a write twice, unless sessions are on (§8), and free play inherits
-//! this cluster. So if a write gets no answer, the client gives it up, and sends the next value to the next leader.
+//! The client is a one-shot client, which never retries. A retry could apply a write twice unless sessions are on (§8), and free play
+//! inherits this cluster. So if a write gets no answer, the client abandons the write and sends the next value to the next leader.
 
 use experiment::Fate;
 use raft::{Duration, Time};
@@ -11,18 +12,19 @@ use sim::{Action, ClusterAction, Operation, World};
 use crate::run::is_own_write;
 use crate::{Player, Scene};
 
-/// From an answer or an election to the next write: long enough to see the result.
+/// The delay between an answer or an election and the next write. It is long enough for the visitor to see the result.
 const REST: Duration = Duration::from_millis(30);
 
-/// Recognizes the page's own writes among the actions of a session. They need no control, because the visitor hasn't sent them.
+/// Recognizes the page's automatic writes among the actions of a session. These writes are allowed even if the host page has locked the
+/// control for sending requests, because the visitor didn't send them.
 #[derive(Default)]
 pub struct OwnWrites {
-    /// How many of them the session has had so far.
+    /// How many automatic writes the session has contained so far.
     count: i64,
 }
 
 impl OwnWrites {
-    /// Whether the next action of the session is the page's next write, or gives one up.
+    /// Whether `instruction`, the next action of the session, is the page's next automatic write or abandons such a write.
     pub fn accepts(&mut self, instruction: &Instruction) -> bool {
         match *instruction {
             Instruction::GiveUp(client) => client == World::START_PAGE,
@@ -39,11 +41,11 @@ impl OwnWrites {
 impl Player {
     /// How far a frame may advance on the start page without missing a write.
     pub(super) fn write_horizon(&self) -> Option<Time> {
-        // A write that becomes due during this frame is at least one rest away.
+        // A write that isn't scheduled yet can't become due earlier than `REST` from the current time.
         (self.scene == Scene::Welcome).then(|| self.next_write().unwrap_or(self.world().now() + REST))
     }
 
-    /// When the next write is due; `None` while the previous one can still be answered, or there is no leader.
+    /// When the next write is due. Returns `None` while the previous write can still be answered, or while there is no leader.
     fn next_write(&self) -> Option<Time> {
         let chronicle = self.run.chronicle();
         let previous = chronicle.receipts().next_back()?;
@@ -52,12 +54,12 @@ impl Player {
         is_ready.then(|| self.world().now().max(previous.changed.max(won).at + REST))
     }
 
-    /// Sends the next write if it is due. It isn't the visitor's action, so there is nothing to undo.
+    /// Sends the next write if it is due. The write isn't the visitor's action, so it isn't recorded for undo.
     pub(super) fn write_if_due(&mut self) {
         if self.scene != Scene::Welcome || self.next_write() != Some(self.world().now()) {
             return;
         }
-        // The value comes from the run, so that it keeps rising after a reload.
+        // Derive the value from the previous write in the run, so that the values keep rising after a reload.
         let Some(previous) = self.run.chronicle().receipts().next_back() else { return };
         let Operation::Set { key, value } = previous.operation else { return };
         let client = World::START_PAGE;
@@ -78,7 +80,7 @@ mod tests {
 
     use super::*;
 
-    /// The start page after half a minute in frames of this length. Its leader crashes during the second write.
+    /// Plays the start page for half a minute in frames of `frame_us` each, and crashes the leader during the second write.
     fn watched(frame_us: u64) -> Player {
         let mut player = Player::new(Setup::default());
         player.welcome(&Setup { seed: 198, ..Setup::default() });

@@ -1,4 +1,4 @@
-//! Statements that run at once, from the console or the host page.
+//! Parses the statements that the console or the host page sends to the running cluster.
 
 use std::collections::VecDeque;
 
@@ -8,9 +8,9 @@ use scenario::{Condition, Instruction, Scenario, ScenarioError, Statement};
 /// Statements from the host page, one per line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct HostRequest {
-    /// The number that its reply carries.
+    /// The ID that the reply to this request carries.
     pub id: u64,
-    /// The statements that are left, each with its line number; or why one may not run.
+    /// The remaining statements, each with its line number. A locked statement is replaced by the reason why it may not run.
     pub(crate) statements: VecDeque<(u32, Result<Statement, String>)>,
     /// The results of the statements that have run.
     pub(crate) results: Vec<String>,
@@ -30,7 +30,8 @@ const IN_THE_SETUP: &str = translatable(
 );
 
 impl HostRequest {
-    /// Rewrites its conditions with [`Player::follow_visitor`](crate::Player::follow_visitor), up to its own first request.
+    /// Rewrites the conditions of `until` and `expect` statements with [`Player::follow_visitor`](crate::Player::follow_visitor). Stops
+    /// at the first statement that itself sends a client request.
     pub fn follow_visitor(&mut self, follow: impl Fn(&str) -> String) {
         for statement in self.statements.iter_mut().flat_map(|(_, statement)| statement) {
             match statement {
@@ -45,7 +46,8 @@ impl HostRequest {
         }
     }
 
-    /// Makes the request fail at the first statement for which `lock` has a reason, unless it comes from the author.
+    /// Makes the request fail at the first statement for which `lock` returns a reason. Requests from the host page's author are
+    /// exempt.
     pub fn lock(&mut self, lock: impl Fn(&Statement) -> Option<String>) {
         for (_, statement) in self.statements.iter_mut().filter(|_| !self.is_author) {
             if let Some(why) = statement.as_ref().ok().and_then(&lock) {
@@ -58,7 +60,7 @@ impl HostRequest {
     ///
     /// # Errors
     ///
-    /// The first error and its line.
+    /// Returns the first error, with its line number.
     pub fn read(text: &str, is_author: bool) -> Result<HostRequest, String> {
         let mut statements = VecDeque::new();
         for (number, line) in (1..).zip(text.trim_end().split('\n')) {
@@ -88,11 +90,11 @@ impl HostRequest {
     }
 }
 
-/// Why a line cannot run.
+/// Why a line of input can't be run as a statement.
 pub enum StatementError {
-    /// It belongs somewhere else, as this English sentence says.
+    /// The line is valid, but only in the text of a scenario. The value is the error message, in English.
     Elsewhere(&'static str),
-    /// It is not a statement.
+    /// The line is not a valid statement.
     Wrong(ScenarioError),
 }
 
@@ -100,7 +102,7 @@ pub enum StatementError {
 ///
 /// # Errors
 ///
-/// If it is no such statement.
+/// Fails if the line is invalid, or only works in the text of a scenario.
 pub fn read_statement(line: &str) -> Result<Option<Statement>, StatementError> {
     match Statement::parse(line) {
         Ok(Some(

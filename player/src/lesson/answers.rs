@@ -10,12 +10,12 @@ use crate::event::PlayerEvent;
 use crate::reading::{Phase, QuizStage};
 
 impl Player {
-    /// Types a number as the answer.
+    /// Stores the text that the reader has typed so far as a numeric answer.
     pub fn type_answer(&mut self, text: String) {
         self.reading.answers.typed = text;
     }
 
-    /// Includes a server in the answer, or excludes it.
+    /// Toggles whether a server is part of the reader's answer.
     pub fn choose_answer(&mut self, server: ServerId) {
         let chosen = &mut self.reading.answers.chosen;
         if !chosen.insert(server) {
@@ -23,14 +23,15 @@ impl Player {
         }
     }
 
-    /// Gives the answer that was typed or chosen.
+    /// Submits the answer that the reader has typed or chosen.
     pub fn enter_answer(&mut self) {
         if let Some(answer) = self.open_question().and_then(|question| self.entered(&question)) {
             self.show_answer(Some(answer));
         }
     }
 
-    /// Keeps the answer to the open question, or that there was none, and plays to the line that decides.
+    /// Records the reader's answer to the open question (`None` if they gave no answer), and plays on to the line that reveals the
+    /// right answer.
     pub fn show_answer(&mut self, answer: Option<QuizAnswer>) {
         let is_one = |question: &QuizQuestion| answer.is_none_or(|answer| question.accepts(answer));
         let Some(question) = self.open_question().filter(is_one) else {
@@ -61,7 +62,8 @@ impl Player {
         self.reading.answers.hints += usize::from(self.has_hint_left());
     }
 
-    /// Goes back to the question. What the reader changes there opens a branch. Beginners get a cluster of their own.
+    /// Goes back to the moment of the question, so that the reader can experiment. Acting there creates a branch. Beginners get a
+    /// separate cluster instead.
     pub fn try_question(&mut self) {
         let Some(quiz) = self.quiz().filter(|quiz| quiz.stage != QuizStage::Open) else {
             return;
@@ -77,7 +79,7 @@ impl Player {
         }
     }
 
-    /// Before time goes on: whether it has to wait for an answer. Then playback stops at the question.
+    /// Pauses playback at a question that needs an answer, and returns whether it did so. Call this before advancing virtual time.
     pub(crate) fn stops_at_question(&mut self) -> bool {
         if !self.is_reading()
             && let Some(index) = self.next_question_here()
@@ -91,7 +93,8 @@ impl Player {
         stops
     }
 
-    /// In a task, requests often stay without an answer. The next one must not wait behind them, so another client sends it.
+    /// During a task, assigns the visitor's next request to an idle client. Requests in a task often get no answer, and the next
+    /// request must not queue up behind them.
     pub(crate) fn sync_task(&mut self) {
         let waits = |id: &ClientId| {
             self.world().clients().iter().any(|client| client.id() == *id && client.call().is_some())
@@ -103,7 +106,8 @@ impl Player {
         }
     }
 
-    /// Remembers a lesson and its first answers once its last step is visible, and a task once its goals are reached.
+    /// Saves the lesson and the reader's first answers in the learning progress once the last step is visible. If the lesson has a
+    /// task, its goals must also be reached.
     pub(crate) fn sync_progress(&mut self) {
         if self.reading.is_finished
             || self.reading.aside.is_some()

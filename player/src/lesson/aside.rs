@@ -1,5 +1,6 @@
-//! Runs beside the lesson: a wrong answer plays on to its end (`if`), and a solved task plays again with the rule on
-//! (`again`). The lesson waits meanwhile, with its answers, and it alone is saved and counts as progress.
+//! Side runs that interrupt a lesson. A detour (`if`) plays out the consequences of a wrong answer. A replay (`again`) repeats a solved
+//! task with the missing Raft rule switched on. In the meantime, the lesson is suspended with its answers. Only the lesson itself is
+//! saved and counts as progress.
 
 use experiment::Experiment;
 use language::lesson_line;
@@ -10,7 +11,8 @@ use crate::reading::{Aside, AsideKind};
 use crate::replay::Replay;
 
 impl Player {
-    /// Plays what follows from a wrong answer, if the question has an `if` for it. True if so.
+    /// Plays out the consequences of a wrong answer, if the question has an `if` block for that answer. Returns whether such a detour
+    /// has started.
     pub(crate) fn begin_detour(&mut self, question: &QuizQuestion, answer: QuizAnswer) -> bool {
         let detour = self.run.scenario().detour(question.line, answer);
         self.reading.answers.reopened = detour.as_ref().map(|_| question.line);
@@ -21,7 +23,7 @@ impl Player {
             .is_some()
     }
 
-    /// Plays the reader's moves again, if that is on offer. True if so.
+    /// Replays the reader's actions, if they have solved a task that offers a replay. Returns whether the replay has started.
     pub(crate) fn begin_replay(&mut self) -> bool {
         let Some(task) = self.solved_task() else { return false };
         let Some(run) = self.run.replay_of(task).and_then(Experiment::at_first_step) else { return false };
@@ -32,7 +34,7 @@ impl Player {
 
     fn begin_aside(&mut self, run: Experiment, kind: AsideKind) {
         let lesson = self.suspend_for(run);
-        // A student still owes the same answers.
+        // Copy the answers, so that the same homework questions count as unanswered during the side run.
         self.reading.answers.given.clone_from(&lesson.reading.answers.given);
         self.reading.aside = Some(Box::new(Aside { lesson, kind }));
         if !self.is_over() {
@@ -40,7 +42,7 @@ impl Player {
         }
     }
 
-    /// Returns to the lesson, if it waits for a detour or a replay. True if so.
+    /// Ends the current detour or replay and resumes the lesson. Returns false if there was no detour or replay.
     pub(crate) fn end_aside(&mut self) -> bool {
         self.reading.aside.take().map(|aside| self.resume(aside.lesson)).is_some()
     }

@@ -1,4 +1,5 @@
-//! The runs that wait behind that of free play: the one before *Start again*, and the visitor's own during *Show me*.
+//! Runs that free play suspends so that the visitor can return to them: the run from before *Start again*, and the visitor's own run
+//! during a *Show me* demonstration.
 
 use experiment::Experiment;
 use raft::Flaw;
@@ -8,7 +9,8 @@ use crate::reading::SuspendedLesson;
 use crate::run::{fresh, with_value};
 use crate::{NextRequest, Player, Speed};
 
-/// Each run has the number of the run that it waits behind, so that it is void once another one begins.
+/// The suspended runs. Each is stored with the number (`Player::runs`) of the run that replaced it, so that it becomes invalid as soon
+/// as yet another run begins.
 #[derive(Default)]
 pub(crate) struct FreePlay {
     previous: Option<(u64, Box<SuspendedLesson>)>,
@@ -23,7 +25,7 @@ struct OwnRun {
 }
 
 impl Player {
-    /// Starts the run again. In free play that switches all rules on, and can be undone.
+    /// Restarts the run. In free play, the restart switches all flaws off, and can be undone.
     pub fn start_again(&mut self) {
         self.end_demonstration();
         if !self.is_free_play() {
@@ -34,7 +36,7 @@ impl Player {
         Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));
         let previous = self.suspend_for(fresh(setup));
         self.start = self.run.history().begins_at();
-        // At this speed, the wait for the first timer is short enough to watch.
+        // At the *auto* speed, the wait for the first timer is short enough to watch, so start at the very beginning.
         if was_playing && self.speed().is_auto() {
             self.run.seek(self.start);
         }
@@ -55,7 +57,7 @@ impl Player {
         }
     }
 
-    /// Puts the visitor's run aside for a healthy cluster of five, in which each recipe works.
+    /// Suspends the visitor's run and starts a healthy cluster of five servers, in which every *Show me* demonstration works.
     pub fn begin_demonstration(&mut self) {
         self.end_demonstration();
         self.deselect();
@@ -69,14 +71,15 @@ impl Player {
         self.set_playing(true);
     }
 
-    /// Gives the visitor's run back, if it is aside.
+    /// Ends the demonstration, if there is one, and resumes the visitor's own run.
     pub fn end_demonstration(&mut self) {
         if let Some((run, own)) = self.lesson.free_play.own.take()
             && run == self.runs
         {
             self.deselect();
             self.resume(own.suspended);
-            // Two runs have begun since the one that it waited behind.
+            // Starting and ending the demonstration each incremented `runs`. Adjust the stored number so that the previous run stays
+            // valid.
             self.lesson.free_play.previous.iter_mut().for_each(|(run, _)| *run += 2);
             self.request = own.request;
             self.set_speed(own.speed);
@@ -84,12 +87,12 @@ impl Player {
         }
     }
 
-    /// Whether the run is that of *Show me*.
+    /// Whether the current run is a *Show me* demonstration.
     pub fn is_demonstrating(&self) -> bool {
         self.run_aside().is_some()
     }
 
-    /// The visitor's own run during *Show me*.
+    /// The visitor's own run, while it is suspended for a *Show me* demonstration.
     pub fn run_aside(&self) -> Option<&Experiment> {
         self.lesson
             .free_play
@@ -99,7 +102,7 @@ impl Player {
             .map(|(_, own)| &own.suspended.run)
     }
 
-    /// Whether playback has stopped at the harm that a missing rule has done.
+    /// Whether free play is paused at the event in which a flaw has caused damage.
     pub fn is_at_harm(&self) -> bool {
         !self.is_playing() && self.is_free_play() && has_just_done_harm(&self.run)
     }

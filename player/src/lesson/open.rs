@@ -15,11 +15,12 @@ use crate::scene::Scene;
 use crate::seek::Place;
 use crate::{Player, text};
 
-/// Reads a scenario from outside: the name of a lesson, or else a text. A name has no spaces; a text always has some.
+/// Parses a scenario from outside the playground, which is either a lesson's name or a scenario's text. A name has no spaces, and a
+/// text always has some. Returns the lesson for a name, and `None` for a valid text.
 ///
 /// # Errors
 ///
-/// If there is no lesson of that name, with the closest name; or if the text has errors, with the first one.
+/// For an unknown name, the error suggests the closest lesson name. For an invalid text, it describes the first error.
 pub fn parse_lesson_or_text(given: &str) -> Result<Option<&'static Lesson>, String> {
     let name = given.trim();
     if !name.is_empty() && !name.contains(char::is_whitespace) {
@@ -40,7 +41,7 @@ impl Player {
         }
     }
 
-    /// Opens what a host page gives: the name of a lesson, or a text. False if there is something wrong with it.
+    /// Opens a lesson name or a scenario text that the host page has provided. Returns false if the name or text is invalid.
     pub fn open_name_or_text(&mut self, given: &str) -> bool {
         let lesson = parse_lesson_or_text(given);
         match &lesson {
@@ -61,11 +62,12 @@ impl Player {
         } else if let Err(errors) = self.begin_text(text) {
             self.report_invalid_scenario(&text::first_error(&errors));
         }
-        // The host page may drive its own scenario from the beginning.
+        // Don't skip to the first step, because the host page may want to control its own scenario from the beginning.
         self.enter_frame(false);
     }
 
-    /// Opens a student's variant of a lesson, or of an own scenario if it has no name, with their first answers so far.
+    /// Opens a student's variant of a lesson, and restores the first answers that they have given so far. If `name` is `None`, `text`
+    /// is a lecturer's own scenario rather than a built-in lesson.
     fn open_homework(&mut self, student: Number, name: Option<&'static str>, text: &str) {
         let lesson = name.map_or_else(|| own_name(text), str::to_owned);
         let begun = self.lesson.attempts.iter().find(|attempt| attempt.lesson == lesson).cloned();
@@ -83,7 +85,8 @@ impl Player {
         self.save_answers();
     }
 
-    /// Opens a variant of a lesson or of a lecturer's own scenario, which `opened` names: a student's, or one for a review.
+    /// Opens a variant that was generated for a student or for a review. `opened` identifies the lesson, or the lecturer's own
+    /// scenario, that the variant is based on.
     pub(super) fn open_variant(&mut self, variant: Variant, opened: OpenScenario) {
         if let Ok(scenario) = Scenario::parse(&variant.text) {
             let questions = || variant.questions.iter();
@@ -95,7 +98,8 @@ impl Player {
         }
     }
 
-    /// Shows the scenario that was just opened, at its first step if `skips_description`. A class always starts there.
+    /// Shows the scenario that was just opened. Skips its description and goes to the first step if `skips_description` is true, or if
+    /// the page is being presented to a class.
     pub(crate) fn enter_frame(&mut self, skips_description: bool) {
         (self.scene, self.inspection.selection) = (Scene::Frame, None);
         if skips_description || self.shows.to_class {
@@ -103,21 +107,21 @@ impl Player {
         }
     }
 
-    /// Goes to the first step, unless one is shown.
+    /// Goes to the first step, unless a step is already shown.
     pub fn skip_description(&mut self) {
         if self.has_scenario() && self.sentence().is_none() {
             self.jump_to_next_step(false);
         }
     }
 
-    /// A figure has nothing to read before its first step, so it begins there.
+    /// Goes to the first step if the scenario is a figure (a recorded run with captions), because a figure has no description to read.
     pub fn skip_to_figure(&mut self) {
         if self.is_figure() {
             self.skip_description();
         }
     }
 
-    /// Runs a text from the beginning. If it has errors, nothing changes.
+    /// Runs a scenario text from the beginning. If the text has errors, nothing changes.
     ///
     /// # Errors
     ///
@@ -132,7 +136,7 @@ impl Player {
         Ok(())
     }
 
-    /// Opens a lesson whose text has loaded; for a student, their own variant.
+    /// Opens a lesson, whose text must already be loaded. A student gets their own variant of the lesson.
     pub fn open_lesson(&mut self, lesson: &Lesson) {
         match lesson.loaded_text() {
             Some(text) => self.open_lesson_text(lesson, text),
@@ -158,7 +162,7 @@ impl Player {
 
     /// Starts a scenario without its solution, which is left to the reader.
     pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, mut opened: Option<OpenScenario>) {
-        // A scenario that starts again has already lost its solution.
+        // Keep an existing `whole`: when a scenario is restarted, its solution has already been removed from `scenario`.
         if let Some(opened) = &mut opened {
             opened.whole.get_or_insert_with(|| scenario.clone().into());
         }
@@ -166,7 +170,7 @@ impl Player {
         self.begin_full_scenario(scenario, opened);
     }
 
-    /// Plays one way to reach the goals, from where the reader's turn began.
+    /// Plays the task's solution, starting at the moment when the reader took control.
     pub fn solve(&mut self) {
         let opened = self.reading.opened.clone();
         let whole = self.whole_scenario().map(|whole| Scenario::clone(whole));
@@ -178,17 +182,17 @@ impl Player {
             self.begin_full_scenario(scenario, opened);
             self.reading.answers = answers;
             self.seek(Place::OwnLine(line));
-            // Several steps can be at this moment, and the reader has read those before the solution.
+            // Several steps can share this moment. Skip past the steps before the solution, because the reader has already read them.
             self.select_stop(self.stops().take_while(|stop| stop.number < line).count().saturating_sub(1));
             if !self.is_under_way() {
                 self.next_step();
-                // A lecturer steps with the remote.
+                // Don't auto-play during a presentation, because a lecturer advances the steps with a remote control.
                 self.set_auto_play(!self.shows.to_class);
             }
         }
     }
 
-    /// Returns to the cluster from before the lesson, if one is open.
+    /// Closes the open scenario, if any, and starts a new cluster with the setup that free play had before.
     pub fn leave_scenario(&mut self) {
         if !self.has_scenario() {
             return;
@@ -197,7 +201,7 @@ impl Player {
         self.begin(fresh(setup));
     }
 
-    /// Returns to the current step, in a run without the visitor's changes.
+    /// Discards the visitor's changes to the run, and returns to the lesson's current step.
     pub fn return_to_lesson(&mut self) {
         if self.end_aside() {
             return;
@@ -207,12 +211,12 @@ impl Player {
         self.begin_without_changes();
         if let Some((index, line)) = index.zip(line) {
             self.seek(Place::OwnLine(line));
-            // Several steps can be at this moment.
+            // Several steps can share this moment, so select the step that the reader was at.
             self.select_stop(index);
         }
     }
 
-    /// Goes back to where the task began. What the reader did stays in the run, and happens again when it plays.
+    /// Goes back to where the task began. The reader's actions stay in the history, and playback repeats them.
     pub fn rewind_task(&mut self) {
         self.end_aside();
         self.scene = crate::Scene::Frame;
@@ -232,12 +236,13 @@ impl Player {
         let mut scenario = self.run.scenario().clone();
         let mut opened = self.reading.opened.clone();
         if let Some(opened) = opened.as_mut().filter(|_| seed != self.seed()) {
-            // The student's variant and the solution of the task belong to the old seed.
+            // Drop the homework attempt and the task's solution, because both are only valid for the old seed.
             opened.attempt = None;
             opened.whole = None;
         }
         let is_homework = opened.as_ref().is_some_and(|opened| opened.attempt.is_some());
-        // The code is replayed with the options that the lesson begins with, and has the first answers.
+        // Homework keeps the lesson's original setup, because the completion code is verified by a replay with that setup. It also
+        // keeps the first answers, because the completion code contains them.
         let mut first_answers = Vec::new();
         if is_homework {
             first_answers = std::mem::take(&mut self.reading.answers.given);

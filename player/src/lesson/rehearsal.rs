@@ -1,4 +1,4 @@
-//! A rehearsal plays the open scenario in a player of its own, so that the page can plan its layout for all steps at once.
+//! A rehearsal plays the open scenario in a separate player, so that the page can plan its layout for all steps at once.
 
 use experiment::Experiment;
 use scenario::Scenario;
@@ -10,19 +10,20 @@ use crate::reading::OpenScenario;
 const MAX_EVENTS: u64 = 30_000;
 const MAX_STOPS: usize = 200;
 
-/// What is left of the limits.
+/// How many more events and steps the rehearsal may process.
 struct Budget {
     events: u64,
     stops: usize,
 }
 
 impl Player {
-    /// Calls `visit` at each step of the open scenario and at its end. That includes its solution, its detours and its replay.
+    /// Calls `visit` at each step of the open scenario and at its end. The steps of the solution, of the detours for wrong answers and
+    /// of the task's replay are included.
     pub fn rehearse(&self, visit: &mut dyn FnMut(&Player)) {
         let Some(whole) = self.whole_scenario() else { return };
         let scenario =
             Scenario { setup: self.lesson_run().scenario().setup.clone(), ..Scenario::clone(whole) };
-        // A student's attempt would stop the rehearsal at the first open question.
+        // Remove the homework attempt, because it would stop the rehearsal at the first unanswered question.
         let opened = self.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
         let mut budget = Budget { events: MAX_EVENTS, stops: MAX_STOPS };
         let mut understudy = Player::new(scenario.setup.clone());

@@ -1,4 +1,4 @@
-//! Questions that come back, with other servers and another seed.
+//! Reviews, which ask the questions of earlier lessons again with different servers and a different seed.
 
 use homework::Variant;
 use lessons::Lesson;
@@ -15,7 +15,7 @@ impl Player {
         }
     }
 
-    /// Asks the next question that is due. A round has the ones that were due when it began.
+    /// Asks the next review question. A review round consists of the questions that were due when the round began.
     pub fn review(&mut self) {
         if self.reviews_left() == 0 {
             self.lesson.round = self.progress.reviews.due();
@@ -32,7 +32,7 @@ impl Player {
         }
     }
 
-    /// Whether the open scenario is there for questions that came back.
+    /// Whether the open scenario was opened to ask review questions.
     pub fn is_review(&self) -> bool {
         self.reading.opened.as_ref().is_some_and(|opened| !opened.reviewed.is_empty())
     }
@@ -42,7 +42,7 @@ impl Player {
         if self.is_review() { self.lesson.round.len() } else { 0 }
     }
 
-    /// Opens a variant of a lesson. In a review, it only waits for the answers that are due.
+    /// Opens a new variant of a lesson. If `reviewed` isn't empty, only the questions in it are asked, and the others are skipped.
     fn open_again(&mut self, lesson: &'static Lesson, reviewed: Vec<ReviewItem>) {
         let variant = Variant::nth(lesson, u64::from(self.progress.reviews.today) + self.runs + 1);
         let is_skipped =
@@ -60,7 +60,8 @@ impl Player {
         self.enter_frame(true);
     }
 
-    /// Records the first answers of the lesson or the practice question that is over. False if it is neither.
+    /// Records the reader's first answers to the lesson or practice question that has just ended. Returns false if the open scenario is
+    /// neither a lesson nor a practice question.
     pub(super) fn record_answers(&mut self) -> bool {
         let Some(opened) = &self.reading.opened else { return false };
         if let Some(kind) = opened.practice {

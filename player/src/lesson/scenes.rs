@@ -1,4 +1,4 @@
-//! Going from one scene to another.
+//! Switches between the page's top-level views (`Scene`).
 
 use sim::Setup;
 
@@ -7,20 +7,20 @@ use crate::run::with_value;
 use crate::scene::Scene;
 
 impl Player {
-    /// Shows the start page, with a cluster of this setup that has a leader and keeps a value.
+    /// Shows the start page. Its cluster uses `setup`, and already has a leader and a stored value.
     pub fn welcome(&mut self, setup: &Setup) {
         self.begin(with_value(setup));
-        // So that it differs from the value that all servers have.
+        // Suggest a value that differs from the value that all servers already store.
         self.request.text = "set x 8".to_owned();
         (self.scene, self.inspection.selection) = (Scene::Welcome, None);
         self.set_playing(true);
     }
 
-    /// Shows a scene. The run waits behind one that has no cluster.
+    /// Shows a scene. If the scene doesn't display the cluster, the run is paused.
     pub fn show_scene(&mut self, scene: Scene) {
         self.end_trial();
         if scene == Scene::Welcome {
-            // The visitor's own setup may never elect a leader.
+            // Use mostly default settings, because the visitor's own setup may never elect a leader.
             let Setup { seed, compact_after, .. } = *self.free_setup.as_ref().unwrap_or(self.world().setup());
             self.free_setup = None;
             self.welcome(&Setup { seed, compact_after, ..Setup::default() });
@@ -30,13 +30,14 @@ impl Player {
         self.scene = scene;
     }
 
-    /// Shows a cluster without a lesson: the visitor's own if it is still there, or else that of the start page.
+    /// Shows a cluster without a lesson. Keeps the visitor's own cluster if it is still open, and otherwise uses the start page's
+    /// cluster.
     pub fn play_freely(&mut self) {
         self.end_trial();
         if self.has_scenario() || self.world().setup().trace.is_some() {
             self.show_scene(Scene::Welcome);
         }
-        // The timeline reaches the first election.
+        // Move the start back, so that the timeline includes the first election.
         (self.scene, self.start) = (Scene::Frame, self.run.history().begins_at());
         self.set_playing(true);
     }

@@ -11,13 +11,13 @@ use crate::{Place, Player, StartPosition};
 
 /// The reading time that auto-play allows for each word.
 const WORD_US: u64 = 350_000;
-/// The reading time that auto-play allows for a step, besides its words.
+/// The base reading time that auto-play allows for each step, in addition to the time per word.
 const SENTENCE_US: u64 = 1_200_000;
 /// Auto-play skips to the next step after this time.
 const MAX_STEP_US: u64 = 12_000_000;
 
 impl Player {
-    /// Plays to the next step. If it is already playing, it skips there.
+    /// Plays to the next step. If playback is already running, skips directly to that step.
     pub fn next_step(&mut self) {
         if self.end_trial() || self.is_at_end_of_detour() && self.end_aside() || self.begin_replay() {
             return;
@@ -46,7 +46,8 @@ impl Player {
         {
             return self.go(Destination::Moment(moment));
         }
-        // The first step of an aside stands for the moment at which the lesson waits.
+        // The first step of a detour or replay represents the moment at which the lesson was suspended, so going back to that step
+        // resumes the lesson.
         if self.end_trial() || self.current_stop() <= Some(1) && self.end_aside() {
             return;
         }
@@ -84,7 +85,7 @@ impl Player {
         }
     }
 
-    /// The run has reached a step or the end.
+    /// Called when playback reaches a step or the end of the scenario.
     pub(crate) fn on_step_reached(&mut self) {
         self.playback.reset_reading_time();
         self.playback.remainder = 0;
@@ -93,9 +94,10 @@ impl Player {
         }
     }
 
-    /// Whether auto-play is paused to give the reader time.
+    /// Returns whether virtual time must stand still in this frame, usually because auto-play is giving the reader time to read. Also
+    /// moves on to the next step when the time for the current step is up.
     pub(crate) fn waits_for_reader(&mut self, elapsed_us: u64) -> bool {
-        // After the visitor's changes, what the next step waits for may never come.
+        // If the visitor has changed the cluster, the condition that the next step waits for may never become true.
         let may_never_come = self.can_undo() && !self.is_over();
         let is_driven = self.reading.is_auto_playing() || self.playback.plays_to_answer || may_never_come;
         self.playback.waited_us += elapsed_us;
@@ -125,9 +127,10 @@ impl Player {
         true
     }
 
-    /// Auto-play stops at the end, and the visitor can experiment with the cluster.
+    /// Ends auto-play and pauses. If the scenario has ended with a task, playback usually continues instead, so that the visitor can
+    /// experiment with the cluster.
     fn stop_at_end_or_sentence(&mut self) {
-        // A host page with panels of its own has its own way to go on.
+        // A host page that chooses its own panels has its own way to resume playback.
         self.set_playing(self.is_hands_on_task() && !self.shows.host_panels && self.replay_offer().is_none());
         if self.reading.is_auto_playing() {
             self.reading.phase = Phase::Manual;
@@ -140,7 +143,8 @@ impl Player {
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
-    /// The line of the next step, if an `at` line puts it further away than a search looks. Recorded runs have such pauses.
+    /// The line number of the next step, if an `at` line delays that step by more than `Experiment::LOOK_AHEAD`, so that a normal
+    /// search wouldn't find it. Recorded runs have such long pauses.
     fn distant_step(&self) -> Option<u32> {
         let next = self.stops().nth(self.last_stop().map_or(0, |index| index + 1))?.number;
         let horizon = self.world().now() + Experiment::LOOK_AHEAD;

@@ -1,16 +1,16 @@
-//! Taking back the last move of a task. [`Player::undo`] only goes back in time, so the move would happen again as soon as the
-//! cluster plays. Here the run is played anew without it, and no replay, link or completion code has it.
+//! Takes back the reader's latest action in a task. [`Player::undo`] only goes back in time, so playback would repeat the action. This
+//! module instead simulates the run again without the action, so that the action isn't in any replay, link or completion code.
 
 use experiment::Experiment;
 use sim::Moment;
 
 use crate::Player;
 
-/// The run is played at the tap of a button.
+/// The longest run, in events, in which an action can be taken back. The whole run is simulated again while the visitor waits.
 const MAX_EVENTS: u64 = 200_000;
 
 impl Player {
-    /// How many moves of the open task can be taken back, one by one.
+    /// How many of the reader's actions in the open task can be taken back, one at a time.
     pub fn undoable_moves(&self) -> usize {
         let is_near = self.before_last_move().is_some_and(|moment| moment.events <= MAX_EVENTS);
         if is_near && self.is_at_task() { self.undo.actions_before(self.run.moment()).count() } else { 0 }
@@ -20,7 +20,7 @@ impl Player {
         self.undo.actions_before(self.run.moment()).last()
     }
 
-    /// Lets the task go on from just before the last move.
+    /// Removes the reader's latest action, and continues the task from just before that action.
     pub fn undo_move(&mut self) {
         self.stop();
         let Some(run) = self.before_last_move().and_then(|end| copy_until(&self.run, end)) else { return };
@@ -29,13 +29,13 @@ impl Player {
         (self.run, self.start, self.undo) = (run, start, undo);
         self.undo.end_at(self.here());
         self.arrive(None);
-        // Several steps can be at this moment.
+        // Several steps can share this moment, so select the last of them.
         self.select_stop(self.last_stop().unwrap_or(0));
         self.set_playing(!self.shows.host_panels);
     }
 }
 
-/// The cursor's branch, without anything after `end`.
+/// Builds a new run that repeats the current branch up to `end`, and contains nothing after it.
 fn copy_until(run: &Experiment, end: Moment) -> Option<Experiment> {
     let mut copy = Experiment::new(run.scenario().clone()).ok()?;
     for timed in run.history().actions(run.branch().id()).ok()? {
@@ -50,7 +50,7 @@ fn copy_until(run: &Experiment, end: Moment) -> Option<Experiment> {
 
 fn play_to(run: &mut Experiment, moment: Moment) {
     while run.moment().events < moment.events && run.step() {}
-    // A rest ends early at each line of the scenario.
+    // `rest_until` returns early at each line of the scenario, so call it until the moment stops changing.
     let mut before = None;
     while before.replace(run.moment()) != Some(run.moment()) {
         run.rest_until(moment.at);

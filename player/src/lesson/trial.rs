@@ -1,5 +1,5 @@
-//! *Try it* for beginners: they play with the cluster as it was at the question. The lesson waits meanwhile, so nothing that
-//! they do can spoil it.
+//! The *Try it* button for beginners, which lets them play with a copy of the cluster as it was at the question. The lesson is
+//! suspended in the meantime, so nothing that they do can spoil it.
 
 use experiment::Experiment;
 
@@ -8,7 +8,7 @@ use crate::reading::{Phase, Quiz, Reading, SuspendedLesson};
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 
 impl Player {
-    /// Plays the lesson again up to the question, without the lines after it. Time passes only when the visitor wants.
+    /// Replays the lesson up to the question in a new run, which omits all later lines. The new run starts paused.
     pub(crate) fn begin_trial(&mut self, quiz: Quiz) {
         let mut scenario = self.run.scenario().clone();
         scenario.lines.retain(|line| line.number < quiz.question.line);
@@ -20,7 +20,7 @@ impl Player {
         self.reading.phase = Phase::Trying(Box::new((lesson, quiz)));
     }
 
-    /// Returns to the lesson, if the visitor tries a question. True if so.
+    /// Ends *Try it* and resumes the lesson. Returns false if the visitor wasn't in *Try it*.
     pub(crate) fn end_trial(&mut self) -> bool {
         if !self.is_trying() {
             return false;
@@ -31,7 +31,7 @@ impl Player {
         true
     }
 
-    /// Shows another run, and returns the lesson as it is.
+    /// Switches to `run`, and returns the state of the current lesson so that `resume` can restore it.
     pub(super) fn suspend_for(&mut self, run: Experiment) -> SuspendedLesson {
         self.set_playing(false);
         let own = Reading { opened: self.reading.opened.clone(), ..Reading::default() };

@@ -1,5 +1,5 @@
-//! The marks of a step, which draw its argument: groups, a comparison, values or ghost rows. The author says which, and the run
-//! supplies every count and sign.
+//! The annotations ("marks") that illustrate a lesson step: outlines around groups of servers, a comparison, the values of a key, or
+//! extra ("ghost") rows below the logs. The author chooses the marks, and all counts and signs are computed from the run.
 
 use language::{lesson_line, tr, translated};
 use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
@@ -13,59 +13,60 @@ use crate::names::{key_name, label};
 use crate::servers::{all_servers, halves, has_entry, membership, sides};
 use crate::{Player, text};
 
-/// More would be a tangle.
+/// The most outlines that one step draws. More would be hard to tell apart.
 const MAX_GROUPS: usize = 3;
 const MAX_GHOSTS: usize = 2;
 
-/// The marks of one step.
+/// The annotations that illustrate one lesson step.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Argument {
     /// The outlines around servers.
     pub groups: Vec<Group>,
-    /// Two cells or two terms, with the sign between them.
+    /// A comparison of two log cells or two terms.
     pub comparison: Option<Comparison>,
     /// The value of a key on each server.
     pub values: Option<Values>,
-    /// The rows below the logs.
+    /// The extra rows below the servers' logs.
     pub ghosts: Vec<Ghost>,
 }
 
 /// An outline around servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Group {
-    /// The servers inside.
+    /// The servers inside the outline.
     pub servers: ServerSet,
-    /// Whether it is a majority, if the label has a sign and no question is open.
+    /// Whether the group is a majority, which the label's sign shows. `None` if the label has no sign, or while a question is open.
     pub is_majority: Option<bool>,
-    /// Its label, translated, and then a shorter form.
+    /// The group's translated label, followed by a shorter form if there is one.
     pub words: Vec<String>,
-    /// Its voters and all voters, for the dots. A joint configuration has two counts, and so no dots.
+    /// The number of voters in the group and the total number of voters, which are drawn as dots. `None` in a joint configuration,
+    /// which would need two counts.
     pub dots: Option<(u32, u32)>,
-    /// The entry that its servers have.
+    /// The index of the entry that the group's servers store, if the group is defined by an entry.
     pub entry: Option<u64>,
 }
 
-/// Two things with the sign between them.
+/// Two log entries or two terms, with a sign such as `<` between them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// In the order of the comment.
+    /// The two sides, in the order in which the `# focus` comment names them.
     pub sides: [Side; 2],
-    /// How the first relates to the second.
+    /// How the first side relates to the second.
     pub relation: Relation,
-    /// The author's words, translated.
+    /// The translated label: the author's text, or else a default that says which entries are compared.
     pub label: Option<String>,
 }
 
 /// One side of a comparison.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Side {
-    /// Whose it is.
+    /// The server that this side belongs to.
     pub server: ServerId,
-    /// Its cell; `None` for the server's own term.
+    /// The index of the compared entry; `None` if the server's current term is compared.
     pub index: Option<u64>,
-    /// The term that gives it its color.
+    /// The term that determines this side's color.
     pub term: Term,
-    /// As in *term 2*.
+    /// The text to show, such as *term 2*.
     pub words: String,
 }
 
@@ -76,7 +77,7 @@ pub enum Relation {
     Ordered(std::cmp::Ordering),
     /// Two entries don't match. Their order doesn't matter (§5.3).
     Different,
-    /// A question is open.
+    /// The sign is hidden, because a question is open.
     Hidden,
 }
 
@@ -85,51 +86,52 @@ pub enum Relation {
 pub struct Values {
     /// The key, translated.
     pub key: String,
-    /// The servers that stand out.
+    /// The servers whose values are highlighted.
     pub named: ServerSet,
-    /// By server.
+    /// One value for each running server.
     pub all: Vec<Value>,
 }
 
 /// The value on one server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Value {
-    /// Whose it is.
+    /// The server that stores the value.
     pub server: ServerId,
-    /// As in *x = 2* or *seat: Ana*.
+    /// The key and its value, such as *x = 2* or *seat: Ana*.
     pub words: String,
-    /// Without the key.
+    /// The value alone, without the key.
     pub short: String,
 }
 
-/// A log that no server has: one to reach, or entries that are gone.
+/// An extra row below the logs. It shows either the log that a server should end up with, or entries that were deleted.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Ghost {
-    /// The heading of its row, translated.
+    /// The translated heading of the row.
     pub name: String,
-    /// The servers that it is about.
+    /// The servers that the row is about.
     pub servers: ServerSet,
-    /// Whether its entries were deleted.
+    /// Whether the row shows deleted entries rather than a target log.
     pub is_deleted: bool,
-    /// By index.
+    /// The row's entries, in index order.
     pub cells: Vec<GhostCell>,
 }
 
-/// An entry of a ghost row.
+/// An entry in a `Ghost` row.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct GhostCell {
-    /// Its column.
+    /// The entry's log index, which determines its column.
     pub index: u64,
-    /// Its term.
+    /// The term in which the entry was created.
     pub term: Term,
-    /// Its command, if it had one.
+    /// The label of the entry's command; empty if there is none.
     pub label: String,
-    /// Whether the server has this entry now.
+    /// Whether the server's log currently contains this entry.
     pub is_matched: bool,
 }
 
 impl Player {
-    /// A reader who decides as a server sees no marks, because they are about the other servers, too.
+    /// Computes the annotations for the current step. There are none while the reader has to decide in the role of a server, because
+    /// the annotations would also reveal the state of other servers.
     pub(super) fn work_out_argument(&self) -> Argument {
         let mut argument = Argument::default();
         if self.current_line().is_none() || self.is_free() || self.deciding_as().is_some() {
@@ -176,7 +178,7 @@ impl Player {
         }
     }
 
-    /// The groups that a keyword or `show majorities` stands for.
+    /// Adds the groups that a `# focus` keyword or `show majorities` implies.
     fn add_implied_groups(&self, argument: &mut Argument, named: &Named) {
         let world = self.world();
         let mut add = |members, words: String, has_sign| {
@@ -203,12 +205,13 @@ impl Player {
         }
     }
 
-    /// What has happened since the previous step, if a mark draws it better than a label. A deletion is drawn even at a step with
-    /// a focus, because the logs can't show what is gone.
+    /// Adds annotations for what has happened since the previous step, where an annotation shows it better than a label. Deleted
+    /// entries are drawn even if the step has its own `# focus` comment, because the logs can't show entries that are gone.
     fn add_news(&self, argument: &mut Argument, named: &Named) {
         let world = self.world();
         let news = self.marks(&self.run);
-        // The news begin at the last sentence or question of an earlier moment, so the step before may have had the same ones.
+        // `news` covers everything since the last sentence or question at an earlier moment, so the previous step may already have
+        // shown the same changes.
         let is_told = named.has_focus && (self.follows_verdict() || self.follows_sentence_here());
         if let Some(news) = news.filter(|_| !is_told && (self.has_taught_entries() || self.shows_logs())) {
             argument.ghosts = self.deleted(all_servers(world), news, None);
@@ -228,7 +231,7 @@ impl Player {
         }
     }
 
-    /// The lists of voters, unless all servers are voters anyway.
+    /// One group for the voters, or two groups in a joint configuration. Returns no groups if every server is a voter anyway.
     fn members(&self) -> Vec<Group> {
         let members = membership(self.world());
         let list = |voters: ServerSet, words: String| Group {
@@ -247,7 +250,8 @@ impl Player {
         }
     }
 
-    /// `words` may have [`COUNT`]. An open question hides the count and the sign.
+    /// Builds the outline for a group. [`COUNT`] in `words` is replaced by the group's count. While a question is open, the count and
+    /// the majority sign are hidden.
     fn group(&self, group: &focus::Group, words: &str, has_sign: bool) -> Option<Group> {
         let count = group.count(self.world())?;
         let is_hidden = self.waits_for_answer();
@@ -277,7 +281,8 @@ impl Player {
         })
     }
 
-    /// Of two last entries, the later term wins, and the length decides only between equal terms (§5.4.1).
+    /// Compares an entry, the last entries or the current terms of two servers. For last entries, the later term wins, and the log
+    /// length only decides between equal terms (§5.4.1).
     fn compare(&self, compared: Compared, hosts: [&Host; 2], label: Option<String>) -> Comparison {
         let [one, other] = hosts;
         let of_term = |host: &Host, index, term: Term| Side {
@@ -348,7 +353,7 @@ impl Player {
         Values { key: name, named: if named.is_empty() { all_servers(self.world()) } else { named }, all }
     }
 
-    /// Servers that have lost the same entries share a row.
+    /// Builds the rows that show deleted entries. Servers that have lost the same entries share a row.
     fn deleted(&self, servers: ServerSet, news: Marks<'_>, words: Option<String>) -> Vec<Ghost> {
         let cell = |entry: &Entry| GhostCell {
             index: entry.index.0,
@@ -378,7 +383,7 @@ impl Player {
     }
 }
 
-/// The log that a server is to reach.
+/// Builds the row that shows the log that `host` should end up with.
 fn target(host: &Host, terms: &[Term], words: Option<String>) -> Ghost {
     let cell = |(index, &term): (u64, &Term)| GhostCell {
         index,
@@ -394,7 +399,8 @@ fn target(host: &Host, terms: &[Term], words: Option<String>) -> Ghost {
     }
 }
 
-/// A candidate and a server that has just refused it for its log, if that log is still behind and has lost the election.
+/// Finds a candidate and a server that has just refused to vote for it because the candidate's log was behind. Only returns the pair if
+/// the candidate's log is still behind and the candidate hasn't become leader.
 fn refused_for_log<'a>(news: Marks<'_>, world: &'a World) -> Option<[&'a Host; 2]> {
     world.hosts().iter().find_map(|voter| {
         let refusal = news.refusals(voter).into_iter().find(|refusal| {
@@ -407,7 +413,7 @@ fn refused_for_log<'a>(news: Marks<'_>, world: &'a World) -> Option<[&'a Host; 2
 }
 
 impl Argument {
-    /// The cells that it is about, each with the servers in whose logs it stands out.
+    /// The log indexes that the annotations refer to, each with the servers in whose logs that entry is highlighted.
     pub fn cells(&self) -> Vec<(ServerSet, u64)> {
         let of_groups = self.groups.iter().filter_map(|group| Some((group.servers, group.entry?)));
         let sides = self.comparison.iter().flat_map(|comparison| &comparison.sides);
@@ -416,22 +422,22 @@ impl Argument {
             .collect()
     }
 
-    /// The value beside a server.
+    /// The value that is shown beside a server, if any.
     pub fn value_of(&self, server: ServerId) -> Option<&Value> {
         self.values.as_ref()?.all.iter().find(|value| value.server == server)
     }
 
-    /// How many rows it adds to the table of logs.
+    /// How many rows the annotations add to the table of logs.
     pub fn rows_below_logs(&self) -> usize {
         self.ghosts.len() + usize::from(self.compares_cells())
     }
 
-    /// Whether it has a comparison of two cells, and not of two servers' terms.
+    /// Whether there is a comparison of two log cells, as opposed to two servers' terms.
     pub fn compares_cells(&self) -> bool {
         self.comparison.as_ref().is_some_and(|comparison| comparison.sides[0].index.is_some())
     }
 
-    /// The servers that two groups share.
+    /// The servers that are in both groups. Empty unless there are exactly two groups.
     pub fn shared(&self) -> ServerSet {
         match &self.groups[..] {
             [one, other] => one.servers.intersection(other.servers),
@@ -439,7 +445,7 @@ impl Argument {
         }
     }
 
-    /// All marks as sentences, for a reader who can't see them.
+    /// Describes all annotations in sentences, for a reader who can't see them.
     pub fn in_words(&self) -> String {
         let mut sentences: Vec<String> = self.groups.iter().map(Group::in_words).collect();
         if !self.shared().is_empty() {
@@ -469,7 +475,7 @@ impl Group {
 }
 
 impl Relation {
-    /// The sign between the two sides, or between them in reverse order.
+    /// The sign to draw between the two sides. Set `is_reversed` if the sides are drawn in reverse order.
     pub fn sign(self, is_reversed: bool) -> &'static str {
         match self {
             Relation::Ordered(order) if order.is_eq() => "=",

@@ -1,4 +1,4 @@
-//! The values of the variables that a step names, each at its entry in one of the logs.
+//! Looks up the values of the Raft variables that a step mentions, so that each variable can be drawn as a pointer to a log entry.
 
 use language::tr;
 use raft::{Body, LogIndex, ServerId, ServerSet, Term};
@@ -9,18 +9,18 @@ use sim::{Host, Packet, World};
 use crate::Player;
 use crate::servers::all_servers;
 
-/// A variable of the paper, with what the text says about its owner.
+/// A Raft variable that a text mentions, with what the text says about the server that owns it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct NamedIndex {
     variable: Variable,
     owner: Owner,
     /// The followers in *matchIndex for S2 and S3*.
     followers: ServerSet,
-    /// All servers in the same text.
+    /// All servers that the same text mentions.
     nearby: ServerSet,
 }
 
-/// Variables of one kind point at the same entry.
+/// Groups the variables that point at the same entry, such as prevLogIndex and prevLogTerm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Kind {
     Commit,
@@ -35,23 +35,23 @@ enum Kind {
     Other,
 }
 
-/// A variable with its value.
+/// A Raft variable and its value, drawn as a pointer into a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Pointer {
-    /// The server into whose log it points.
+    /// The server whose log the variable points into.
     pub server: ServerId,
-    /// The entry; `None` if a question hides the value, or a crash has erased it.
+    /// The index that the variable points at; `None` if a question hides the value, or a crash has erased it.
     pub index: Option<u64>,
     /// The name and the value: *S1's nextIndex 4*.
     pub words: String,
 }
 
 impl Player {
-    /// The variables that the current step names, or that its question or `show indexes` is about.
+    /// The variables to draw: those that the current step mentions, that its question asks about, or that `show indexes` selects.
     pub fn pointers(&self) -> Vec<Pointer> {
         let named = self.named();
         let asked = self.asked_indexes();
-        // The variables of a question leave no room for those of the sentences around it.
+        // If the question mentions variables, show only those. There is no room for the variables of the surrounding sentences as well.
         let quiz = self
             .quiz()
             .filter(|_| self.is_at_question() && !named.has_focus && !indexes(&named.variables).is_empty());
@@ -63,14 +63,16 @@ impl Player {
         if wanted.is_empty() {
             wanted = indexes(&named.variables);
         }
-        // A present value that the text doesn't give would suggest a wrong answer.
+        // Hide the current value of the variable that the question asks about, unless the text mentions that variable. The value would
+        // suggest a wrong answer.
         let is_given = |kind| wanted.iter().any(|variable| variable.kind() == kind);
         let hides_asked = self.waits_for_answer() && asked.iter().any(|asked| !is_given(asked.kind()));
         wanted.extend(&asked);
         if wanted.is_empty() {
             wanted = self.shown_indexes(named.servers);
         }
-        // After *S1's matchIndex 1*, a follower's *commitIndex 1* would read as the leader's.
+        // Put the servers' own variables first. After *S1's matchIndex 1*, a follower's *commitIndex 1* would look like a variable of
+        // the leader.
         let (leaders, own): (Vec<_>, Vec<_>) =
             wanted.into_iter().partition(|variable| matches!(variable.kind(), Kind::Match | Kind::Next));
         let mut pointers = Vec::new();
@@ -88,13 +90,14 @@ impl Player {
         pointers
     }
 
-    /// Whether the open question is about this very moment, so that the picture could answer it. A question about a later
-    /// moment needs the present one as its premise.
+    /// Whether the open question is about the current moment, so that the picture could give away the answer. For a question about a
+    /// later moment, the reader needs to see the current state.
     pub fn asks_about_now(&self) -> bool {
         self.open_question().is_some_and(|question| self.run.scenario().is_decided_at_once(&question))
     }
 
-    /// The variable of a question that `decide S1 match S2` or `decide S1 next S2` decides.
+    /// The variable that the current question asks about, if its answer comes from a line such as `decide S1 match S2` or
+    /// `decide S1 next S2`.
     fn asked_indexes(&self) -> Vec<NamedIndex> {
         let is_in_lesson = self.current_lesson().is_some() && self.is_at_question();
         let quiz = self.quiz().filter(|quiz| is_in_lesson && quiz.question.kind == AnswerKind::Number);
@@ -120,8 +123,8 @@ impl Player {
         vec![NamedIndex { variable, owner, followers, nearby: followers }]
     }
 
-    /// What `show indexes` shows of the `named` followers in a lesson: nextIndex for as long as the leader has to guess, and
-    /// matchIndex in the first step.
+    /// The variables that `show indexes` displays for the `named` followers in a lesson. nextIndex is shown until the leader has found
+    /// a matching entry. matchIndex is only shown in the first step after the `show` line.
     fn shown_indexes(&self, named: ServerSet) -> Vec<NamedIndex> {
         let world = self.world();
         let leader = leader(world).filter(|_| self.current_lesson().is_some() && self.shows(Symbol::Indexes));
@@ -161,7 +164,8 @@ fn leader(world: &World) -> Option<&Host> {
     world.host(world.leader()?)
 }
 
-/// The entry at which a variable points. The term is known where a name stands for it.
+/// The index and term of the entry at which a variable points. The term is only reliable for entries that have a term variable, such as
+/// prevLogTerm.
 type Place = (LogIndex, Term);
 
 impl NamedIndex {
@@ -207,7 +211,7 @@ impl NamedIndex {
                 let name = tr!("{}'s {}", leader.id(), self.variable.word());
                 places.map(|(follower, place)| pointer(follower, &name, place)).collect()
             } else {
-                // A message describes its sender's log.
+                // The fields of an AppendEntries refer to the sender's log, so the pointer goes to the leader.
                 Vec::from_iter(
                     places.next().map(|(_, place)| pointer(leader.id(), self.variable.word(), place)),
                 )
@@ -223,7 +227,8 @@ impl NamedIndex {
         }
         let of_host = |host: &Host| match self.of(host) {
             Some(place) => Some(pointer(host.id(), self.variable.word(), place)),
-            // A question still names what the step before it has named, which may have been before the crash.
+            // A question inherits the variables of the previous step, which may have come before the crash, so don't report them as
+            // lost.
             None if self.kind() == Kind::LastIncluded || player.is_at_question() => None,
             None => Some(Pointer {
                 server: host.id(),
@@ -234,7 +239,8 @@ impl NamedIndex {
         hosts.iter().filter(|host| owners.contains(host.id())).filter_map(of_host).collect()
     }
 
-    /// Whose variable is meant. If the text doesn't say, it is the reader's, that of the servers in the text, or the leader's.
+    /// The servers whose variable is meant. If the text names no owner, this tries in order: the server that the reader plays, the
+    /// servers that the text mentions, and the leader (or all servers, if they have the same value).
     fn owners(self, is_same_everywhere: bool, player: &Player) -> ServerSet {
         let world = player.world();
         let all = all_servers(world);
@@ -256,7 +262,7 @@ impl NamedIndex {
         }
     }
 
-    /// The value of a server's own variable. commitIndex and lastApplied are volatile (Figure 2).
+    /// The value of this variable on `host`. A crashed server has no commitIndex or lastApplied, because both are volatile (Figure 2).
     fn of(self, host: &Host) -> Option<Place> {
         Some(match self.kind() {
             Kind::Commit => (host.server()?.state().commit_index(), Term::ZERO),
@@ -269,14 +275,16 @@ impl NamedIndex {
         })
     }
 
-    /// The owner if it leads, which matters where two servers do.
+    /// The leader that the variable belongs to: the owner that the text names if that server is a leader, and otherwise the current
+    /// leader. The distinction matters when two servers both act as leader.
     fn leader(self, world: &World) -> Option<&Host> {
         let is_owner =
             |host: &&Host| matches!(self.owner, Owner::Servers(owners) if owners.contains(host.id()));
         world.hosts().iter().filter(is_owner).find(|host| host.leading().is_some()).or_else(|| leader(world))
     }
 
-    /// Those after *for*, or else those in the text, the reader, or all.
+    /// The followers that the variable refers to. This is the first nonempty set of: the servers after *for*, the servers that the text
+    /// mentions, the server that the reader plays, and all servers. The leader is never included.
     fn followers(self, leader: ServerId, player: &Player) -> ServerSet {
         let guesses =
             [self.followers, self.nearby, player.you().into_iter().collect(), all_servers(player.world())];
@@ -284,7 +292,8 @@ impl NamedIndex {
         guesses.find(|guess| !guess.is_empty()).unwrap_or(ServerSet::EMPTY)
     }
 
-    /// What a leader notes about a follower, or a field of its AppendEntries: the one on its way, or else the next one.
+    /// The leader's matchIndex or nextIndex for `follower`, or a field of its AppendEntries to `follower`. The field comes from the
+    /// AppendEntries in flight, or else from the next one that the leader would send.
     fn of_leader(self, leader: &Host, follower: ServerId, world: &World) -> Option<Place> {
         let (state, leading) = leader.leading()?;
         let (_, progress) = leading.followers().find(|(id, _)| *id == follower)?;

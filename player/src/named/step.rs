@@ -1,4 +1,4 @@
-//! Which texts choose the focus of the picture at each step, question and answer.
+//! Selects the texts that determine what the picture focuses on at each step, question and answer.
 
 use raft::ServerSet;
 use scenario::focus::{Comment, Focus, Keyword};
@@ -9,7 +9,7 @@ use super::{Named, Target};
 use crate::Player;
 use crate::reading::Prompt;
 
-/// The code that only a scenario needs.
+/// The functions that only scenarios need. They are called through pointers so that they can be linked in separately.
 #[derive(Clone, Copy)]
 struct StepReader {
     named: fn(&Player, Prompt) -> Named,
@@ -19,12 +19,12 @@ struct StepReader {
 crate::linked! {
     static READ_STEP: StepReader = StepReader { named: Player::named_by, argument: Player::work_out_argument };
     fn step_reader();
-    /// Lets players read what a step names. Free play has no steps.
+    /// Links in the code that finds what a step mentions. Free play doesn't need that code, because it has no steps.
     pub fn link_steps();
 }
 
 impl Player {
-    /// What the current step and its question name. A step names nothing while the cluster moves on from it.
+    /// What the current step and its question mention. The step's mentions no longer apply while playback moves on from the step.
     pub fn named(&self) -> Named {
         if self.has_guests() && !self.is_moving() {
             return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
@@ -36,12 +36,12 @@ impl Player {
         step_reader().map(|reader| (reader.named)(self, self.prompt())).unwrap_or_default()
     }
 
-    /// The marks of the current step.
+    /// The annotations that illustrate the current step.
     pub fn argument(&self) -> Argument {
         step_reader().map(|reader| (reader.argument)(self)).unwrap_or_default()
     }
 
-    /// What the latest step names, also while the cluster moves on from it.
+    /// What the latest step mentions. Unlike `named`, this still applies while playback moves on from the step.
     pub fn named_by_latest_step(&self) -> Named {
         let prompt = if self.is_at_question() { Prompt::StepBefore } else { Prompt::Step };
         step_reader().map(|reader| (reader.named)(self, prompt)).unwrap_or_default()
@@ -72,7 +72,8 @@ impl Player {
             named.servers = named.servers.union(self.servers_named_in(premise.as_str()));
         }
         named.servers = named.servers.union(self.you().into_iter().collect());
-        // What is expected after a question would answer it.
+        // Fall back to the servers in the step's `expect` lines. Don't do so at a question, where those lines would give away the
+        // answer.
         if let [step] = steps[..]
             && named.servers.is_empty()
             && named.entries.is_empty()
@@ -91,14 +92,14 @@ impl Player {
         named
     }
 
-    /// The entry that was added, copied or committed last since the previous step, with the servers that have it.
+    /// The entry that was most recently appended, replicated or committed since the previous step, with the servers that store it.
     fn entry_in_the_news(&self) -> Option<(ServerSet, u64)> {
         self.step_before(&self.run).filter(|_| self.is_at_step())?;
         let (index, term) = self.marks(&self.run)?.latest_entry()?;
         Some((self.world().servers_where(&|host| host.log().term_at(index) == Some(term)), index.0))
     }
 
-    /// The steps whose words choose the focus, the most important first.
+    /// The steps whose text determines what the picture focuses on, the most important first.
     fn steps_in_focus(&self, prompt: Prompt) -> Vec<&Line> {
         if self.solved_task().is_some() {
             return Vec::from_iter(self.line_of_replay_offer().or_else(|| self.line_of_outcome()));
@@ -114,7 +115,8 @@ impl Player {
         steps.into_iter().flatten().collect()
     }
 
-    /// The sentence after an answer explains it, if nothing happens in between. The question's own focus was for an earlier moment.
+    /// The lines that determine the focus when an answer is revealed. If the next sentence is at the same moment, it explains the
+    /// answer, so it comes first. The question's own `# focus` comments aren't used, because they were written for an earlier moment.
     fn steps_of_answer<'a>(&'a self, answer: &'a Line) -> Vec<&'a Line> {
         let question = self.stops().take_while(|line| line.number < answer.number).last();
         if self.is_question_the_step() {
@@ -130,7 +132,8 @@ impl Player {
         [explanation, Some(answer), question.filter(|line| !has_focus(line))].into_iter().flatten().collect()
     }
 
-    /// The sentence before the current step. A reader who is a server has only the question, and later its reason.
+    /// The sentence directly before the current step, if any. Returns `None` if the reader answers in the role of a server, because
+    /// then only the question, and later the reason for its answer, determine the focus.
     fn premise(&self) -> Option<&Line> {
         let before = self.stops().nth(self.current_stop()?.checked_sub(1)?)?;
         (is_sentence(before) && !self.is_question_the_step()).then_some(before)
@@ -154,19 +157,20 @@ impl Player {
             .lines
             .iter()
             .flat_map(|line| [line].into_iter().chain(line.statement.block().unwrap_or_default()));
-        // A detour is a scenario of its own, so its steps may have other numbers.
+        // Match by statement first. The detour for a wrong answer is a separate scenario, so its steps may have different line numbers.
         let number = self.line_in_text(step.number);
         let written =
             all.filter(|line| line.statement == step.statement).min_by_key(|line| line.number != number);
         comments.of_step(written.map_or(number, |line| line.number)).collect()
     }
 
-    /// Whether a comment says what a step draws.
+    /// Whether a `# focus` comment says what to draw for `step`.
     fn has_focus(&self, step: &Line) -> bool {
         self.focus_of(step).iter().any(|comment| !matches!(comment.focus, Focus::Sentences(..)))
     }
 
-    /// The `option` lines between a step and the one before it. Before the first step, they only set the scene.
+    /// The `option` lines between `step` and the previous step. Returns none for the first step, because the options before it are only
+    /// the initial setup.
     fn options_before(&self, step: &Line) -> impl Iterator<Item = &Line> {
         let number = step.number;
         let from =
@@ -180,7 +184,7 @@ impl Player {
             .filter(is_option)
     }
 
-    /// Whether the stop before the current one was the verdict of a question, at an earlier moment.
+    /// Whether the previous step revealed the answer to a question, and did so at an earlier moment.
     pub(super) fn follows_verdict(&self) -> bool {
         let before = self.current_stop().and_then(|index| index.checked_sub(1));
         let is_verdict = |line: &Line| matches!(line.statement, Statement::Quiz(QuizLine::Decide(_)));
@@ -188,7 +192,7 @@ impl Player {
             && before.and_then(|index| self.stops().nth(index)).is_some_and(is_verdict)
     }
 
-    /// The servers that the `expect` lines after a step are about; none if one of them is about a group.
+    /// The servers that the `expect` lines after a step mention. Empty if any of those lines is about a group, such as `majority`.
     fn expected_of(&self, step: u32) -> ServerSet {
         const GROUPS: [&str; 8] =
             ["all", "majority", "minority", "followers", "leader", "logs", "some", "none"];
@@ -203,7 +207,8 @@ impl Player {
         self.servers_named_in(&code)
     }
 
-    /// Whether only the messages of the named servers have words: not if the reader has to choose among all.
+    /// Whether only the messages of the mentioned servers get labels. False during a task, and while the reader has to choose among all
+    /// servers.
     pub fn narrows_focus(&self) -> bool {
         let is_choice = |kind| matches!(kind, AnswerKind::Server | AnswerKind::Servers);
         !self.is_hands_on_task() && !self.open_question().is_some_and(|question| is_choice(question.kind))

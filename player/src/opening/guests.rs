@@ -1,5 +1,6 @@
-//! The run of a learner's servers in *Write Raft*. They run in a sandbox, and the player only replays their log. So it
-//! doesn't carry out an action itself: it asks for it, and gets the log of a run with that action.
+//! Shows a run of the servers that a learner has implemented in *Write Raft* (the "guests"). Those servers run in a sandbox, and the
+//! player only replays their log file. So the player doesn't carry out actions itself: it requests an action, and receives the log file
+//! of a run that includes the action.
 
 use experiment::Destination;
 use raft::{ServerId, ServerSet, Time};
@@ -11,7 +12,7 @@ use crate::playback::Jump;
 use crate::servers::all_servers;
 
 impl Player {
-    /// Shows the run in this log at a time, or else at its first wrong decision.
+    /// Shows the run that `log` records, at the time `at`, or else at the first wrong decision.
     ///
     /// # Errors
     ///
@@ -28,7 +29,8 @@ impl Player {
         Ok(())
     }
 
-    /// Marks these entries in the logs of the servers with these numbers, or in all logs if there is no such server.
+    /// Highlights the entries at `indexes` in the logs of `servers`. If none of those servers exists, highlights the entries in all
+    /// logs.
     pub fn mark_guests_entries(&mut self, servers: &[u32], indexes: &[u32]) {
         let all = all_servers(self.world());
         let named: ServerSet =
@@ -56,7 +58,8 @@ mod tests {
     use super::*;
     use crate::{Commits, Named, PlayerEvent};
 
-    /// S1 is alone, so our server in its place would commit the entry at once. Then it deletes the entry.
+    /// S1 is the only server, so our own implementation would commit the entry at once. The logged S1 doesn't, and later deletes the
+    /// entry.
     const LOG: &str = r#"{"run":"a","servers":1}
         {"time":0,"server":1,"event":"start","state":"follower","currentTerm":0,"votedFor":null,"log":[],"commitIndex":0}
         {"time":1,"server":1,"state":"leader","currentTerm":1,"votedFor":1,"log":[],"commitIndex":0}

@@ -17,13 +17,13 @@ use crate::scene::Scene;
 /// A chunk of a file. Sessions and scenarios come in one chunk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FileChunk {
-    /// The file's name.
+    /// The name of the file that the chunk belongs to.
     pub name: String,
-    /// The size of the file.
+    /// The size of the whole file, in bytes.
     pub size: u64,
     /// The offset of the chunk, in bytes.
     pub from: u64,
-    /// Its content.
+    /// The content of the chunk.
     pub bytes: Vec<u8>,
 }
 
@@ -32,18 +32,18 @@ pub struct FileChunk {
 pub struct OpenLog {
     /// The file's name.
     pub name: String,
-    /// The runs, and whether each goes wrong.
+    /// Each run, and whether it contains a wrong decision or a broken guarantee.
     pub runs: Vec<(Recorded, bool)>,
     /// The first mistake without consequences in each run.
     pub harmless: Vec<Option<HarmlessMistake>>,
     /// The first suspicious decision in each run.
     pub suspicions: Vec<Option<Suspicion>>,
-    /// What the files have besides the runs, each with the number of runs before it.
+    /// The data of each file apart from its runs, paired with the index of the file's first run in `runs`.
     files: Vec<(usize, trace::File)>,
 }
 
 impl OpenLog {
-    /// The file of a run, without its runs.
+    /// The file that contains the run with this index. The file's own list of runs is empty.
     pub fn file_of(&self, run: usize) -> Option<&trace::File> {
         self.files.iter().rfind(|(before, _)| *before <= run).map(|(_, file)| file)
     }
@@ -61,21 +61,22 @@ enum LogStage {
     Replaying(Box<Replaying>),
 }
 
-/// All runs are replayed, one after the other, to find the wrong decisions.
+/// The stage in which all runs are replayed, one after the other, to find the wrong decisions.
 struct Replaying {
     log: OpenLog,
     /// The runs that are still to be replayed, last one first.
     waiting: Vec<Recorded>,
     current: Option<(Recorded, Experiment)>,
-    /// The first run with a wrong decision, or else with a suspicious one, or else the first one.
+    /// The run to show, with its index: the first run with a wrong decision, or else the first with a suspicious decision, or else the
+    /// first run.
     shown: Option<(usize, Experiment)>,
-    /// The number of events replayed, and of all.
+    /// How many of the `total` events have been replayed.
     done: usize,
     total: usize,
 }
 
 impl IncomingLog {
-    /// The maximum size of a log. The events of a larger one would not fit into the memory of a tab.
+    /// The maximum size of a log file. The events of a larger file would not fit into the memory of a browser tab.
     pub const MAX_BYTES: u64 = 500_000_000;
 
     /// Starts to read a file with its first chunk.
@@ -86,7 +87,7 @@ impl IncomingLog {
         IncomingLog { name: name.clone(), size: *size, stage }
     }
 
-    /// Files that are read already, with their names.
+    /// Starts to replay files that have already been parsed. Each file comes with its name.
     pub fn read(files: Vec<(String, trace::File)>) -> IncomingLog {
         let name = files.iter().map(|(name, _)| &**name).collect::<Vec<_>>().join(", ");
         let stage = LogStage::Replaying(Box::new(Replaying::new(name.clone(), files)));
@@ -109,7 +110,7 @@ impl IncomingLog {
 }
 
 impl InProgress for IncomingLog {
-    /// Reading takes about as long as replaying.
+    /// Reading and replaying each count for half, because they take about equally long.
     fn percent(&self) -> u64 {
         match &self.stage {
             LogStage::Reading { read, .. } => 50 * read / self.size.max(1),
@@ -192,7 +193,7 @@ impl Replaying {
     }
 }
 
-/// A run of this file at its beginning.
+/// Creates a run that replays a recorded run from its beginning. The name `file` becomes the title.
 pub(super) fn replay(file: &str, run: &Recorded) -> Experiment {
     let scenario = Scenario { title: Text::new(file), setup: replayed(run), lines: Vec::new() };
     Experiment::new(scenario).expect("the reader checks the number of servers")
@@ -200,13 +201,13 @@ pub(super) fn replay(file: &str, run: &Recorded) -> Experiment {
 
 /// A decision of another implementation that Raft doesn't allow.
 pub struct WrongDecision {
-    /// The moment after it.
+    /// The moment just after the decision.
     pub moment: Moment,
-    /// Who decided.
+    /// The server that made the decision.
     pub server: ServerId,
-    /// The line of the log.
+    /// The line of the log file that records the decision.
     pub line: u32,
-    /// What is wrong with it.
+    /// What is wrong with the decision.
     pub mistake: Mistake,
 }
 
@@ -220,7 +221,8 @@ pub fn mistakes(run: &Experiment) -> impl Iterator<Item = WrongDecision> {
     })
 }
 
-/// When our own servers have taken over on this branch, if they have. Any action lets them.
+/// The moment at which the playground's own servers took over from the logged servers on this branch, if they did. The first action on
+/// the cluster causes the takeover.
 pub fn taken_over(run: &Experiment) -> Option<Moment> {
     let actions = run.history().actions(run.branch().id()).ok()?;
     actions.first().map(|first| first.moment)
@@ -234,22 +236,21 @@ pub fn broken_guarantee(run: &Experiment) -> Option<(Property, Moment)> {
     })
 }
 
-/// Where a log goes wrong: at its first wrong decision, or where a guarantee breaks although no decision is known to be
-/// wrong.
+/// The moment of the first wrong decision. If no decision is known to be wrong, the moment at which a guarantee first breaks.
 pub(super) fn first_failure(run: &Experiment) -> Option<Moment> {
     let decided = mistakes(run).next().map(|wrong| wrong.moment);
     decided.or_else(|| broken_guarantee(run).map(|(_, moment)| moment))
 }
 
 impl Player {
-    /// Opens a log. The current run stays until it is replayed.
+    /// Starts to open a log file. The current run stays visible until the file has been replayed.
     pub fn open_log(&mut self, log: IncomingLog) {
         self.stop();
         self.opening.sync(self.runs);
         self.opening.incoming = Some(Box::new(log));
     }
 
-    /// Whether the run comes from the log of another implementation, apart from *Write Raft*.
+    /// Whether the run comes from the log file of another implementation. The learner's servers in *Write Raft* don't count.
     pub fn shows_trace(&self) -> bool {
         self.world().setup().trace.is_some() && !self.has_guests()
     }

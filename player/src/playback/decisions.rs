@@ -1,4 +1,4 @@
-//! *Step*: from one decision of a server to the next.
+//! The *Step* button, which goes from one server decision to the next.
 
 use experiment::Destination;
 use language::tr;
@@ -7,12 +7,12 @@ use sim::Moment;
 use super::motion::{Jump, Motion};
 use crate::Player;
 
-/// A search that finds no decision runs far ahead and returns through a keyframe, and neither must be seen. So it may use the event
-/// budget of this many frames at once, which is enough for a minute of heartbeats between nine servers.
+/// How many frames' worth of events the search for a decision may use at once. An unsuccessful search runs far ahead and then returns
+/// by way of a keyframe, and the visitor must not see either movement. This budget covers a minute of heartbeats between nine servers.
 const MAX_SEARCH_FRAMES: usize = 8;
 
 impl Player {
-    /// Goes to the next decision and opens it, or says that none comes.
+    /// Goes to the next decision and shows its card. If no decision is coming, a notice says so.
     pub fn go_to_next_decision(&mut self) {
         if self.seeks_decision() {
             return;
@@ -29,7 +29,7 @@ impl Player {
         }
     }
 
-    /// Goes to the previous decision and opens it.
+    /// Goes to the previous decision and shows its card.
     pub fn go_to_previous_decision(&mut self) {
         if let Some(moment) = self.previous_decision()
             && !self.seeks_decision()
@@ -38,17 +38,18 @@ impl Player {
         }
     }
 
-    /// Goes to a moment, and opens the decision that is made in it, if there is one.
+    /// Goes to a moment. If a server makes a decision at that moment, shows the decision's card.
     pub fn go_to_decision(&mut self, moment: Moment) {
         self.start_jump(Destination::Moment(moment), Jump { opens_decision: true, ..Jump::default() });
     }
 
-    /// Another press would then start from wherever the search is.
+    /// Whether a jump to a decision is in progress. The buttons are ignored in the meantime, because a second jump would start from
+    /// wherever the search happens to be.
     fn seeks_decision(&self) -> bool {
         matches!(&self.playback.motion, Motion::Jumping(jump) if jump.opens_decision)
     }
 
-    /// The latest decision that isn't open.
+    /// The moment of the latest decision, or of the decision before it if the latest decision's card is already open.
     pub fn previous_decision(&self) -> Option<Moment> {
         let latest = self.run.last_decision().map(|(moment, _)| moment);
         let previous = if self.shows_decision() { self.run.decision_before_here() } else { latest };

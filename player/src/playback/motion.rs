@@ -1,4 +1,4 @@
-//! How time moves: the one value that decides it.
+//! Defines `Motion`, the single value that determines how virtual time advances.
 //!
 //! Playing, pausing, jumping and running a statement are variants of one enum, because they exclude each other.
 
@@ -10,41 +10,42 @@ use sim::World;
 use crate::Player;
 use crate::run::BranchMoment;
 
-/// How time moves.
+/// How virtual time is currently advancing.
 #[derive(Default)]
 pub(crate) enum Motion {
-    /// It stands still.
+    /// Playback is paused.
     #[default]
     Paused,
-    /// It passes.
+    /// Playback is running.
     Playing,
-    /// It stands still while a card is open, and passes again when that closes.
+    /// Playback is paused while a card is open, and resumes when the card closes.
     Held,
     /// The timeline was dragged to this time. The cursor goes there with the next frame.
     Dragged(Time),
     /// The cursor is on its way to another moment.
     Jumping(Box<Jump>),
-    /// It is on its way to a place that the host page has named.
+    /// The cursor is on its way to a position that the host page has requested.
     Seeking,
-    /// A statement runs.
+    /// A statement is running.
     Running(Box<Running>),
-    /// The visitor's actions are repeated without the flaws. It brings the code that continues it, so that the main bundle has none.
+    /// The visitor's actions are being replayed without the flaws. The function continues the replay. It is stored as a pointer so that
+    /// its code stays out of the main bundle.
     Repeating(Repetition, fn(&mut Player, Repetition)),
 }
 
-/// A repetition without the flaws, and what follows it.
+/// A replay of the visitor's actions without the flaws, and what to do when it has finished.
 pub(crate) struct Repetition {
     pub(crate) redo: Redo,
-    /// Whether a notice sums it up.
+    /// Whether to show a notice that summarizes the result.
     pub(crate) reports: bool,
-    /// Whether the visitor then watches it, move by move.
+    /// Whether to play the result back to the visitor, action by action.
     pub(crate) plays: bool,
 }
 
 /// A jump to another moment, which may take several frames.
 #[derive(Default)]
 pub(crate) struct Jump {
-    /// The notice if there is no such moment.
+    /// The notice to show if the destination doesn't exist.
     pub(crate) not_found: Option<String>,
     /// The time that the timeline was dragged to, if it was.
     pub(crate) dragged_to: Option<Time>,
@@ -52,14 +53,14 @@ pub(crate) struct Jump {
     pub(crate) keeps_playing: bool,
     /// The world before the jump, if its changes are to be highlighted.
     pub(crate) before: Option<World>,
-    /// Whether it ends with the next event, whose changes are highlighted.
+    /// Whether to run one more event after the jump, and highlight that event's changes.
     pub(crate) ends_with_step: bool,
-    /// Whether it goes to a decision, whose card then opens.
+    /// Whether the destination is a decision whose card should open on arrival.
     pub(crate) opens_decision: bool,
 }
 
 impl Motion {
-    /// Whether time passes, if only after the statement that runs.
+    /// Whether playback is on. Also true while a statement runs, if playback is set to continue afterwards.
     pub(super) fn plays(&self) -> bool {
         match self {
             Motion::Playing => true,
@@ -79,21 +80,21 @@ pub(crate) struct Running {
     pub(super) statement_run: StatementRun,
     pub(super) statement: Statement,
     pub(super) recipient: Recipient,
-    /// Where it started, and the number of events in the feed at that time.
+    /// The branch and moment at which the statement started.
     pub(super) from: BranchMoment,
     pub(super) feed_count: u64,
     pub(super) before: World,
-    /// How time moves afterwards, if the statement takes no time.
+    /// The motion to restore afterwards, if the statement takes no virtual time.
     pub(super) next_motion: Motion,
 }
 
-/// Who receives the result.
+/// Who receives the result of a statement.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Recipient {
-    /// The console.
+    /// The console, where the visitor typed the statement.
     Console,
     /// The current request of the host page.
     HostRequest,
-    /// A button of a task, which only has something to say if it is refused.
+    /// A button of a task. The result is only shown if the statement is refused.
     Button,
 }

@@ -32,7 +32,7 @@ impl Player {
         self.go(Destination::Moment(moment.max(self.beginning())));
     }
 
-    /// Goes to the end, and plays on there if time was passing.
+    /// Goes to the end of the branch. If playback was running, it continues from there.
     pub fn go_to_end(&mut self) {
         let keeps_playing = matches!(self.playback.motion, Motion::Playing | Motion::Held);
         self.start_jump(Destination::End, Jump { keeps_playing, ..Jump::default() });
@@ -52,7 +52,7 @@ impl Player {
         }
     }
 
-    /// Plays or pauses. That cancels a jump and all host requests.
+    /// Starts or pauses playback. Also cancels any jump in progress and all host requests.
     pub fn set_playing(&mut self, play: bool) {
         self.stop();
         self.playback.motion = if play { Motion::Playing } else { Motion::Paused };
@@ -70,14 +70,14 @@ impl Player {
         }
     }
 
-    /// Lets time go on, if only a card has stopped it.
+    /// Resumes playback if it was only paused because a card was open.
     pub fn release(&mut self) {
         if let Motion::Held = self.playback.motion {
             self.playback.motion = Motion::Playing;
         }
     }
 
-    /// Cancels a jump; the cursor stays where it is.
+    /// Cancels any jump or running statement, and all host requests. The cursor stays where it is.
     pub fn stop(&mut self) {
         if self.is_under_way()
             && let Motion::Running(running) = std::mem::take(&mut self.playback.motion)
@@ -112,7 +112,7 @@ impl Player {
         self.start_jump(destination, Jump { not_found, before, ..Jump::default() });
     }
 
-    /// Goes to the moment after an event, and highlights what it has changed.
+    /// Goes to the moment after an event, and highlights what the event has changed.
     pub fn go_to_event(&mut self, after: Moment) {
         if after <= self.beginning() {
             return self.go(Destination::Beginning);
@@ -169,8 +169,8 @@ impl Player {
         self.events.push(PlayerEvent::Dragged);
     }
 
-    /// Goes where the timeline was dragged to, if a frame hasn't yet; true if it did. What the visitor does next happens
-    /// there.
+    /// Starts the pending jump to where the timeline was dragged, so that the visitor's next action happens there. Returns false if no
+    /// such jump was pending.
     pub fn apply_drag(&mut self) -> bool {
         let Motion::Dragged(time) = self.playback.motion else { return false };
         self.start_jump(Destination::Time(time), Jump { dragged_to: Some(time), ..Jump::default() });

@@ -9,17 +9,18 @@ use language::tr;
 pub struct Speed {
     /// How many times faster than wall-clock time virtual time runs.
     times: u64,
-    /// How many times slower it runs. Either this or `times` is 1.
+    /// How many times slower than wall-clock time virtual time runs. Either this field or `times` is 1.
     divisor: u64,
-    /// Whether waits for a timer pass faster than this.
+    /// Whether playback accelerates beyond this ratio while the cluster only waits for a timer.
     is_auto: bool,
 }
 
 impl Speed {
-    /// Slow enough to follow a message: 15 ms take three quarters of a second. Waits for a timer pass faster.
+    /// The default speed, which is slow enough to follow a message: 15 ms take three quarters of a second. Playback accelerates while
+    /// the cluster only waits for a timer.
     pub const AUTO: Speed = Speed { is_auto: true, ..Speed::over(50) };
 
-    /// Half as fast as *auto*, and no wait is shortened.
+    /// Half as fast as *auto*, and without accelerating while the cluster waits for a timer.
     pub const SLOW: Speed = Speed::over(100);
     /// As fast as a real cluster.
     pub const REAL: Speed = Speed::times(1);
@@ -71,23 +72,22 @@ impl Speed {
         self.is_auto
     }
 
-    /// The fixed speed that it mostly has. Host pages get this, because they expect a ratio.
+    /// This speed as a fixed ratio, which for *auto* is its base speed. Host pages get this value, because they expect a ratio.
     pub fn ratio(self) -> Speed {
         Speed { is_auto: false, ..self }
     }
 
-    /// Its name in a menu: *1/50×*.
+    /// The label of this speed in a menu, such as *1/50×*.
     pub fn label(self) -> String {
         if self.is_auto { tr!("auto") } else { format!("{self}×") }
     }
 
-    /// Whether the eye can follow a single message. Above 1/5 it is gone within a few frames.
+    /// Whether the eye can follow a single message. At speeds above 1/5, a message disappears within a few frames.
     pub fn is_readable(self) -> bool {
         5 <= self.divisor
     }
 
-    /// The virtual microseconds in this much wall-clock time, and the fraction that is left over for the
-    /// next call.
+    /// Converts wall-clock time to virtual microseconds. Also returns the leftover fraction, to pass as `remainder` in the next call.
     pub const fn virtual_us(self, wall_us: u64, remainder: u64) -> (u64, u64) {
         let parts = wall_us * self.times + remainder;
         (parts / self.divisor, parts % self.divisor)

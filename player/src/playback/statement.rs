@@ -11,11 +11,11 @@ use crate::event::{Dropped, PlayerEvent, StatementResult};
 use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
-/// The most sentences in a result. The list of events has the rest.
+/// The maximum number of sentences in a statement's result. The visitor can find the remaining sentences in the event list.
 const MAX_SENTENCES: usize = 4;
 
 impl Player {
-    /// Runs a statement that the visitor has typed. [`PlayerEvent::StatementFinished`] tells its result.
+    /// Runs a statement that the visitor has typed. [`PlayerEvent::StatementFinished`] reports the result.
     pub fn run_typed(&mut self, statement: Statement) {
         self.start_statement(statement, Recipient::Console);
     }
@@ -98,7 +98,7 @@ impl Player {
         format!("{} s", text::seconds(self.world().now()))
     }
 
-    /// The result of a statement.
+    /// The lines of text that describe the result of a successful statement.
     fn result_lines(&self, running: &Running) -> Vec<String> {
         let refused =
             running.statement_run.refused().map(|refused| text::capitalize(&narrate_refusal(refused)));
@@ -149,7 +149,7 @@ impl Player {
         }
     }
 
-    /// The events in the feed since then, optionally only those at one time.
+    /// The sentences for the feed's events after the first `count`. If `at` is given, only events at that time are included.
     fn sentences_since(&self, count: u64, at: Option<Time>) -> Vec<Sentence> {
         let items = self.run.feed().since(count, false).into_iter();
         let is_then = |item: &&Item| at.is_none_or(|at| item.moment().at == at);
@@ -157,7 +157,7 @@ impl Player {
     }
 }
 
-/// The headline and the reason.
+/// Joins a sentence's headline and its detail.
 fn full_text(Sentence { headline, detail, .. }: Sentence) -> String {
     if detail.is_empty() { headline } else { tr!("{headline}. {detail}") }
 }

@@ -1,17 +1,19 @@
-//! The code of *Write Raft*, as `www/write/storage/saved-code.js` stores it, and as lines of a file (`docs/write-internals.md`).
+//! Converts the learner's *Write Raft* code between browser storage (see `www/write/storage/saved-code.js`) and the lines of a progress
+//! file (see `docs/write-internals.md`).
 
 use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
-/// The storage key. In homework, a space and the student's number follow.
+/// The storage key for code. In homework, the key is followed by a space and the student's number.
 const KEY: &str = "raft-playground write";
-/// What a line of a file begins with.
+/// The prefix of a code line in a progress file.
 pub(super) const PREFIX: &str = "write ";
 
-/// The stored tasks, by their names.
+/// Parses the stored JSON into tasks by name. Invalid JSON yields no tasks.
 pub(super) fn tasks(stored: &str) -> Map<String, Value> {
-    // JavaScript writes half a character as `\ud83d`, which isn't valid here, and must not cost all the other code.
+    // JavaScript writes an unpaired surrogate as an escape such as `\ud83d`, which `serde_json` rejects. Replace such escapes, so that
+    // one broken character doesn't lose all the other code.
     let pieces: Vec<String> = stored.split(r"\\").map(|piece| piece.replace(r"\ud", r"\uf")).collect();
     match serde_json::from_str(&pieces.join(r"\\")) {
         Ok(Value::Object(tasks)) => tasks,
@@ -19,7 +21,7 @@ pub(super) fn tasks(stored: &str) -> Map<String, Value> {
     }
 }
 
-/// The lines for what is stored under a key; none if that isn't code.
+/// Converts the value stored under `key` to lines of a progress file. Returns an empty string if `key` isn't a key for code.
 pub(super) fn lines(key: &str, stored: &str) -> String {
     let Some(student) = key.strip_prefix(KEY).map(|rest| rest.strip_prefix(' ')) else {
         return String::new();
@@ -34,15 +36,15 @@ pub(super) fn lines(key: &str, stored: &str) -> String {
     tasks(stored).into_iter().map(line).collect()
 }
 
-/// The storage key, the name and the content of the task in a line, after its prefix. `None` if it is damaged.
+/// Parses a line, without its prefix, into the task's storage key, name and content. Returns `None` if the line is damaged.
 pub(super) fn read(line: &str) -> Option<(String, String, Value)> {
     let task = Value::Object(tasks(line));
     let key = task["for"].as_str().map_or(KEY.to_owned(), |student| format!("{KEY} {student}"));
     Some((key, task["task"].as_str()?.to_owned(), task))
 }
 
-/// Adds a task of a file to the stored one, and returns the number of new texts. The newer text is the current one, and
-/// all others become earlier versions.
+/// Merges a task from a file into the stored task `own`, and returns how many versions of the code were new. The most recently saved
+/// version becomes the current one, and all others are kept as earlier versions.
 pub(super) fn merge(own: &mut Value, loaded: &Value) -> usize {
     if !own.is_object() {
         *own = Map::new().into();
@@ -67,12 +69,13 @@ pub(super) fn merge(own: &mut Value, loaded: &Value) -> usize {
     new.len()
 }
 
-/// Texts decide if the times are the same, so that both browsers decide alike.
+/// A sort key that determines which copy of a task is newer. If the save times are equal, the texts break the tie, so that both
+/// browsers pick the same copy.
 fn rank(task: &Value) -> (bool, Option<u64>, Option<&str>, Option<&str>) {
     (task["text"].is_string(), task["savedAt"].as_u64(), task["text"].as_str(), task["solved"].as_str())
 }
 
-/// All versions of a task.
+/// All nonempty versions of a task's code.
 pub(super) fn texts(task: &Value) -> impl Iterator<Item = &str> {
     let all = task["text"].as_str().into_iter().chain(list(&task["others"])).chain(task["solved"].as_str());
     all.filter(|text| !text.is_empty())

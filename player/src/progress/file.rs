@@ -1,4 +1,5 @@
-//! The file with all of a learner's work. `docs/sessions.md` describes its lines, and how it is merged.
+//! Saves and loads the progress file, which contains all of a learner's work. `docs/sessions.md` describes the file's lines and how
+//! they are merged.
 
 use std::collections::BTreeMap;
 
@@ -10,9 +11,10 @@ use super::{DONE, FIRST_LINE, LearningProgress, TRIED, code, homework, record, r
 /// What the browser has stored, by key.
 type Stored = BTreeMap<String, String>;
 
-/// Before the number of lines, which shows whether a file was cut off.
+/// The prefix of the line that gives the file's line count, which is used to detect a truncated file.
 const LINES: &str = "lines ";
-/// Far more than a learner has. Merging takes quadratic time.
+/// The maximum number of lines in a file, which is far more than a learner needs. The limit exists because merging takes quadratic
+/// time.
 const MAX_LINES: usize = 3_000;
 
 impl LearningProgress {
@@ -21,7 +23,7 @@ impl LearningProgress {
         text.lines().next().is_some_and(|line| line.trim() == FIRST_LINE)
     }
 
-    /// The file with this progress and all that is stored.
+    /// Builds a progress file from this progress and all the work in the browser's storage.
     pub fn file(&self, stored: &Stored) -> String {
         let progress = self.with(stored);
         let mut rest = progress.text().split_off(FIRST_LINE.len() + 1) + &progress.left_line();
@@ -30,11 +32,12 @@ impl LearningProgress {
         format!("{FIRST_LINE}\n{LINES}{}\n{rest}", rest.lines().count() + 2)
     }
 
-    /// Adds a file to this progress and to the storage, and says what was new. `write` returns false if it fails.
+    /// Merges a progress file into this progress and into the storage, and returns a message that says what was new. `write` stores a
+    /// value under a key, and returns false if it fails.
     ///
     /// # Errors
     ///
-    /// What is wrong with the file or the storage, and what to do. Then nothing has changed.
+    /// Returns a message that says what is wrong with the file or the storage, and what to do. In that case nothing has changed.
     pub fn load(
         &mut self,
         file: &str,
@@ -49,7 +52,7 @@ impl LearningProgress {
         merged.merge(file);
         if merged.left().is_none() {
             merged.take_left(file);
-            // The last of these lines counts.
+            // Appending is enough, because the last `lesson` line in the preferences wins.
             let preferences = format!("{}\n{}", read(stored, Self::PREFERENCES), merged.left_line());
             changes.extend(merged.left().map(|_| (Self::PREFERENCES.to_owned(), preferences)));
         }
@@ -74,7 +77,7 @@ impl LearningProgress {
         Ok(news)
     }
 
-    /// This progress with what other tabs have stored.
+    /// A copy of this progress, merged with what other tabs have stored.
     fn with(&self, stored: &Stored) -> LearningProgress {
         let mut progress = self.clone();
         progress.follow(read(stored, Self::KEY));
@@ -95,10 +98,11 @@ impl LearningProgress {
     fn merge(&mut self, file: &str) {
         let mut other = LearningProgress::default();
         other.add(file);
-        // The default path says nothing about a learner who hasn't begun.
+        // Ignore the path of a learner who hasn't finished a lesson and still has the default, because that isn't a real choice.
         let has_path = |side: &&LearningProgress| side.has_any() || side.path != Path::default();
         let path = [&*self, &other].into_iter().filter(has_path).map(|side| side.path).max();
-        // What is added last is current: the tests of this browser, and the lesson that it has finished last.
+        // Whatever is added last becomes current. So add this browser's progress again, to keep its current tests and its most recently
+        // finished lesson.
         let own = self.text();
         self.add(file);
         self.add(&own);
@@ -119,7 +123,7 @@ fn check(file: &str) -> Result<(), String> {
         ));
     }
     let promised = file.lines().find_map(|line| line.strip_prefix(LINES)?.parse().ok());
-    // Editors and chat programs drop the last newline. Then the last line is whole if it means something.
+    // Editors and chat programs drop the final newline. A last line without a newline therefore counts as complete if it can be parsed.
     let unended = file.rsplit('\n').next().filter(|line| !line.trim().is_empty());
     if lines < 2 {
         Err(tr!("Nothing was loaded: the file is empty or incomplete. Save it again on the other device."))
@@ -147,7 +151,7 @@ fn damaged(line: usize) -> String {
     )
 }
 
-/// What to store for the code in a file, and the number of new texts.
+/// Merges the code in a progress file with the stored code. Returns the values to store, and the number of new versions of code.
 fn merged_code(file: &str, stored: &Stored) -> Result<(Stored, usize), String> {
     let (mut stores, mut new) = (BTreeMap::new(), 0);
     for (index, line) in file.lines().enumerate() {
@@ -160,7 +164,7 @@ fn merged_code(file: &str, stored: &Stored) -> Result<(Stored, usize), String> {
     Ok((stores.into_iter().map(text).collect(), new))
 }
 
-/// Adds what to store for the homework in a file to `changes`.
+/// Merges the homework in a progress file with the stored homework, and adds the values to store to `changes`.
 fn merge_homework(file: &str, stored: &Stored, changes: &mut Stored) -> Result<homework::Merged, String> {
     let mut merged = homework::Merged::default();
     for (index, line) in file.lines().enumerate() {
@@ -174,7 +178,8 @@ fn merge_homework(file: &str, stored: &Stored, changes: &mut Stored) -> Result<h
     Ok(merged)
 }
 
-/// What a file has added to the progress, besides these versions of code and this homework.
+/// Builds the message that lists what a file has added. `before` and `after` are the progress texts, and `versions` is the number of
+/// new versions of code.
 fn news(before: &str, after: &str, versions: usize, homework: &homework::Merged) -> String {
     let is_new = |line: &&str| !before.lines().any(|known| known == *line);
     let count = |prefix| after.lines().filter(|line| line.starts_with(prefix)).filter(is_new).count();

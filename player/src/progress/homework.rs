@@ -1,23 +1,24 @@
-//! Homework, as `www/homework/student-work.js` stores it, and as lines of a file (`docs/sessions.md`).
+//! Converts homework between browser storage (see `www/homework/student-work.js`) and the lines of a progress file (see
+//! `docs/sessions.md`).
 
 use homework::{Code, SavedAnswers};
 use serde_json::{Value, json};
 
-/// What the storage key of a homework begins with. Its lessons follow.
+/// The prefix of an assignment's storage key. The rest of the key lists the assignment's lessons.
 const KEY: &str = "raft-playground homework ";
-/// What a line of a file begins with.
+/// The prefix of a homework line in a progress file.
 pub(super) const PREFIX: &str = "homework ";
 
-/// What a file has done to the homework in this browser.
+/// The result of merging a progress file into this browser's homework.
 #[derive(Default)]
 pub(super) struct Merged {
-    /// The number of students' homeworks to which it has added codes or answers.
+    /// How many assignments gained completion codes or answers from the file. Each student's assignment counts separately.
     pub(super) added: usize,
-    /// Whether it has first answers that contradict those in this browser, and were left out.
+    /// Whether the file has first answers that contradict this browser's answers. Such answers are ignored.
     pub(super) has_conflict: bool,
 }
 
-/// A stored homework. A text that isn't one counts as a homework without students.
+/// Parses a stored assignment. Invalid text yields an assignment without students.
 pub(super) fn parse(stored: &str) -> Value {
     match serde_json::from_str::<Value>(stored) {
         Ok(homework) if homework["students"].is_array() => homework,
@@ -25,7 +26,8 @@ pub(super) fn parse(stored: &str) -> Value {
     }
 }
 
-/// The line for what is stored under a key; none if that isn't a homework that somebody has begun.
+/// Converts the value stored under `key` to a line of a progress file. Returns `None` unless the value is an assignment that a student
+/// has begun.
 pub(super) fn line(key: &str, stored: &str) -> Option<String> {
     let lessons = key.strip_prefix(KEY)?;
     let homework = parse(stored);
@@ -33,7 +35,7 @@ pub(super) fn line(key: &str, stored: &str) -> Option<String> {
     is_begun.then(|| format!("{PREFIX}{}\n", json!({ "lessons": lessons, "stored": homework })))
 }
 
-/// The storage key and the homework in a line, after its prefix. `None` if it is damaged.
+/// Parses a line, without its prefix, into a storage key and an assignment. Returns `None` if the line is damaged.
 pub(super) fn read(line: &str) -> Option<(String, Value)> {
     let mut fields: Value = serde_json::from_str(line).ok()?;
     let key = format!("{KEY}{}", fields["lessons"].as_str()?);
@@ -45,7 +47,7 @@ pub(super) fn read(line: &str) -> Option<(String, Value)> {
     is_valid.then(|| (key, fields["stored"].take()))
 }
 
-/// Adds the homework of a file to the stored one, which comes from [`parse`].
+/// Merges an assignment from a file into the stored assignment `own`, which must come from [`parse`].
 pub(super) fn merge(own: &mut Value, loaded: &Value, merged: &mut Merged) {
     if own["here"].is_null() {
         own["here"] = loaded["here"].clone();
@@ -62,15 +64,15 @@ pub(super) fn merge(own: &mut Value, loaded: &Value, merged: &mut Merged) {
     }
 }
 
-/// Takes a student's work from a file as far as it continues the work in this browser. A first answer is never replaced, or a
-/// student could try again elsewhere and bring the better result back.
+/// Takes a student's work from a file, but only if it continues the work in this browser. A first answer is never replaced. Otherwise a
+/// student could try again in another browser and import the better result.
 fn merge_student(ours: &mut Value, theirs: &Value, merged: &mut Merged) {
     let our_codes = list(&ours["codes"]);
     let their_codes = list(&theirs["codes"]);
     let our_answers = SavedAnswers::read(text(&ours["answers"]));
     let their_answers = SavedAnswers::read(text(&theirs["answers"]));
     merged.has_conflict |= our_codes.iter().zip(their_codes).any(|(our, their)| our != their);
-    // The answers belong to the first lesson without a code.
+    // The saved answers belong to the first lesson that has no completion code yet.
     let Some(later_codes) = their_codes.get(our_codes.len()..) else {
         merged.has_conflict |= !is_in_code(&their_answers, text(&our_codes[their_codes.len()]));
         return;

@@ -2,32 +2,32 @@
 
 use std::rc::Rc;
 
-/// What a stored line begins with.
+/// The prefix of a test's line in the stored progress.
 pub(super) const PREFIX: &str = "catch ";
 
-/// The tests, by the name of their level. A level has several if they come from several browsers or tabs: the last one is
-/// current, as it is for older versions, which keep only that one.
+/// The visitor's tests, by the name of their level. A level can have several tests if they come from different browsers or tabs. The
+/// last test is the current one, which matches older versions, because they keep only the last test.
 #[derive(Clone, Default)]
 pub struct TestRecord(Vec<WrittenTest>);
 
 #[derive(Clone)]
 struct WrittenTest {
     name: String,
-    /// The most stars that a test for it has got; none before it has caught the flaw.
+    /// The most stars that any test for this level has earned; 0 until a test has caught the flaw.
     stars: u8,
     text: Rc<str>,
 }
 
 impl TestRecord {
-    /// The name of the text with tests for all flaws.
+    /// The level name under which the tests for all flaws are stored.
     pub const ALL: &str = "all";
 
-    /// The stars of a level; none if it isn't solved.
+    /// The stars earned for a level; 0 if the level isn't solved.
     pub fn stars(&self, name: &str) -> u8 {
         self.find(name).map_or(0, |test| test.stars)
     }
 
-    /// The visitor's text.
+    /// The text of the visitor's current test for a level.
     pub fn text(&self, name: &str) -> Option<Rc<str>> {
         self.find(name).map(|test| Rc::clone(&test.text))
     }
@@ -36,19 +36,19 @@ impl TestRecord {
         self.0.iter().rfind(|test| test.name == name)
     }
 
-    /// Whether a level has other texts besides the current one.
+    /// Whether a level has other tests besides the current test.
     pub fn has_others(&self, name: &str) -> bool {
         1 < self.0.iter().filter(|test| test.name == name).count()
     }
 
-    /// Makes another text of a level the current one. Each comes up in turn.
+    /// Makes another of a level's tests the current one. Repeated calls cycle through all of them.
     pub fn take_other(&mut self, name: &str) {
         if let Some(first) = self.0.iter().find(|test| test.name == name).cloned() {
             self.push(name, 0, &first.text);
         }
     }
 
-    /// Replaces the current text of a level, and keeps its best number of stars.
+    /// Replaces the text of a level's current test, and keeps the level's best number of stars.
     pub fn keep(&mut self, name: &str, stars: u8, text: &str) {
         let stars = stars.max(self.stars(name));
         if let Some(current) = self.0.iter().rposition(|test| test.name == name) {
@@ -57,7 +57,7 @@ impl TestRecord {
         self.push(name, stars, text);
     }
 
-    /// Makes a text the current one, and keeps the others.
+    /// Makes `text` the current test of a level, and keeps the level's other tests.
     fn push(&mut self, name: &str, stars: u8, text: &str) {
         let stars = stars.max(self.stars(name));
         self.0.retain(|test| test.name != name || *test.text != *text);
@@ -74,7 +74,7 @@ impl TestRecord {
         self.0.iter().map(line).collect()
     }
 
-    /// Adds a stored line. Others are ignored.
+    /// Adds the test from a line of the stored progress. Lines that aren't tests are ignored.
     pub(super) fn add(&mut self, line: &str) {
         let mut words = line.strip_prefix(PREFIX).into_iter().flat_map(|rest| rest.splitn(3, ' '));
         let (Some(name), Some(stars), Some(text)) = (words.next(), words.next(), words.next()) else {

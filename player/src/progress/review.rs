@@ -1,9 +1,9 @@
-//! When a question comes back. The schedule is SM-2 (Woźniak, 1990), with the grade 5 for a right answer and 2 for a wrong
-//! one.
+//! Schedules when each question is asked again. The algorithm is SM-2 (Woźniak, 1990), with the grade 5 for a right answer and 2 for a
+//! wrong one.
 
 use lessons::{Lesson, Practice};
 
-/// What a stored line begins with.
+/// The prefix of a review line in the stored progress.
 pub(super) const PREFIX: &str = "review ";
 const OFF: &str = "review off";
 const PRACTICE: &str = "practice";
@@ -12,7 +12,7 @@ const MAX_AT_A_TIME: usize = 5;
 /// The maximum interval: ten years.
 const MAX_DAYS: u32 = 3_650;
 
-/// A question that can come back.
+/// A question that can be scheduled for review.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReviewItem {
     /// A question of a lesson, by its index.
@@ -25,7 +25,7 @@ pub enum ReviewItem {
 #[derive(Clone, Default)]
 pub struct Reviews {
     cards: Vec<Card>,
-    /// Whether the visitor wants none of them back. The schedule goes on.
+    /// Whether the visitor has switched reviews off. The schedule is still updated.
     pub is_off: bool,
     /// The visitor's date, in days since 1970.
     pub today: u32,
@@ -36,11 +36,11 @@ struct Card {
     question: ReviewItem,
     /// The day of the latest answer.
     answered: u32,
-    /// The days until it's due.
+    /// The number of days from the latest answer until the question is due.
     interval: u32,
-    /// The right answers in a row.
+    /// The number of consecutive right answers.
     repetitions: u32,
-    /// How much the interval grows, in percent.
+    /// The factor by which a right answer multiplies the interval, in percent.
     ease: u32,
 }
 
@@ -49,7 +49,8 @@ impl Card {
         self.answered.saturating_add(self.interval)
     }
 
-    /// Of two cards for a question, the higher one counts: the later answer, and on the same day the worse one.
+    /// A sort key for merging two cards for the same question. The higher key wins: the later answer, or the worse answer if both are
+    /// from the same day.
     fn rank(&self) -> [u32; 4] {
         [self.answered, !self.repetitions, !self.interval, !self.ease]
     }
@@ -69,7 +70,7 @@ impl Card {
 }
 
 impl Reviews {
-    /// The questions to ask now: those that have waited longest.
+    /// The questions that are due, the longest overdue first, up to the limit for one round.
     pub fn due(&self) -> Vec<ReviewItem> {
         let mut due: Vec<&Card> = Vec::new();
         for card in self.cards.iter().filter(|card| !self.is_off && card.due() <= self.today) {
@@ -87,11 +88,11 @@ impl Reviews {
         self.cards.iter().any(|card| card.question == question)
     }
 
-    /// Records an answer on a day. A right one before its time changes nothing, because it shows no more than the last one
-    /// did.
+    /// Records an answer that was given on `day`. A right answer before the question is due changes nothing, because it proves no more
+    /// than the previous answer did.
     pub(super) fn answer(&mut self, question: ReviewItem, is_right: bool, day: u32) {
         if !self.knows(question) {
-            // Predicting something before it was taught counts as the first repetition.
+            // The first answer is a prediction made before the topic was taught, so it already counts as the first repetition.
             self.cards.push(Card { question, answered: day, interval: 0, repetitions: 1, ease: 250 });
         }
         let card = self.cards.iter_mut().find(|card| card.question == question);
@@ -112,7 +113,8 @@ impl Reviews {
         self.cards.iter().map(line).chain(self.is_off.then(|| format!("{OFF}\n"))).collect()
     }
 
-    /// Adds a stored line, unless its question was answered later. Other lines are ignored.
+    /// Adds the card from a line of the stored progress, unless a later answer to its question is already known. Lines that aren't
+    /// about reviews are ignored.
     pub(super) fn add(&mut self, line: &str) {
         self.is_off |= line.trim() == OFF;
         let Some(card) = read(line) else { return };

@@ -1,4 +1,5 @@
-//! Where the reader is in a detour or a replay (`lesson/aside.rs`, `branches/without.rs`).
+//! The reader's position in a detour for a wrong answer, or in a replay of their actions (see `lesson/aside.rs` and
+//! `branches/without.rs`).
 
 use language::lesson_line;
 use scenario::{Line, Statement};
@@ -9,7 +10,7 @@ use crate::Player;
 use crate::replay::{Replay, Rerun, TurningPoint};
 
 impl Player {
-    /// The sentence that invites the reader to replay their moves, once they have solved a task with `again`.
+    /// The sentence that invites the reader to replay their actions, once they have solved a task that has an `again` block.
     pub fn replay_offer(&self) -> Option<String> {
         Some(lesson_line(self.line_of_replay_offer()?.statement.prose()?.as_str()))
     }
@@ -18,35 +19,36 @@ impl Player {
         self.solved_task()?.lines.last()?.statement.block()?.first()
     }
 
-    /// Whether playback pauses when the goals are reached, so that the picture stays the one that the text speaks of.
+    /// Whether playback pauses when the goals are reached, so that the picture keeps showing the state that the text describes.
     pub fn pauses_on_success(&self) -> bool {
         self.is_hands_on_task() && !self.shows.host_panels
     }
 
-    /// Whether the open task ends with a replay that needs [`link_reasons`](crate::link_reasons). A host page with panels of its own
-    /// counts on the steps of the text, so it gets no other stop.
+    /// Whether the open task ends with a replay that needs [`link_reasons`](crate::link_reasons). False if the host page chooses its
+    /// own panels: such a page relies on playback stopping only at the steps in the text, and this replay would add a stop.
     pub fn tells_replay(&self) -> bool {
         self.pauses_on_success() && self.has_statement(|statement| matches!(statement, Statement::Again(..)))
     }
 
-    /// Whether a wrong answer plays on, after which its question returns.
+    /// Whether a detour is playing out the consequences of a wrong answer. The question is asked again afterwards.
     pub fn is_on_detour(&self) -> bool {
         self.reading.aside.as_ref().is_some_and(|aside| matches!(aside.kind, AsideKind::Detour(_)))
     }
 
-    /// Whether the reader's moves play again.
+    /// Whether the reader's actions in a task are being replayed.
     pub fn is_replaying_moves(&self) -> bool {
         self.reading.aside.is_some() && !self.is_on_detour()
     }
 
-    /// The replay of free play, while the cursor is in it. An action there opens another branch.
+    /// In free play, the replay without flaws, while the cursor is inside it. Acting during the replay creates another branch, and so
+    /// leaves the replay.
     pub(crate) fn rerun(&self) -> Option<&Rerun> {
         let rerun = self.reading.rerun.as_deref()?;
         let is_within = (rerun.start.events..rerun.end.events).contains(&self.run.moment().events);
         (is_within && rerun.branch == self.run.branch().id()).then_some(rerun)
     }
 
-    /// Whether the replay of free play has just ended.
+    /// In free play, whether the cursor is at the end of the replay without flaws.
     pub fn is_at_end_of_rerun(&self) -> bool {
         let here = self.here();
         self.reading
@@ -55,7 +57,7 @@ impl Player {
             .is_some_and(|rerun| (rerun.branch, rerun.end) == (here.branch, here.moment))
     }
 
-    /// `None` once the reader has changed its run.
+    /// The current replay, either of a task or in free play. Returns `None` once the reader has acted during the replay.
     fn replay(&self) -> Option<&Replay> {
         match self.reading.aside.as_ref().map(|aside| &aside.kind) {
             Some(AsideKind::Replay(replay)) if !self.can_undo() => replay.as_deref(),
@@ -63,13 +65,13 @@ impl Player {
         }
     }
 
-    /// The moves that have been played again, until the replay has a sentence of its own.
+    /// The names of the reader's actions that have been replayed so far. Returns `None` once the replay reaches a sentence of its own.
     pub fn replayed_moves(&self) -> Option<Vec<&str>> {
         let moves = self.replay()?.moves.iter().filter(|(at, _)| *at <= self.world().now());
         (self.sentence() <= Some(0)).then(|| moves.map(|(_, name)| &**name).collect())
     }
 
-    /// The latest of those moves, in one line.
+    /// The last few of the `replayed_moves`, joined into one line.
     pub fn latest_moves(&self) -> Option<String> {
         const MAX_MOVES: usize = 5;
         let mut moves = self.replayed_moves()?;
@@ -80,7 +82,8 @@ impl Player {
         Some(moves[first..].join(" → "))
     }
 
-    /// Where the replay stops without a step: at its turning point, and after that, in free play, at its end.
+    /// The moment at which the replay stops although there is no step: the first decision that differs from the original run. In free
+    /// play, once that decision is reached, this is the end of the replay.
     pub fn turning_moment(&self) -> Option<Moment> {
         let turn = self.replay()?.turning_point.as_ref().map(|point| point.moment);
         match self.rerun() {
@@ -89,7 +92,7 @@ impl Player {
         }
     }
 
-    /// The decision at which the replay has stopped.
+    /// The first decision that differs from the original run, if the replay is at that moment.
     pub fn turning_point(&self) -> Option<&TurningPoint> {
         self.replay()?.turning_point.as_ref().filter(|point| point.moment == self.run.moment())
     }
@@ -99,7 +102,7 @@ impl Player {
         self.is_on_detour() && self.is_over() && !self.has_more_to_read()
     }
 
-    /// Why the answer was wrong, translated, at the end of its detour.
+    /// The translated explanation of why the answer was wrong. Only available at the end of the answer's detour.
     pub fn reply_of_detour(&self) -> Option<&str> {
         let AsideKind::Detour(reply) = &self.reading.aside.as_ref()?.kind else { return None };
         reply.as_deref().filter(|_| self.is_at_end_of_detour())

@@ -9,11 +9,13 @@ use super::{OpenScenario, Phase, Reading};
 use crate::Player;
 use crate::coursework::coursework;
 
-/// Why a student can't change the cluster yet. The change could skip a question, or make the cluster contradict its right answer.
+/// The message for a student who tries to change the cluster before answering all questions. A change could skip a question, or make
+/// the cluster contradict a question's right answer.
 pub const QUESTIONS_FIRST: &str =
     translatable("In homework, you can change the cluster once you have answered all questions");
 
-/// What decides a student's points in one lesson. All runs of the lesson share it, so starting again gives no second try.
+/// The state that determines a student's points for one lesson. All runs of the lesson share this state, so restarting the lesson
+/// doesn't give the student a second try.
 pub(crate) struct Attempt {
     student: Number,
     /// The lesson's name in completion codes.
@@ -38,7 +40,7 @@ impl Attempt {
 }
 
 impl Player {
-    /// The open lesson, also while it waits for *Try it*.
+    /// The reading state of the open lesson, even while the lesson is suspended for *Try it*.
     fn lesson_reading(&self) -> &Reading {
         if let Phase::Trying(trial) = &self.reading.phase { &trial.0.reading } else { &self.reading }
     }
@@ -54,7 +56,7 @@ impl Player {
         self.homework().is_some_and(|(_, attempt)| attempt.code.get().is_none())
     }
 
-    /// Whether a question of such homework, here or later, still lacks its first answer.
+    /// Whether the lesson is unfinished homework in which the student hasn't answered every question yet. Later questions count too.
     pub fn owes_answer(&self) -> bool {
         self.first_owed_line().is_some()
     }
@@ -66,13 +68,14 @@ impl Player {
         opened.answer_key.iter().map(|(line, _)| *line).find(|line| answers.to(*line).is_none())
     }
 
-    /// Whether the student has to answer all questions before changing the cluster. *Try it* has a cluster of its own.
+    /// Whether the student has to answer all questions before changing the cluster. This doesn't apply in *Try it*, which uses a
+    /// separate cluster.
     pub fn must_answer_first(&self) -> bool {
         self.owes_answer() && self.shows.steps && !self.is_trying()
     }
 
-    /// How many of a student's first answers are right, and the number of questions. As for the lecturer, the variant
-    /// decides, even if the host page's changes to the cluster have led to another answer.
+    /// How many of a student's first answers are right, and the number of questions. Like the lecturer's check, this uses the answer
+    /// key of the student's variant, even if the host page has changed the cluster so that the run gave a different answer.
     pub fn first_answers(&self) -> (usize, usize) {
         self.homework().map_or((0, 0), |(opened, _)| {
             let answers = &self.lesson_reading().answers;
@@ -99,12 +102,12 @@ impl Player {
         self.homework().is_some_and(|(_, attempt)| attempt.with_saved(|saved| saved.has_seen_solution))
     }
 
-    /// A student's first answers so far, for the setting `answers`; empty without any.
+    /// A student's first answers so far, in the format of the `answers` setting; empty if there are none.
     pub fn answers_so_far(&self) -> String {
         self.homework().map_or_else(String::new, |(_, attempt)| attempt.with_saved(|saved| saved.to_string()))
     }
 
-    /// Keeps a student's first answers beyond this run.
+    /// Copies a student's first answers into their `Attempt`, so that the answers outlive this run.
     pub(crate) fn save_answers(&self) {
         if let Some((opened, attempt)) = self.homework() {
             let given = opened.answer_key.iter().map(|(line, _)| self.reading.answers.to(*line));
@@ -119,7 +122,7 @@ impl Player {
         }
     }
 
-    /// Makes the code as soon as the lesson is over. What the student does afterwards doesn't belong to it.
+    /// Generates the completion code as soon as the lesson is over. Nothing that the student does afterwards affects the code.
     pub(crate) fn sync_homework(&self) {
         let Some((opened, attempt)) = self.homework() else { return };
         if !self.has_open_homework() || self.reading.aside.is_some() || self.has_next_step() {

@@ -13,14 +13,14 @@ use crate::scene::Scene;
 /// The minimum time for which a sentence must be visible to be read.
 const MIN_VISIBLE_US: u64 = 700_000;
 
-/// The text that the picture's focus follows.
+/// Which text determines what the picture of the cluster focuses on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Prompt {
-    /// The text of the step.
+    /// The text of the current step.
     Step,
-    /// The step is a question, so the sentence before it still counts.
+    /// The current step is a question, so the sentence before the question also applies.
     StepBefore,
-    /// What happens.
+    /// No step applies, so the focus follows the events of the run.
     Event,
 }
 
@@ -36,13 +36,13 @@ impl Player {
         self.run.scenario().lines.iter().filter(|line| line.statement.is_step())
     }
 
-    /// The number of stops so far.
+    /// How many of the `stops` the run has reached so far.
     fn stops_passed(&self) -> usize {
         let under_way = self.run.director().line().map_or(0, |line| line.number);
         self.stops().take_while(|line| line.number <= under_way).count()
     }
 
-    /// The number of stops at this moment. Nothing happens between them.
+    /// How many of the `stops` are at the current moment. No event happens between them.
     pub(crate) fn stops_here(&self) -> usize {
         let here = self.run.moment();
         let items = self.run.feed().latest(false).take_while(|item| item.moment() == here);
@@ -55,7 +55,7 @@ impl Player {
         stops.filter(|line| line.statement.prose().is_some()).count().checked_sub(1)
     }
 
-    /// The index of the line at which the reader is; `None` before the first one.
+    /// The reader's position as an index into `stops`; `None` before the first stop.
     pub(crate) fn current_stop(&self) -> Option<usize> {
         let last = self.last_stop()?;
         let first = self.first_stop_here().unwrap_or(last);
@@ -66,15 +66,15 @@ impl Player {
         Some(self.first_owed_stop().map_or(index, |owed| index.min(owed)))
     }
 
-    /// The first question that a student hasn't answered. The student stays there even if the run has gone past it, as it does
-    /// when the host page seeks or acts. Otherwise its point would be lost.
+    /// The index in `stops` of the first homework question that the student hasn't answered. The student stays at that question even if
+    /// the run has gone past it, which happens when the host page seeks or acts. Otherwise the student would lose the question's point.
     fn first_owed_stop(&self) -> Option<usize> {
         let line =
             self.first_owed_line().filter(|_| self.must_answer_first() && self.reading.aside.is_none())?;
         self.stops().position(|stop| stop.number == line)
     }
 
-    /// Chooses among the [stops](Player::stops) at this moment.
+    /// Selects one of the [stops](Player::stops) that share the current moment. `index` counts from the scenario's first stop.
     pub fn select_stop(&mut self, index: usize) {
         self.playback.waited_us = 0;
         self.reading.chosen = Some((self.run.moment(), index));
@@ -90,13 +90,13 @@ impl Player {
         (0 < here).then(|| self.stops_passed().saturating_sub(here))
     }
 
-    /// The line at which the reader is.
+    /// The scenario line of the step, question or answer that the reader is at.
     pub fn current_line(&self) -> Option<&Line> {
         self.stops().nth(self.current_stop()?)
     }
 
-    /// Whether this is the step that has just begun, or one after it. Several can be at the same moment. A page without the
-    /// caption has no current step.
+    /// Whether `item` is the current step or a later step at the same moment (several steps can share a moment). Always false on a page
+    /// that doesn't show the steps.
     pub fn is_current_or_unread(&self, item: &Item) -> bool {
         let is_later = |line: &Line| self.current_line().is_none_or(|here| here.number <= line.number);
         self.shows.steps
@@ -108,13 +108,13 @@ impl Player {
         0 < self.stops_here()
     }
 
-    /// What the reader reads: the lesson, or what happens between its steps.
+    /// Whether the reader is currently reading a step of the lesson, or following the events between steps.
     pub fn prompt(&self) -> Prompt {
         let has_just_begun =
             self.is_playing() && self.playback.waited_us < MIN_VISIBLE_US && !self.is_at_decision();
         match self.asked_here() {
             _ if self.is_hands_on_task() && self.has_reached_goals() => Prompt::Event,
-            // The step has the rule that the reader has broken.
+            // Keep focusing on the step, because it states the rule of the task that the reader has broken.
             _ if self.is_hands_on_task() && self.has_diverged() => Prompt::Step,
             Some(asked) if asked == self.run.moment() || has_just_begun => Prompt::StepBefore,
             None if self.is_past_last_step() => Prompt::Event,
@@ -123,8 +123,9 @@ impl Player {
         }
     }
 
-    /// Whether the cluster has moved on from the end of the scenario, so that its last sentence may no longer be true. An author's
-    /// last sentence may announce the actions after it, but ours describe their own moment.
+    /// Whether the run has moved past the end of the scenario, so that the last sentence may no longer be true. In an author's
+    /// scenario, the last sentence may announce the actions that follow it, and so still apply. In the built-in lessons, it only
+    /// describes its own moment.
     pub fn is_past_last_step(&self) -> bool {
         let mut rest = self.run.scenario().lines.iter().rev().take_while(|line| !line.statement.is_step());
         !self.has_next_step()
@@ -136,7 +137,7 @@ impl Player {
                 || self.lesson().is_some())
     }
 
-    /// Whether the open scenario has steps, and nothing to read before them.
+    /// Whether the open scenario has steps, but no description to read before them.
     pub fn lacks_description(&self) -> bool {
         self.shows.steps && self.stops().next().is_some() && self.reading.about().is_empty()
     }
@@ -151,12 +152,12 @@ impl Player {
                 .any(|statement| matches!(statement, scenario::Statement::At { event: Some(_), .. }))
     }
 
-    /// The server whose knowledge the current step of a figure shows.
+    /// The server from whose point of view the current step of a figure (a recorded run with captions) is drawn, if any.
     pub fn viewpoint(&self) -> Option<ServerId> {
         self.you().filter(|_| self.is_figure() && self.is_at_step() && !self.is_at_question())
     }
 
-    /// Whether the reader is where a scenario without a description opens.
+    /// Whether the reader is at the first step of a scenario that has no description. Such a scenario opens at that step.
     pub(crate) fn is_at_opening_step(&self) -> bool {
         self.current_stop() == Some(0)
             && self.is_at_step()
@@ -193,12 +194,12 @@ impl Player {
             && 0 < self.stops_here()
     }
 
-    /// Whether the visitor tries a question with a cluster of their own.
+    /// Whether the visitor is in *Try it*, which lets them experiment with a question in a separate cluster.
     pub fn is_trying(&self) -> bool {
         matches!(self.reading.phase, Phase::Trying(_))
     }
 
-    /// The run of the lesson, even while it waits for another one.
+    /// The lesson's run, even while the lesson is suspended and another run is shown.
     pub(crate) fn lesson_run(&self) -> &Experiment {
         match (&self.reading.phase, &self.reading.aside) {
             (Phase::Trying(trial), _) => &trial.0.run,
@@ -207,12 +208,12 @@ impl Player {
         }
     }
 
-    /// Whether the visitor plays with the cluster, and no lesson leads.
+    /// Whether the visitor plays freely with the cluster, either because no scenario is open or because they are in *Try it*.
     pub fn is_free(&self) -> bool {
         !self.has_scenario() || self.is_trying()
     }
 
-    /// Whether the run is that of a learner's servers.
+    /// Whether the run shows the servers that a learner has implemented in *Write Raft*.
     pub fn has_guests(&self) -> bool {
         self.reading.has_guests
     }
@@ -247,7 +248,7 @@ impl Player {
             || self.current_lesson().is_some_and(Lesson::is_basic)
     }
 
-    /// Whether a lesson has ended with a goal that the reader reaches by hand.
+    /// Whether the lesson has ended with a task: a goal that the reader must reach by acting on the cluster.
     pub fn is_hands_on_task(&self) -> bool {
         self.is_over() && !self.has_more_to_read() && !self.run.director().goals().is_empty()
     }
@@ -262,28 +263,28 @@ impl Player {
         !self.solution().is_empty()
     }
 
-    /// Whether the scenario plays its solution, so that the reader didn't reach the goals.
+    /// Whether the scenario is playing its solution, which means that the reader didn't reach the goals on their own.
     pub fn shows_solution(&self) -> bool {
         self.lesson_run().scenario().has_solution()
     }
 
-    /// The whole scenario, once the goals of its task are reached.
+    /// The scenario including its solution, once the goals of its task are reached.
     pub(crate) fn solved_task(&self) -> Option<&Scenario> {
         if self.has_reached_goals() && self.is_hands_on_task() { Some(self.whole_scenario()?) } else { None }
     }
 
-    /// The buttons of the open task: what each does, and its label in the reader's language.
+    /// The buttons of the open task, each as the statements that it runs and its translated label.
     pub fn task_buttons(&self) -> Vec<(Vec<Statement>, String)> {
         let (Some(whole), true) = (self.whole_scenario(), self.is_hands_on_task()) else { return Vec::new() };
         whole.all_buttons().map(|(label, actions)| (actions, language::lesson_line(label.as_str()))).collect()
     }
 
-    /// Whether the task has `button` lines. Then its buttons aren't in the order of the solution.
+    /// Whether the task defines its buttons with `button` lines. If so, the buttons aren't in the order of the solution.
     pub fn has_own_buttons(&self) -> bool {
         self.has_statement(|statement| matches!(statement, Statement::Button(..)))
     }
 
-    /// Whether the reader is a server in some step of the open scenario.
+    /// Whether the reader plays the role of a server in any step of the open scenario.
     pub fn has_decisions(&self) -> bool {
         self.has_statement(|statement| matches!(statement, Statement::You(Some(_)))) && !self.is_figure()
     }
@@ -293,20 +294,22 @@ impl Player {
         self.whole_scenario().map_or(&[], |whole| &whole.lines[whole.solution()..])
     }
 
-    /// The server that the reader is, by the latest `you` line before the current step.
+    /// The server whose role the reader plays, according to the latest `you` line before the current step.
     pub fn you(&self) -> Option<ServerId> {
         let you = |line: &Line| if let Statement::You(server) = line.statement { Some(server) } else { None };
         self.lines_before_step().filter_map(you).last()?.filter(|server| self.world().host(*server).is_some())
     }
 
-    /// Whether a `show` line for a symbol stands before the current step. One before the first step counts from the start.
+    /// Whether a `show` line for `symbol` comes before the current step. A `show` line before the first step applies from the start of
+    /// the run.
     pub fn shows(&self, symbol: Symbol) -> bool {
         self.lines_before_step()
             .any(|line| matches!(line.statement, Statement::Show(shown) if shown == symbol))
     }
 
     fn lines_before_step(&self) -> impl Iterator<Item = &Line> {
-        // The moves of a replay already have the symbols that its rule brings.
+        // In a replay, include the lines up to the second step, so that the symbols for the added Raft rule are already visible while
+        // the reader's actions are replayed.
         let is_replay =
             self.reading.aside.as_ref().is_some_and(|aside| matches!(aside.kind, AsideKind::Replay(_)));
         let first = self.stops().nth(is_replay.into()).map_or(u32::MAX, |line| line.number);
@@ -314,7 +317,7 @@ impl Player {
         self.run.scenario().lines.iter().take_while(move |line| line.number < step)
     }
 
-    /// Whether beginners see the logs. That holds for a whole lesson.
+    /// Whether beginners see the logs. A `show logs` line anywhere in the lesson applies to the whole lesson.
     pub fn shows_logs(&self) -> bool {
         self.run.scenario().lines.iter().any(|line| matches!(line.statement, Statement::Show(Symbol::Logs)))
     }
@@ -344,7 +347,7 @@ impl Player {
         self.run.director().failure().is_some() && self.manual_actions().next().is_some()
     }
 
-    /// The moments just before what the visitor or the host page has done, up to the current one.
+    /// The moment just before each action of the visitor or the host page, up to the current moment.
     pub(crate) fn manual_actions(&self) -> impl Iterator<Item = Moment> {
         let (run, past) = (&self.run, self.beginning()..self.run.moment());
         let actions = run.history().actions(run.branch().id()).unwrap_or_default().into_iter();

@@ -13,14 +13,14 @@ use crate::refusal::Unavailable;
 use crate::servers::all_servers;
 use crate::{Player, text};
 
-/// Why time does not go on.
+/// The message that explains why playback is blocked at an unanswered question.
 pub const ANSWER_FIRST: &str = translatable("Answer first, or choose Show answer");
 
-// It reaches all the code of *why not?*.
+// `find_reason` is linked in separately, because it depends on all the code of the *Why not?* feature.
 crate::linked! {
     static FIND_REASON: fn(&Player, u32) -> Option<Sentence> = Player::find_reason;
     fn reason_finder();
-    /// Lets players find the reason for an answer.
+    /// Links in the code that finds the reason for a question's answer.
     pub(crate) fn link_reasons();
 }
 
@@ -49,8 +49,9 @@ impl Player {
         self.run.director().questions().any(|question| self.is_missed(&question))
     }
 
-    /// Whether the first answer counts against the reader. A lesson invites a wrong answer that plays on, because it teaches
-    /// the rule. Later, the reader should know it.
+    /// Whether the reader's first answer counts as a mistake. In a lesson, a wrong answer that has a detour doesn't count: the lesson
+    /// invites that answer, because its consequences teach the rule. In a review it does count, because the reader should know the rule
+    /// by then.
     pub(crate) fn is_missed(&self, question: &QuizQuestion) -> bool {
         let given = self.reading.answers.to(question.line).flatten();
         let is_guess = question.detours.iter().any(|(_, answer)| Some(*answer) == given)
@@ -58,12 +59,13 @@ impl Player {
         given != question.answer && !is_guess
     }
 
-    /// Whether the reader is a server that has to decide. Then only the question, and later its reason, names the focus.
+    /// Whether the reader answers the current question in the role of a server. If so, only the question, and later the reason for its
+    /// answer, determine what the picture focuses on.
     pub(crate) fn is_question_the_step(&self) -> bool {
         self.is_at_question() && self.you().is_some()
     }
 
-    /// Why the right answer is right, translated, once the run has decided.
+    /// The lesson's translated explanation of the right answer, once the run has revealed that answer.
     pub fn reason_of_lesson(&self) -> Option<String> {
         let quiz = self.quiz().filter(|quiz| quiz.stage == QuizStage::Decided)?;
         Some(lesson_line(quiz.question.reason?.as_str()))
@@ -78,7 +80,7 @@ impl Player {
         let is_shown = match line.statement {
             Statement::Quiz(QuizLine::Decide(_)) => !self.withholds_answer(),
             Statement::Quiz(_) => false,
-            // With a goal, the reader finds the answer.
+            // If the scenario has a goal, the reader is meant to find the answer, so reveal it only once the goal is reached.
             _ => self.has_reached_goals(),
         };
         let mut question = match line.statement {
@@ -97,13 +99,13 @@ impl Player {
         Some(Quiz { question, stage, given: given.flatten().filter(|_| stage != QuizStage::Open) })
     }
 
-    /// Whether beginners don't read the answer here, because it was decided before the cluster has shown anything. They
-    /// read it with the next step.
+    /// Whether the answer at the current line is hidden from beginners, because it was determined before the cluster has shown
+    /// anything. Beginners see the answer together with the next step instead.
     pub(crate) fn withholds_answer(&self) -> bool {
         self.is_for_beginners() && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
     }
 
-    /// The question whose answer beginners read with this step.
+    /// The question whose answer was postponed to `step` for beginners; see `withholds_answer`.
     fn question_before(&self, step: usize) -> Option<QuizQuestion> {
         let before = self.stops().nth(step.checked_sub(1)?).filter(|_| self.is_for_beginners())?;
         let question = self.run.director().question_of(before.number)?;
@@ -115,19 +117,19 @@ impl Player {
         self.current_line().is_some_and(is_decision)
     }
 
-    /// Whether a line decides a question as soon as it was asked.
+    /// Whether `line` reveals the answer to a question immediately after the question is asked.
     fn is_decided_at_once(&self, line: &Line) -> bool {
         let question = self.run.director().question_of(line.number);
         is_decision(line)
             && question.is_some_and(|question| self.run.scenario().is_decided_at_once(&question))
     }
 
-    /// Whether time waits for the answer to a question.
+    /// Whether playback is blocked until the reader answers a question.
     pub fn waits_for_answer(&self) -> bool {
         self.current_line().is_some_and(|line| self.is_asked(line)) && self.has_next_step()
     }
 
-    /// How many first answers were right, and how many questions the reader has left behind.
+    /// How many of the reader's first answers were right, and how many questions they have answered or skipped.
     pub fn prediction_score(&self) -> (usize, usize) {
         let questions = self.run.director().questions();
         let given = questions.filter_map(|question| {
@@ -137,20 +139,21 @@ impl Player {
         given.fold((0, 0), |(right, all), is_right| (right + usize::from(is_right), all + 1))
     }
 
-    /// Whether the page must not say what will or can happen. A student could also look that up a step before the question.
+    /// Whether the page must hide what will or can happen next, because that would give away an answer. In homework this applies until
+    /// all questions are answered, because a student could look up the forecast a step before the question.
     pub fn hides_forecasts(&self) -> bool {
         self.waits_for_answer() || self.owes_answer()
     }
 
-    /// Whether the page must not show which entries are committed, because a question asks about them. A figure only asks
-    /// about its next step.
+    /// Whether the page must hide which entries are committed, because the open question asks about them. This doesn't apply to a
+    /// figure (a recorded run), which only asks about its next step.
     pub fn hides_commits(&self) -> bool {
         self.waits_for_answer()
             && self.quiz().is_some_and(|quiz| quiz.question.reads_commits())
             && !self.replays_taps()
     }
 
-    /// Why the answer can't be entered yet, if so.
+    /// Why the reader can't submit their answer yet; `None` if they can.
     pub fn answer_error(&self) -> Option<Unavailable> {
         let Some(Quiz { question, .. }) = self.quiz() else {
             return Some(Unavailable::Message(translatable("There is no question")));
@@ -162,25 +165,26 @@ impl Player {
         self.entered(&question).is_none().then_some(Unavailable::Message(missing))
     }
 
-    /// Why the reader's first answer is wrong, translated, once the run has decided. Every lesson and practice question has
-    /// a reply to each wrong answer; an author's scenario may not.
+    /// The translated explanation of why the reader's first answer is wrong, once the run has revealed the right answer. Every built-in
+    /// lesson and practice question has a reply to each wrong answer, but an author's scenario may not.
     pub fn reply(&self) -> Option<String> {
         let quiz =
             self.quiz().filter(|quiz| quiz.stage == QuizStage::Decided && quiz.question.answer.is_some())?;
         quiz.question.reply_to(quiz.given?).map(|reply| lesson_line(reply.as_str()))
     }
 
-    /// The decision of Raft behind the answer that is shown, if there is one. See [`link_reasons`](crate::link_reasons).
+    /// The Raft decision that explains the answer that is shown, if any. See [`link_reasons`](crate::link_reasons).
     pub fn reason_of_answer(&self) -> Option<&Sentence> {
         self.reading.answers.shown.as_ref()?.1.as_ref()
     }
 
-    /// The open question. An answer that was given counts.
+    /// The question that is waiting for the reader's answer, if any. A question is no longer open once it has been answered.
     pub fn open_question(&self) -> Option<QuizQuestion> {
         self.quiz().filter(|quiz| quiz.stage == QuizStage::Open).map(|quiz| quiz.question)
     }
 
-    /// Finds the reason for the answer once it is shown. Later, the feed may have forgotten it.
+    /// Finds and stores the reason for an answer as soon as the answer is shown. Later, the feed may no longer contain the relevant
+    /// events.
     pub(crate) fn sync_answer(&mut self) {
         let Some(find_reason) = reason_finder() else {
             return;
@@ -193,7 +197,7 @@ impl Player {
         }
     }
 
-    /// The number of words below the question once it is decided.
+    /// The number of words in the explanation that appears below a question once its answer is revealed.
     pub(crate) fn words_of_answer(&self) -> usize {
         if self.quiz().is_none_or(|quiz| quiz.stage != QuizStage::Decided) {
             return 0;
@@ -204,7 +208,7 @@ impl Player {
         }
     }
 
-    /// Whether a line asks a question that is to be answered. On a page without the caption, nothing is asked.
+    /// Whether `line` asks a question that the reader still has to answer. A page that doesn't show the steps asks no questions.
     fn is_asked(&self, line: &Line) -> bool {
         self.shows.steps
             && matches!(line.statement, Statement::Quiz(QuizLine::Ask(_)))
@@ -212,14 +216,14 @@ impl Player {
                 || self.reading.answers.reopened == Some(line.number))
     }
 
-    /// The next question at this moment that is to be answered.
+    /// The index in `stops` of the next question at this moment that the reader still has to answer.
     pub(crate) fn next_question_here(&self) -> Option<usize> {
         let (here, last) = (self.current_stop()?, self.last_stop()?);
         let mut later = self.stops().enumerate().take(last + 1).skip(here + 1);
         later.find(|(_, line)| self.is_asked(line)).map(|(index, _)| index)
     }
 
-    /// The answer that was typed or put together.
+    /// The answer that the reader has entered so far: a typed number, or a set of chosen servers.
     pub(crate) fn entered(&self, question: &QuizQuestion) -> Option<QuizAnswer> {
         let answers = &self.reading.answers;
         match question.kind {
@@ -228,20 +232,20 @@ impl Player {
         }
     }
 
-    /// When the question was asked at which the reader is. With the next step, that no longer matters.
+    /// The moment at which the current question was asked. Returns `None` once the reader has moved on to the next step.
     pub(crate) fn asked_here(&self) -> Option<Moment> {
         let line = self.current_line().filter(|line| matches!(line.statement, Statement::Quiz(_)))?;
         self.asked_at(self.run.director().question_of(line.number)?.line)
     }
 
-    /// The moment of a question on this branch.
+    /// The moment at which the question on `line` was asked on this branch.
     pub(crate) fn asked_at(&self, line: u32) -> Option<Moment> {
         let mut marks = self.run.timeline().marks();
         marks.find(|mark| mark.kind == MarkKind::Line(line)).map(|mark| mark.from)
     }
 
-    /// Why the reader's answer is wrong, or why the answer is no. Otherwise the most important decision since
-    /// the question of a server that it is about, and the latest of equals.
+    /// Finds a sentence that explains why the reader's answer is wrong, or why the right answer is no. If there is none, falls back to
+    /// the most important decision that a server involved in the question has made since it was asked. The latest decision wins a tie.
     fn find_reason(&self, decided: u32) -> Option<Sentence> {
         let (experiment, world) = (&self.run, self.world());
         let question =
@@ -252,7 +256,8 @@ impl Player {
         };
         let why = |wrong| experiment.director().why_wrong(&question, wrong, world, experiment.judges());
         let why = wrong.and_then(why).and_then(|(about, sentences)| match about {
-            // What comes first is about the client, and then why the servers don't answer. The last is its next try.
+            // The first sentence is about the client, the following sentences say why the servers don't answer, and the last is about
+            // the client's next retry. Prefer the first sentence about the servers.
             Question::Answers(_) => sentences.split_last()?.1.iter().take(2).next_back().cloned(),
             _ => sentences.into_iter().next(),
         });
@@ -263,7 +268,7 @@ impl Player {
         let items = self.run.told_since(self.asked_at(asked)?);
         let condition = question.decided_by();
         let about = self.servers_named_in(&condition);
-        // Any server can be the leader that a condition speaks of.
+        // If the condition mentions the leader, consider all servers, because any of them could be the leader.
         let concerns =
             |server: &ServerId| about.is_empty() || about.contains(*server) || condition.contains("leader");
         let decisions =

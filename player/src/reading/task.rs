@@ -8,27 +8,29 @@ use crate::Player;
 /// A `goal` or a `never`, as a line of a checklist.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TaskLine {
-    /// Its translated label; without one, its condition as code.
+    /// The translated label, or the condition as code if there is no label.
     pub words: String,
-    /// How far the reader is with it.
+    /// Whether the goal is reached, or the `never` is kept.
     pub state: TaskState,
 }
 
-/// How far the reader is with a `goal` or a `never`.
+/// The status of a `goal` or a `never`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TaskState {
-    /// A goal that isn't reached. If only more servers are missing: how many there are, and how many it takes.
+    /// A goal that isn't reached. If the goal only needs more servers to meet its condition, the value is the current and the required
+    /// number of servers.
     Open(Option<(u32, u32)>),
     /// A goal that is reached.
     Reached,
-    /// A `never` that has held so far.
+    /// A `never` whose condition hasn't occurred so far.
     Kept,
-    /// A `never` that has happened.
+    /// A `never` whose condition has occurred.
     Broken,
 }
 
 impl Player {
-    /// The goals that are set, and then the `never`s in force that the reader knows of.
+    /// The checklist of the task: first the active goals, then the active `never` rules. Dead ends are left out, because the reader
+    /// isn't told about them in advance.
     pub fn task_lines(&self) -> Vec<TaskLine> {
         let (director, mut lines) = (self.run.director(), Vec::new());
         let mut add = |line, prefix: &str, condition: &Condition, state| {
@@ -48,18 +50,19 @@ impl Player {
             director.nevers().iter().filter(|(line, _)| self.dead_end_in(*line).is_none())
         {
             let is_broken = director.failure().is_some_and(|failure| failure.line == *line);
-            // The bare condition would say the opposite of the rule.
+            // Add the prefix, because the condition alone would say the opposite of the rule.
             add(*line, "never ", condition, if is_broken { TaskState::Broken } else { TaskState::Kept });
         }
         lines
     }
 
-    /// What has happened, translated, if the reader has run into a `never` that says so.
+    /// The translated explanation of the dead end that the reader has reached, if any. A dead end is a `never` with a text that says
+    /// what happened.
     pub fn dead_end(&self) -> Option<String> {
         self.dead_end_in(self.run.director().failure()?.line)
     }
 
-    /// The last sentence of the solution, translated, if its `expect` lines show that it is true of the reader's own run.
+    /// The translated last sentence of the solution, if the `expect` lines after that sentence also hold in the reader's own run.
     pub fn outcome_of_task(&self) -> Option<String> {
         let mut is_proven = false;
         for line in self.solution().iter().rev() {

@@ -17,7 +17,7 @@ impl Player {
         title.or(self.has_scenario().then_some("Untitled"))
     }
 
-    /// The line number in the visible text for a line of the open scenario.
+    /// Converts a line number of the running scenario to the line number in the text that the visitor sees.
     pub fn line_in_text(&self, number: u32) -> u32 {
         let in_text = |opened: &OpenScenario| {
             let index = self.run.scenario().lines.iter().position(|line| line.number == number)?;
@@ -26,8 +26,8 @@ impl Player {
         self.reading.opened.as_ref().and_then(in_text).unwrap_or(number)
     }
 
-    /// The number by which a host page names a line of the open scenario. `start="line 12"` stays the same moment when a lesson
-    /// gains lines.
+    /// Converts a line number of the running scenario to the stable number that host pages use. With stable numbers, `start="line 12"`
+    /// still refers to the same moment after lines are added to a lesson.
     pub fn line_for_hosts(&self, number: u32) -> u32 {
         let shown = self.line_in_text(number);
         let text = self.reading.text().filter(|_| self.lesson().is_some());
@@ -40,17 +40,17 @@ impl Player {
         Some(self.line_in_text(line.number))
     }
 
-    /// The name of the open lesson, if it is one.
+    /// The name of the open scenario, if it is a built-in lesson.
     pub fn lesson(&self) -> Option<&'static str> {
         self.reading.opened.as_ref()?.name
     }
 
-    /// The open lesson, if it is one.
+    /// The open scenario as a `Lesson`, if it is a built-in lesson.
     pub fn current_lesson(&self) -> Option<&'static Lesson> {
         self.lesson().and_then(Lesson::named)
     }
 
-    /// Whether a lesson is open, and runs with the seed that it names itself.
+    /// Whether a lesson is open and runs with the seed from its own text.
     pub fn has_lessons_seed(&self) -> bool {
         let is_unchanged = self
             .reading
@@ -66,18 +66,19 @@ impl Player {
         self.reading.opened.as_ref()?.whole.as_ref()
     }
 
-    /// Whether the open scenario has such a statement anywhere.
+    /// Whether any statement of the open scenario, including its solution, satisfies `is_such`.
     pub(crate) fn has_statement(&self, is_such: fn(&Statement) -> bool) -> bool {
         self.whole_scenario().is_some_and(|whole| whole.statements().any(is_such))
     }
 
-    /// Whether the scenario repeats the requests of free play, as a figure does. Its reader sees their receipts, too.
+    /// Whether the scenario replays requests that were recorded in free play, as a figure does. The reader of such a scenario also sees
+    /// the status of each request.
     pub fn replays_taps(&self) -> bool {
         self.has_statement(|statement| matches!(statement, Statement::Do(scenario::Instruction::Request { client, .. }) if sim::Client::is_one_shot(*client)))
     }
 
-    /// Whether the scenario has anything to read. One that has ended without a step or a result, as on some host pages, leaves the
-    /// caption to the narrator.
+    /// Whether the scenario has any text for the caption. If a scenario has ended without a step or a result, as on some host pages,
+    /// the caption narrates the run's events instead.
     pub fn has_words(&self) -> bool {
         let has_result = || {
             self.has_expectations()
@@ -92,25 +93,27 @@ impl Player {
                 || has_result())
     }
 
-    /// Whether the scenario asks for the ticket shop, with the comment `# focus shop`, and has named the values of its seat.
+    /// Whether the scenario requests the ticket shop display with the comment `# focus shop`, and has named the values of the seat's
+    /// key.
     pub fn has_shop(&self) -> bool {
         self.names().key().is_some() && self.reading.comments().is_some_and(|comments| comments.has_shop)
     }
 
-    /// The author's replacement for words that the page adds to the scenario.
+    /// The author's replacement for a piece of text that the page adds to the scenario, if any.
     pub fn own_word(&self, word: Word) -> Option<&str> {
         let replaced = self.reading.comments()?.words.iter().rfind(|(other, _)| *other == word)?;
         Some(&replaced.1)
     }
 
-    /// Whether the scenario says what is to happen.
+    /// Whether the scenario has any `expect`, `goal` or `never` lines.
     pub fn has_expectations(&self) -> bool {
         use Statement::{Expect, ExpectRefused, Goal, Never};
         let mut lines = self.run.scenario().lines.iter();
         lines.any(|line| matches!(line.statement, Expect(_) | ExpectRefused(_) | Goal(_) | Never(_)))
     }
 
-    /// After a reload, the run is still this lesson, unless another version has changed more than its words.
+    /// Marks a restored run as the lesson `name`. Does nothing if the run's statements don't match the lesson, which happens when
+    /// another version has changed more than the lesson's wording.
     pub(crate) fn recognize_lesson(&mut self, name: &str) {
         let Some(lesson) = Lesson::named(name) else { return };
         let Some(text) = lesson.loaded_text() else { return };

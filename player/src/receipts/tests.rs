@@ -1,4 +1,5 @@
-//! Whatever the visitor does, no receipt has a false fate, and no thing to try gets a false tick.
+//! Checks that, whatever the visitor does, no request is reported with the wrong outcome (`Fate`), and no suggested experiment (`Feat`)
+//! is wrongly marked as completed.
 
 mod oracle;
 
@@ -22,10 +23,11 @@ const FATES: [Fate; 8] = [
     Fate::Stale,
 ];
 
-/// The planted mistakes are the fates that a receipt doesn't have: the oracle has to reject each of them somewhere.
+/// Checks a random run for each seed against the oracle. To test the oracle itself, also offers it the outcomes that a request doesn't
+/// have. The oracle must reject each kind of outcome at least once.
 fn check_runs(seeds: std::ops::Range<u64>) {
     let mut never_rejected = FATES.to_vec();
-    // The first case of each kind.
+    // The first wrong report for each kind of outcome or experiment.
     let mut wrong = BTreeMap::new();
     for seed in seeds {
         let mut player = free_play(&Setup { seed, ..Setup::default() });

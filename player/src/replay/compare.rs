@@ -1,4 +1,4 @@
-//! Plays the same moves with and without a rule, to find the first decision that differs.
+//! Plays the same actions with and without a Raft rule, to find the first decision that differs.
 
 use experiment::{Experiment, Landmark, Ran, Redo};
 use raft::{ElectionCause, Flaw, Flaws, ReadProof, Reason, Refusal, ServerId, Term, Time};
@@ -8,7 +8,7 @@ use sim::{Action, Event, EventKind, Moment, ServerAction, Setting};
 use super::{Replay, Rerun, TurningPoint, moves, words};
 use crate::explain::decision::Decision;
 
-/// Both runs are played at the tap of a button.
+/// The most events to simulate per run. Both runs are simulated while the visitor waits after pressing a button.
 const MAX_EVENTS: u64 = 50_000;
 
 /// What has happened in a run.
@@ -16,11 +16,11 @@ const MAX_EVENTS: u64 = 50_000;
 struct Record {
     actions: Vec<(Moment, Event)>,
     decisions: Vec<Explained>,
-    /// All that a server has done at once, also on its disk and on the network.
+    /// Each simulation step in which a server acted, with all the step's events, including disk and network events.
     steps: Vec<(Moment, ServerId, Vec<EventKind>)>,
 }
 
-/// A reason in the record.
+/// A decision that a server has made during the recorded run, with its reason.
 struct Explained {
     moment: Moment,
     server: ServerId,
@@ -29,7 +29,8 @@ struct Explained {
     event: Event,
 }
 
-/// Compares the replay of a task, which is at its first step, with the same moves without the settings of its `again`.
+/// Compares the replay of a task with a run that has the same actions, but not the settings of the task's `again` block. `replay` must
+/// be at its first step.
 pub(super) fn task(task: &Scenario, replay: &Experiment) -> Option<Replay> {
     let mut unchanged = task.clone();
     let Statement::Again(settings, block) = &mut unchanged.lines.last_mut()?.statement else { return None };
@@ -39,7 +40,7 @@ pub(super) fn task(task: &Scenario, replay: &Experiment) -> Option<Replay> {
             flaws.set(flaw, true);
         }
     }
-    // `Scenario::replay` gives the moves the number of the block's first line.
+    // `Scenario::replay` gives the reader's actions the line number of the block's first line.
     let number = block.0.first()?.number;
     let as_move = |pair: &[Line]| match (&pair[0].statement, &pair[1].statement) {
         (Statement::Wait(pause), Statement::Try(what)) if pair[1].number == number => {
@@ -50,21 +51,22 @@ pub(super) fn task(task: &Scenario, replay: &Experiment) -> Option<Replay> {
     let played: Vec<_> = replay.scenario().lines.windows(2).filter_map(as_move).collect();
     let (mut with, mut without) = (replay.clone(), Experiment::at_first_step(unchanged.replay(&played)?)?);
     let (start, other_start) = (with.world().now(), without.world().now());
-    // From its next sentence on, the author tells the story.
+    // Stop comparing at the replay's next sentence, because from there on the author's text explains what happens.
     let is_told = |run: &Experiment| {
         run.last(Landmark::Sentence) != replay.last(Landmark::Sentence) || run.director().has_ended()
     };
     let own = Record::of(&mut with, Time::from_micros(u64::MAX), &is_told)?;
-    // A decision that only comes a little later is the same one.
+    // Simulate the run without the rule a little longer, so that a decision that is merely delayed doesn't count as a difference.
     let until = other_start + with.world().now().since(start) + Scenario::MAX_PAUSE;
     let other = Record::of(&mut without, until, &|_| false)?;
-    // With random timeouts, any server may ask first. What counts is the vote that it gets.
+    // If the rule makes timeouts random, any server may start the first election. The difference that matters is that the candidate
+    // gets a vote.
     let breaks_ties = has_fixed_timeout(&without)
         && !has_fixed_timeout(&with)
         && other.decisions.iter().any(Explained::is_election);
     let matters = if breaks_ties { Explained::is_vote } else { Explained::matters };
     let first = own.first_by_rule(&other, flaws).or_else(|| own.first_new(&other, &matters));
-    // Later actions are the author's.
+    // Keep only the reader's actions. Any later actions come from the author's script.
     let actions = other.actions.get(..played.len()).unwrap_or(&other.actions);
     let mut moves = moves::of_task(task, actions, without);
     moves.iter_mut().for_each(|(at, _)| *at = start + at.since(other_start));
@@ -76,7 +78,8 @@ fn has_fixed_timeout(run: &Experiment) -> bool {
     config.election_timeout_min == config.election_timeout_max
 }
 
-/// Compares the branch that a redo has just made with its original. `None` if there is nothing to tell, or far too much.
+/// Compares the branch that `redo` has just created with the original branch. Returns `None` if there is nothing to report, or if there
+/// are too many events to compare.
 pub(crate) fn branches(run: &Experiment, redo: &Redo) -> Option<Rerun> {
     let (mut with, mut without) = (run.clone(), run.clone());
     without.switch_to(redo.of()).ok()?;
@@ -91,7 +94,7 @@ pub(crate) fn branches(run: &Experiment, redo: &Redo) -> Option<Rerun> {
     };
     let turn = turning_point.as_ref().map(|point| point.moment);
     let first = own.actions.first().map(|(moment, _)| *moment).into_iter().chain(turn).min()?;
-    // Playback stops after an event.
+    // Playback can only stop after an event, so the replay's end must be an event.
     with.seek(run.end().max(turn.unwrap_or(first)));
     with.step();
     Some(Rerun {
@@ -141,21 +144,24 @@ impl Record {
         self.steps.extend(actor.map(|server| (moment, server, kinds.collect())));
     }
 
-    /// The first decision that the rule of a flaw makes itself. Others may differ only because the rule has shifted a timer.
+    /// The first new decision that comes directly from a rule that one of `flaws` breaks. Other decisions may differ only because the
+    /// rule has shifted a timer.
     fn first_by_rule(&self, other: &Record, flaws: Flaws) -> Option<&Explained> {
         let made =
             self.first_new(other, &|decision| flaws.iter().any(|flaw| prevents(flaw, decision.reason)));
         made.into_iter().chain(self.first_wait_for_majority(other)).min_by_key(|decision| decision.moment)
     }
 
-    /// A rule also shifts times and indexes, so a decision is known by its server, its kind and its term.
+    /// The first decision that satisfies `counts` and doesn't occur in `other`. Decisions are matched only by server, kind and term,
+    /// because a rule also shifts times and indexes.
     fn first_new(&self, other: &Record, counts: &dyn Fn(&Explained) -> bool) -> Option<&Explained> {
         let key = |decision: &Explained| (decision.server, ReasonKind::of(&decision.reason), decision.term);
         let known: Vec<_> = other.decisions.iter().filter(|decision| counts(decision)).map(key).collect();
         self.decisions.iter().find(|decision| counts(decision) && !known.contains(&key(decision)))
     }
 
-    /// Waiting has no `Reason`. It begins with the entry that the leader of the other run has committed alone.
+    /// Finds where the leader starts to wait for a majority, if the leader in `other` committed an entry without one. Waiting has no
+    /// `Reason` of its own, so this returns the decision to append that entry.
     fn first_wait_for_majority(&self, other: &Record) -> Option<&Explained> {
         let alone = |decision: &Explained| match decision.reason {
             Reason::Committed { index, holders, membership, .. } if !membership.is_quorum(holders) => {
@@ -168,7 +174,8 @@ impl Record {
         self.decisions.iter().find(appends).filter(|_| self.decisions.iter().find_map(alone).is_none())
     }
 
-    /// Other rules act without a `Reason`, as on the disk. Two branches are exactly the same up to there.
+    /// Finds the first step that differs between the two runs. This is for rules that produce no `Reason`, such as rules about disk
+    /// writes. The two branches are identical up to that step.
     fn first_other_step(&self, other: &Record, flaws: Flaws) -> Option<TurningPoint> {
         let mut pairs = self.steps.iter().zip(&other.steps);
         let ((moment, server, _), (other_moment, other_server, _)) =
@@ -190,7 +197,7 @@ impl Explained {
         matches!(self.reason, Reason::GrantedVote { .. })
     }
 
-    /// Whether the server does more than take note of something.
+    /// Whether the decision is significant: the server acts, rather than just taking note of something.
     fn matters(&self) -> bool {
         use ReasonKind::{
             CountedVote, FollowsLeader, HigherTerm, LearnedCommit, OpenedSession, Started, WasRefusedVote,

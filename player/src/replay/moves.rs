@@ -1,4 +1,4 @@
-//! The moves of a replay, named like the buttons that have made them.
+//! Names the visitor's actions in a replay after the buttons that triggered them.
 
 use experiment::Experiment;
 use language::{lesson_line, tr};
@@ -13,7 +13,8 @@ use crate::text;
 /// An action, and the world just before it.
 type Deed<'a> = (&'a Event, World);
 
-/// A move has the label of the button that does most of the next actions. Without one, it is a single action.
+/// Groups a task's actions into button presses, each with its time and name. A press gets the label of the button that matches the
+/// longest sequence of upcoming actions. An action that matches no button is listed on its own.
 pub(super) fn of_task(
     task: &Scenario,
     actions: &[(Moment, Event)],
@@ -39,7 +40,8 @@ pub(super) fn of_task(
     moves
 }
 
-/// A tap on *Send* or *Crash* can also deliver or drop messages, or free a client (`taps.rs`). Those are no moves of their own.
+/// Lists the visitor's actions in free play, each with its time and name. Pressing *Send* or *Crash* can also deliver or drop messages,
+/// or make a client give up (see `taps.rs`). Those side effects aren't listed.
 pub(super) fn of_free_play(actions: &[(Moment, Event)]) -> Vec<(Time, String)> {
     let (mut moves, mut tapped_at) = (Vec::new(), None);
     for (_, event) in actions {
@@ -78,7 +80,7 @@ fn name(event: &Event) -> Option<String> {
     })
 }
 
-/// The number of a button's actions, if the deeds begin with them.
+/// How many actions `button` performs, if `deeds` begins with exactly those actions.
 fn count_done(button: &[Statement], deeds: &[Deed<'_>]) -> Option<usize> {
     let is_at = |index: usize, action: Action| {
         deeds.get(index).is_some_and(|(event, _)| event.kind == EventKind::Acted(action))

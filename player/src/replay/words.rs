@@ -1,5 +1,5 @@
-//! What a teacher says at a turning point. The sentences of the events are for readers who know all of Raft. These use only the
-//! words that the course has taught when it adds their rule.
+//! Explains the first decision that differs in a replay. The usual event descriptions assume that the reader knows all of Raft. These
+//! explanations only use words that the course has taught by the time it introduces the rule in question.
 
 use language::{tr, translated};
 use raft::{ElectionCause, Flaw, Flaws, LogIndex, ReadProof, Reason, ServerId};
@@ -10,7 +10,8 @@ use super::TurningPoint;
 use crate::explain::decision::{Comparison, Decision, Held, Ruling};
 use crate::text;
 
-/// For one reason of a decision that has just been made in a world without these flaws.
+/// Builds the turning point for one `reason` of a decision that a server has just made. `world` is the world in which `flaws` are
+/// switched off.
 pub(super) fn of_decision(
     decision: &Decision,
     reason: Reason,
@@ -24,7 +25,7 @@ pub(super) fn of_decision(
     if let Some(words) = refusal(server, ruling).or_else(|| spoken(host, reason, flaws)) {
         (sentence.headline, sentence.detail) = words;
     }
-    // A decision about one of its own entries isn't about the messenger.
+    // If the decision is about one of the server's own entries, don't highlight the sender of the message.
     let sender = decision.sender().filter(|_| ruling.entry.is_none());
     Some(TurningPoint {
         moment: decision.moment,
@@ -34,7 +35,7 @@ pub(super) fn of_decision(
     })
 }
 
-/// For a server that follows the rule of one of these flaws, and gives no reason.
+/// Builds the turning point for a server that follows a rule that one of `flaws` would break, but records no `Reason` for doing so.
 pub(super) fn of_rules(moment: Moment, s: ServerId, flaws: Flaws) -> TurningPoint {
     let rule = |flaw| {
         tr!("The rule: {}. Without it, {}.", translated(rule_broken_by(flaw)), translated(flaw_does(flaw)))
@@ -55,7 +56,7 @@ pub(super) fn of_rules(moment: Moment, s: ServerId, flaws: Flaws) -> TurningPoin
     TurningPoint { moment, sentence, servers: [s].into_iter().collect(), entry: None }
 }
 
-/// What a correct server does where this flaw first shows, and why.
+/// A headline and an explanation of what a correct server does at the point where `flaw` first makes a difference.
 fn instead_of(flaw: Flaw, s: ServerId) -> Option<(String, String)> {
     Some(match flaw {
         Flaw::VoteTwice => (
@@ -108,7 +109,7 @@ fn instead_of(flaw: Flaw, s: ServerId) -> Option<(String, String)> {
     })
 }
 
-/// What the server refuses, and the check that has failed.
+/// A headline that says what the server refuses, and an explanation of the check that failed.
 fn refusal(s: ServerId, ruling: &Ruling) -> Option<(String, String)> {
     Some(match (ruling.reason, ruling.failed()?.comparison.clone()) {
         (Reason::RefusedVote { candidate, term, .. }, Comparison::Vote { own: Some(chosen), .. })
@@ -144,7 +145,8 @@ fn refusal(s: ServerId, ruling: &Ruling) -> Option<(String, String)> {
                 "{leader} asked, “Do you have entry {index} from term {term}?” But {s}'s entry {index} is from term {own}, so it is a different entry."
             ),
         ),
-        // The picture counts all copies, and the leader only those that it has heard of. So this gives no number.
+        // The text gives no number of copies. The picture shows all copies, but the leader only counts those that it has heard about,
+        // so the numbers could differ.
         (Reason::WithheldCommit { index, .. }, Comparison::EntryTerm { entry: entry_term, own: term }) => (
             tr!("{s} does not commit entry {index} yet"),
             tr!(
@@ -155,7 +157,7 @@ fn refusal(s: ServerId, ruling: &Ruling) -> Option<(String, String)> {
     })
 }
 
-/// What else the server does, and why.
+/// A headline and an explanation for a decision that `refusal` doesn't cover.
 fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)> {
     let s = host.id();
     Some(match reason {
@@ -209,7 +211,8 @@ fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)>
     })
 }
 
-/// Whether an earlier entry has the same request. A server also skips one that a later request has overtaken.
+/// Whether an earlier entry contains the same request. Being skipped doesn't prove that, because a server also skips a request that a
+/// later request has overtaken.
 fn is_repeat(host: &Host, index: LogIndex) -> bool {
     let command = host.log().entry(index).map(|entry| &entry.command);
     host.log().iter().any(|entry| entry.index < index && Some(&entry.command) == command)

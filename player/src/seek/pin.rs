@@ -9,16 +9,17 @@ use sim::{Setup, World};
 
 use crate::text;
 
-/// A fingerprint: `1-0123456789abcdef-S3-t2-c5-e120`. If the digest is the same, the moment is the same. If
-/// not, the other values decide, because early digests included reasons and changed with every new one.
+/// A fingerprint of a moment, such as `1-0123456789abcdef-S3-t2-c5-e120`. Equal digests mean that the moment is the same. If the
+/// digests differ, the other fields are compared, because digests from early versions included the servers' reasons, and so changed
+/// whenever a new kind of reason was added.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pin {
     digest: u64,
-    /// The leader; `S0` if there is none.
+    /// The leader, if any. `None` is printed as `S0`.
     leader: Option<ServerId>,
     /// The highest term.
     term: Term,
-    /// The highest commit index of a server.
+    /// The highest commit index of any server.
     commit: u64,
     /// The number of events.
     events: u64,
@@ -42,7 +43,7 @@ impl Pin {
     ///
     /// # Errors
     ///
-    /// If it is invalid, with the reason.
+    /// Returns the reason if `text` is not a valid fingerprint.
     pub fn parse(text: &str) -> Result<Pin, String> {
         let (format, rest) = text.split_once('-').unwrap_or((text, ""));
         if format != FORMAT && !format.is_empty() && format.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -54,7 +55,7 @@ impl Pin {
         pin.ok_or_else(|| "it is damaged. Copy it again".to_owned())
     }
 
-    /// The differences in words; `None` if there are none.
+    /// Describes how `now` differs from this fingerprint; `None` if there are no differences to report.
     pub fn differences(&self, now: &Pin) -> Option<String> {
         if self.digest == now.digest {
             return None;
@@ -91,7 +92,7 @@ fn read(text: &str) -> Option<Pin> {
     parts.next().is_none().then_some(pin)
 }
 
-/// The number after a letter.
+/// Parses the next part as the letter `prefix` followed by a number.
 fn number<'a>(parts: &mut impl Iterator<Item = &'a str>, prefix: char) -> Option<u64> {
     u64::from_str(parts.next()?.strip_prefix(prefix)?).ok()
 }

@@ -1,14 +1,14 @@
-//! A place in the history, as people write it: `2.4s`, `line 12`, `start`, `first-step`, `end`.
+//! Parses a position in a run's history as people write it: `2.4s`, `line 12`, `start`, `first-step`, `end`.
 
 use raft::Time;
 use scenario::Statement;
 
 use crate::text::short;
 
-/// A place in the history.
+/// A position in a run's history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Place {
-    /// The beginning.
+    /// The beginning of the run.
     Start,
     /// The first sentence or question of the scenario, or the beginning if there is none.
     FirstStep,
@@ -16,18 +16,19 @@ pub enum Place {
     End,
     /// A time since the start of the run.
     At(Time),
-    /// The beginning of a line of the scenario, by the number that host pages know.
+    /// The beginning of a scenario line, identified by the stable line number that host pages use.
     Line(u32),
-    /// The beginning of a line, by its number in the running scenario, which no other line shares.
+    /// The beginning of a scenario line, identified by its number in the running scenario. Unlike the numbers that host pages use, this
+    /// number is unique.
     OwnLine(u32),
 }
 
 impl Place {
-    /// Parses a place.
+    /// Parses a position such as `2.4s`, `line 12` or `end`.
     ///
     /// # Errors
     ///
-    /// If it is invalid, with the valid forms.
+    /// If `text` is invalid, returns a message that lists the valid forms.
     pub fn parse(text: &str) -> Result<Place, String> {
         let text = text.trim();
         let line = text.strip_prefix("line").map(|number| number.trim().parse());
@@ -36,7 +37,7 @@ impl Place {
             ("first-step", _) => Ok(Place::FirstStep),
             ("end", _) => Ok(Place::End),
             (_, Some(Ok(number))) if number != 0 => Ok(Place::Line(number)),
-            // In the format of the scenario language.
+            // Parse a time with the scenario language's `at` statement, so that both use the same format.
             _ => match Statement::parse(&format!("at {text}")) {
                 Ok(Some(Statement::At { time, event: None })) => Ok(Place::At(time)),
                 _ => Err(format!(

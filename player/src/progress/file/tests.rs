@@ -102,7 +102,8 @@ fn half_a_character_does_not_cost_the_code_around_it() {
     assert!(file_of(&stored).ends_with("write {\"task\":\"2\",\"text\":\"b\"}\n"));
 }
 
-/// A browser with few lessons, tasks and texts, so that two of them often collide.
+/// Generates the storage of a browser. It draws from only a few lessons, tasks and texts, so that two generated browsers often
+/// conflict.
 fn a_browser() -> impl Strategy<Value = Stored> {
     let lines = "((done basics-(1-crash|2-majority)( missed)?|shown basics-8-your-turn|path [13]0|review off\
         |review basics-1-crash 0 [12] [16] [012] 250|catch (all|vote-twice) [0-3] [abc])\n){0,8}";
@@ -132,7 +133,7 @@ fn tasks(stored: &Stored) -> impl Iterator<Item = (String, Value)> {
     stored.iter().flat_map(of)
 }
 
-/// What a learner has achieved or written. A merge must keep each of these.
+/// Everything that a learner has achieved or written. A merge must keep every item.
 fn work(stored: &Stored) -> BTreeSet<String> {
     let mut work = BTreeSet::new();
     for line in stored[LearningProgress::KEY].lines() {
@@ -199,7 +200,8 @@ fn with_homework(lessons: &[String]) -> Stored {
     Stored::from([(HOMEWORK.to_owned(), json!({ "here": "4711", "students": [student] }).to_string())])
 }
 
-/// All ways to stop in three lessons with two questions each, if each answer can be one of two.
+/// Every state in which a student can leave homework unfinished, given three lessons, two questions per lesson, and two possible
+/// answers per question.
 fn all_homework() -> Vec<Vec<String>> {
     let mut all = Vec::new();
     for count in 0..6 {
@@ -244,7 +246,8 @@ fn a_file_continues_homework_but_never_replaces_a_first_answer() {
         for ours in &all {
             let mut stored = with_homework(ours);
             let news = load_with(usize::MAX, &file, &mut stored).unwrap();
-            // Finished lessons stay as they are. From the open lesson on, the file counts if it agrees with this browser.
+            // Finished lessons stay as they are. For the unfinished lesson and later ones, the file's answers are used if they agree
+            // with this browser's answers.
             let open = ours.len() - 1;
             let rest = theirs.get(open..).unwrap_or_default();
             let continues = !rest.is_empty() && given(rest).starts_with(&given(&ours[open..]));

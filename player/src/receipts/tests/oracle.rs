@@ -1,5 +1,5 @@
-//! What is true, without the chronicle: from the servers' states after each step, and from what happens once all is repaired. No two
-//! writes have the same value.
+//! A test oracle that determines what really happened, without using the chronicle. It looks at the servers' states after each step,
+//! and at what happens once all servers and links are repaired. It assumes that no two writes have the same value.
 
 use experiment::{Asked, End, Experiment, Fate, Feat, Receipt};
 use raft::{Duration, LogIndex, ServerId, ServerSet, Term};
@@ -13,9 +13,9 @@ use crate::names::operation_in;
 pub(super) struct Oracle {
     winners: Vec<(ServerId, Term)>,
     candidates: Vec<(ServerId, Term)>,
-    /// Those whose log was older than that of a majority.
+    /// The candidates whose log was, at some point, too far behind to win a majority.
     hopeless: ServerSet,
-    /// Those who have stood without links to a majority.
+    /// The servers that were candidates while they had no links to a majority.
     lonely: ServerSet,
     stepped_down: ServerSet,
     stored: Vec<(ServerId, Operation, Term)>,
@@ -23,10 +23,10 @@ pub(super) struct Oracle {
     on_majority: Vec<Operation>,
     entries: Vec<(Operation, LogIndex, Term)>,
     committed: Vec<(Operation, LogIndex, Term)>,
-    /// The states of the whole cluster that have occurred.
+    /// The cluster-wide situations that have occurred, such as two leaders at once.
     states: Vec<Feat>,
     actions: Vec<Action>,
-    /// The moment up to which it has looked.
+    /// The moment up to which the oracle has examined the run.
     seen: Option<sim::Moment>,
 }
 
@@ -40,7 +40,7 @@ fn written(host: &Host) -> impl Iterator<Item = (Operation, LogIndex, Term)> {
     host.log().iter().filter_map(|entry| Some((operation_in(&entry.command)?, entry.index, entry.term)))
 }
 
-/// Whether some servers are a majority for one of them.
+/// Whether `servers` are a majority according to the configuration of at least one of them.
 fn is_majority(servers: ServerSet, world: &World) -> bool {
     world.hosts().iter().any(|host| servers.contains(host.id()) && host.membership().is_quorum(servers))
 }
@@ -50,7 +50,7 @@ fn is_done(asked: &Asked) -> bool {
 }
 
 impl Oracle {
-    /// Looks at each step up to the cursor that it hasn't seen. One tap can be several.
+    /// Examines each step up to the cursor that the oracle hasn't seen yet. One button press can cause several steps.
     pub(super) fn follow(&mut self, run: &Experiment) {
         let mut copy = run.clone();
         copy.seek(self.seen.replace(run.moment()).unwrap_or(run.history().begins_at()));
@@ -72,7 +72,8 @@ impl Oracle {
         })
     }
 
-    /// The servers that have a write, also in a snapshot, or as a witness without its command.
+    /// The servers that store a write. This includes servers whose snapshot covers the write, and witnesses that store the entry
+    /// without its command.
     fn holders(&self, write: Operation, world: &World) -> ServerSet {
         world.servers_where(&|host| self.writes(host).iter().any(|(other, ..)| *other == write))
     }
@@ -245,7 +246,7 @@ impl Truth<'_> {
         self.is_silent(write) && self.past.runs(write) == 0 && !self.later.hosts().iter().any(commits)
     }
 
-    /// Whether it is true that a request has met this fate.
+    /// Whether `fate` is a true description of what became of the request.
     pub(super) fn has_fate(&self, receipt: &Receipt, fate: Fate) -> bool {
         let (past, world) = (self.past, self.run.world());
         let Receipt { operation, server, .. } = *receipt;
