@@ -1,10 +1,11 @@
-//! The picture of the cluster: clients, servers, links and messages, with tools for partitions and links.
+//! The stage, which is the picture of the cluster: clients, servers, links and messages, with tools for partitions and links.
 //!
-//! `picture` composes the stage from `inputs`, which decide what this visitor sees. `geometry` says where things stand, and
-//! `servers`, `clients`, `messages` and `network` draw them. Only Figure 4 and incidents draw servers in their own way.
+//! `picture` composes the stage from `inputs`, which decide what this visitor sees. `geometry` computes the positions, and `servers`,
+//! `clients`, `messages` and `network` draw the elements. Only the views of Figure 4 and of incidents have their own code for drawing
+//! servers.
 //!
-//! `geometry` fits a ring or a row into the room that is left, `focus` chooses the labels that belong to the sentence above the
-//! picture, and `label` gives the first few of them a free place in the `Space`.
+//! `geometry` fits a ring or a row of servers into the available space. `focus` chooses the labels that illustrate the sentence above the
+//! picture, and `label` finds a free position in the `Space` for the first few of those labels.
 
 mod beside;
 mod clients;
@@ -46,7 +47,7 @@ pub(crate) use planned::include;
 pub(crate) use servers::menu::{beside_server, places_in_row};
 pub(crate) use servers::{plain, timers};
 
-/// Lets the picture follow the steps of a scenario.
+/// Registers the lazily loaded code that lays out and labels the steps of a scenario.
 pub(crate) fn link_steps() {
     focus::link_sentences();
     picture::link_planned();
@@ -59,22 +60,24 @@ pub struct State {
     pub(super) tool: Option<Tool>,
     /// The chosen link, with the lower number first.
     pub(super) link: Option<(ServerId, ServerId)>,
-    /// While the card of *You* is open, the request from before.
+    /// `Some` while the request card of the client *You* is open. It holds the text that the request field had before the card opened.
     composing: Option<String>,
     traffic: Traffic,
     /// The size in pixels that the picture is laid out for.
     size: Option<(u32, u32)>,
-    /// Whether the style sheet has put each server at the head of its log.
+    /// Whether the style sheet has chosen the layout in which each server is drawn to the left of its own log.
     is_in_rows: bool,
-    /// The scene of the prerendered picture and whether it is presented, while `size` is its size and the browser is yet to measure.
+    /// The scene that was prerendered, and whether presentation mode was on. This is only set until the browser first measures the picture.
+    /// Until then, `size` is the size of the prerendered picture.
     prerendered: Option<(Scene, bool)>,
-    /// The real size. It is larger than `size` while the picture keeps the shape of the first one.
+    /// The size in pixels that the browser has measured. It can be larger than `size` while the prerendered layout is still in use.
     measured: Option<(u32, u32)>,
-    /// How many pixels at its left the inspector covers, while that is open.
+    /// How many pixels the open inspector covers at the left of the picture.
     covered: u32,
-    /// The sides of a split, as they were when no card was open.
+    /// The sides of the partition that determine the order of the servers. They aren't updated while the inspector is open.
     seated_by: Vec<ServerSet>,
-    /// Whether seats have changed since the room for the servers has.
+    /// Whether servers glide to their new positions. This is set when a partition reorders the servers, and cleared when the available
+    /// space changes.
     glides: bool,
     /// The message that the visitor dropped last, and on which branch.
     dropped: Option<(Dropped, BranchId)>,
@@ -129,7 +132,8 @@ impl Feature for State {
 }
 
 impl State {
-    /// Closes the card of *You*, and returns whether it was open. Without its field in sight, *Send* has to be a plain write.
+    /// Closes the request card, and returns whether it was open. While the card's field is hidden, *Send* must send a plain write, so any
+    /// other request is replaced with the field's previous text.
     fn close_requests(&mut self, player: &mut Player) -> bool {
         let Some(before) = self.composing.take() else { return false };
         if !matches!(player.request.operation(), Ok(sim::Operation::Set { .. })) {
@@ -138,7 +142,7 @@ impl State {
         true
     }
 
-    /// The message that the visitor dropped last, if that was on this branch and before now.
+    /// The message that the visitor dropped most recently, if the drop has already happened on the current branch.
     fn dropped(&self, run: &Experiment) -> Option<&Dropped> {
         let (dropped, branch) = self.dropped.as_ref()?;
         let is_here = *branch == run.branch().id()

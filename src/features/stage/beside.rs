@@ -1,4 +1,4 @@
-//! The cluster on another branch, beside the current one.
+//! A second picture that shows the cluster on another branch, next to the picture of the current branch.
 
 use player::Highlight;
 use sim::BranchId;
@@ -13,7 +13,7 @@ fn name(player: &Player, branch: BranchId) -> String {
     text::full_name(branch, player.branch_name(branch))
 }
 
-/// The cluster on the other branch at the same time, during a comparison.
+/// While two branches are compared, draws the cluster on the other branch at the same virtual time.
 pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let Some(compare) = cx.player.comparison() else {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The clients: a figure for each, with a wire to the server that it asks, and with its answer.
+//! Draws the clients. Each has a portrait, a line (its wire) to the server that it is waiting for, and the answer that it received.
 
 mod card;
 mod harm;
@@ -27,10 +27,10 @@ pub(super) use harm::harm_labels;
 pub(super) use present::{announces_request, of_step, upcoming, with_clients};
 pub(super) use receipts::{YouButton, ask_again};
 
-/// The longest request that fits below a figure, in letters.
+/// The maximum length of a request that fits below a client's portrait, in characters.
 const MAX_REQUEST: usize = 12;
 
-/// How a client's latest request stands.
+/// The status of a client's latest request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Outcome {
     Idle,
@@ -38,9 +38,9 @@ enum Outcome {
     Unanswered,
     Refused,
     Served,
-    /// It was served, and the story has a name for what it got.
+    /// The request succeeded, and the scenario has a name for the answer, such as “ticket”.
     Ticket,
-    /// It was served, and the run has proven that wrong.
+    /// The request was answered, but the run has shown the answer to be wrong, as with a lost write or a stale read.
     Harmed,
 }
 
@@ -57,7 +57,7 @@ impl Outcome {
         }
     }
 
-    /// What stands after the name if there is no room for words.
+    /// The symbol that follows the client's name if there is no room for the status in words.
     fn sign(self) -> &'static str {
         match self {
             Outcome::Idle => "",
@@ -75,11 +75,11 @@ fn named(names: Names<'_>) -> impl Iterator<Item = ClientId> {
         .filter_map(|(subject, _)| if let Subject::Client(client) = subject { Some(client) } else { None })
 }
 
-/// The server that has sold a client its ticket. A client has one from an answer that the scenario has named, until another write of
-/// that client succeeds.
+/// The server that sold a client its ticket, if the client holds one. A client gets a ticket by receiving an answer that the scenario has
+/// given a name, and holds the ticket until its next successful write.
 pub(super) fn seller(client: ClientId, run: &Experiment) -> Option<ServerId> {
     let own = || run.chronicle().receipts().filter(|receipt| receipt.client == client);
-    // A client whose write got no answer can learn from a read that it has succeeded.
+    // A client whose write got no answer can learn from a later read that the write succeeded.
     let confirms_own_write = |answer: sim::Answer| {
         own().any(|write| match write.operation {
             sim::Operation::Set { value, .. } | sim::Operation::Swap { value, .. } => {
@@ -99,7 +99,7 @@ pub(super) fn seller(client: ClientId, run: &Experiment) -> Option<ServerId> {
     Names(run.scenario()).answer(answer).map(|_| server)
 }
 
-/// The clients with names, for screen readers.
+/// A list of the named clients and their statuses, for screen readers.
 pub(crate) fn people(player: &Player) -> Html {
     let person = |client| {
         let (outcome, words) = in_words(client, player);
@@ -112,7 +112,7 @@ pub(crate) fn people(player: &Player) -> Html {
     }
 }
 
-/// Announces what becomes of the requests of the clients with names.
+/// Announces the status of each named client's request to screen readers.
 pub(crate) fn announce_people(player: &Player) -> Html {
     let person = |client: ClientId| {
         let (asked, names) = (player.run.operations().latest(client), player.names());
@@ -138,13 +138,13 @@ pub(crate) fn announce_people(player: &Player) -> Html {
     named(player.names()).map(person).collect()
 }
 
-/// How the latest request of a client with a name stands, and any harm that the client has come to.
+/// The status of a named client's latest request. If the answer has turned out to be wrong, the text also says what is wrong.
 fn in_words(client: ClientId, player: &Player) -> (Outcome, String) {
     let (outcome, status) = status(player.run.operations().latest(client), player.names(), true);
     (outcome, status + &harm::in_words(client, &player.run))
 }
 
-/// How a request stands, also in words, which are longer if there is room.
+/// The status of a request, as an `Outcome` and as text. `has_room` allows a longer text.
 fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (Outcome, String) {
     let Some((asked, server)) = asked.and_then(|asked| Some((asked, asked.attempts.last()?.server))) else {
         return (
@@ -195,7 +195,8 @@ fn name(client: ClientId, inputs: StageInputs<'_>) -> String {
     }
 }
 
-/// The wires of the open requests. One takes the color of a term when its server has stored the request.
+/// The lines (wires) from clients to the servers that they are waiting for. A wire takes the color of the entry's term once the leader has
+/// appended the request to its log.
 pub(super) fn wires(
     labels: &[Label],
     layout: Layout,
@@ -210,9 +211,9 @@ pub(super) fn wires(
             .receipts()
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
-        // Beside a figure's decision, it would look like a message. The client says where the request waits.
+        // In a figure that shows a server's decision, a wire would look like a message. The client's status already names the server.
         let is_aside = inputs.controls.sends_taps && inputs.decider().is_some();
-        // It would cross the arrow of the answer to another request.
+        // The wire would cross the arrow of an answer to another request that is drawn at the same client.
         let has_answer = labels.iter().any(|label| matches!(label.anchor, Anchor::Arrow { to: Endpoint::Client(to), .. } if to != client && figure_of(to) == figure_of(client)));
         if !waits
             || has_answer
@@ -238,18 +239,18 @@ pub(super) fn wires(
         .unzip()
 }
 
-/// What the picture says about a client. It also counts queued requests.
+/// The status that the picture shows for a client. If the client has queued requests, the text is the number of its open requests.
 fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (Outcome, String) {
     if let Some(write) = write_of_start_page(inputs) {
         return match status(Some(write), inputs.player.names(), has_room) {
-            // Its server had just stopped leading. The next write goes to the next leader.
+            // The server refused the write because it had just lost its leadership. The next write goes to the new leader.
             (Outcome::Refused, _) => (Outcome::Waiting, tr!("waiting")),
             status => status,
         };
     }
     let is_own =
         |receipt: &&Receipt| figure_of(receipt.client) == client && receipt.client != World::START_PAGE;
-    // A figure's wire leads to where a request waits, so the words must be about that request.
+    // In a figure, the wire leads to the server of a pending request, so the status must describe that request.
     let prefers_waiting = inputs.player.replays_taps() || inputs.is_figure_step;
     let latest = inputs.run.chronicle().receipts().filter(is_own).max_by_key(|receipt| {
         (prefers_waiting.then_some((receipt.fate == Fate::Waiting, receipt.changed)), receipt.asked)
@@ -272,7 +273,7 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
             },
         );
     }
-    // The visitor hasn't sent the write with which free play begins.
+    // Free play begins with a write that the page sends automatically. Don't show it as the visitor's own request.
     let is_by_page = |receipt: &Receipt| {
         inputs
             .player
@@ -294,7 +295,7 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     if 0 < queued {
         return (Outcome::Waiting, tr!("{} requests", queued + 1));
     }
-    // Its earlier answer would look like the answer to the request that the step announces.
+    // The client's previous answer would look like the answer to the request that this step announces.
     let is_about_to_ask = upcoming(inputs.player).is_some_and(|(sender, ..)| sender == client);
     if is_about_to_ask && inputs.player.is_at_question() && asked.is_none_or(|asked| asked.end.is_some()) {
         return (Outcome::Idle, String::new());
@@ -320,18 +321,19 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     }
 }
 
-/// On the start page, the latest write of its client.
+/// The latest write of the start page's own client, or `None` outside the start page.
 fn write_of_start_page(inputs: StageInputs<'_>) -> Option<&Asked> {
     inputs.run.operations().latest(World::START_PAGE).filter(|_| inputs.player.scene == Scene::Welcome)
 }
 
-/// Whether the scene was set up with a request in a client's name.
+/// Whether a request has written this client's name as its value, as happens when a scenario's setup acts on the client's behalf.
 fn was_stood_in_for(client: ClientId, inputs: StageInputs<'_>) -> bool {
     let names = inputs.player.names();
     inputs.run.chronicle().receipts().any(|receipt| names.written(receipt.operation) == names.client(client))
 }
 
-/// Whether a story's read was answered before the step before. It would look like an answer of this step.
+/// Whether this is a read, in a scenario with names, that was already answered at the previous step. Its answer is hidden, because it would
+/// look as if it belonged to the current step.
 fn is_old_read(asked: &Asked, inputs: StageInputs<'_>) -> bool {
     let is_old = match inputs.player.step_before(inputs.run) {
         Some(step) => asked.end.is_some_and(|(answered, _)| answered <= step),
@@ -340,16 +342,16 @@ fn is_old_read(asked: &Asked, inputs: StageInputs<'_>) -> bool {
     asked.operation.is_read() && inputs.player.names().are_given() && is_old
 }
 
-/// As much of a client as its place has room for.
+/// Draws a client's portrait, name and status, as far as the layout has room for them.
 pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) -> Html {
-    /// The radius of a portrait that only has room beside the name, in em.
+    /// The radius, in em, of the small portrait that is drawn next to the name if there is no room for a large one.
     const SMALL_FACE: f64 = 0.72;
     const MARGIN: f64 = 6.0;
     let names = inputs.player.names();
     let (style, place) = (layout.client_style, layout.client(client));
     let name = name(client, inputs);
     let (outcome, words) = shown_status(client, layout.is_large() || style == ClientStyle::Strip, inputs);
-    // Those with names are in the list of `people`.
+    // Named clients need no `aria-label` here, because `people` lists them for screen readers.
     let (_, spoken) = match write_of_start_page(inputs) {
         Some(_) => shown_status(client, true, inputs),
         None => status(inputs.run.operations().latest(client), names, true),
@@ -364,7 +366,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     let line = |class, words, room| fitted_line(class, words, 0.0, layout.font_size, room);
     let (name, result) = match (style, outcome) {
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
-        // The shop draws the ticket, and has room for a status unless that is the ticket's place.
+        // The shop draws the ticket itself. In a tight shop, the ticket and the status share one position, so the status is omitted.
         (ClientStyle::Shop(shop), _) if shop.is_tight && seller(client, inputs.run).is_some() => {
             (if outcome == Outcome::Refused { name + outcome.sign() } else { name }, Html::default())
         }
@@ -397,7 +399,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     }
 }
 
-/// A head and shoulders. The first two clients with names can be told apart by their heads.
+/// Draws a head and shoulders. The first two named clients have distinctive heads, so that they can be told apart.
 fn portrait(index: Option<usize>, radius: f64) -> Html {
     /// The radius that the paths are drawn for.
     const RADIUS: f64 = 29.0;

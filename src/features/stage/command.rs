@@ -1,4 +1,4 @@
-//! Partitions, links and requests in the picture of the cluster.
+//! The commands of the stage: partitioning the network, cutting and healing links, sending requests, and resizing the picture.
 
 use player::servers::{all_servers, is_any_cut};
 use sim::{LinkAction, Links, Operation};
@@ -30,31 +30,32 @@ commands! {
         ToggleForward = button("turn-forth", "→", "Cut or heal the link one way").keys(&["j"]);
         /// Cut or heal the chosen link from the higher to the lower number.
         ToggleBackward = button("turn-back", "←", "Cut or heal the link the other way").keys(&["J"]);
-        /// Draw a line across these links, each pair once.
+        /// Cut the links that a drawn line has crossed. Each pair of servers is listed once.
         Stroke(Vec<(ServerId, ServerId)>) = one_of(&["cut"]);
-        /// Cut a link both ways, or heal it if it was cut in any way; then it is the chosen link.
+        /// Cut a link in both directions, or heal it if either direction is cut. The link becomes the chosen link.
         ToggleLink(ServerId, ServerId) = one_of(&["cut"]);
         /// Separate this group from the others.
         Split(ServerSet) = button("part", "Partition", "Separate the selected servers");
-        /// Open the card of *You*.
+        /// Open the request card of the client *You*.
         Compose = one_of(&["send", "request", "read"]);
         /// Read the value of the request's key from the server that *Send* would ask.
         Read = one_of(&["read"]);
         /// Send the request with this number again.
         AskAgain(u64);
-        /// Frame the entry of the request with this number.
+        /// Highlight the log entry of the request with this number.
         TapReceipt(u64);
         /// Heal all links between a group and the others.
         Rejoin(ServerSet) = one_of(&["heal-all"]);
         /// Use the tool on a server.
         Pick(ServerId);
-        /// The picture has this width and height, in pixels.
+        /// Report the measured width and height of the picture, in pixels.
         Resize(u32, u32) = IDLE;
-        /// The same for a picture that has each server at the head of its log.
+        /// Like `Resize`, but for the layout in which each server is drawn to the left of its own log.
         ResizeRows(u32, u32) = IDLE;
-        /// The prerendered picture was drawn for this size, and in rows or not. The cluster keeps that shape until its size changes, so that it doesn't jump.
+        /// Report the width and height of the prerendered picture, and whether it has one row per server. The stage keeps that layout until
+        /// its size changes, so that the servers don't jump.
         KeepShape(u32, u32, bool) = IDLE;
-        /// The inspector covers so many pixels at the left of the picture.
+        /// Report how many pixels the inspector covers at the left of the picture.
         Cover(u32) = IDLE;
         /// Cancel the tool and deselect the link.
         Clear;
@@ -97,7 +98,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
-        // The area that receives a drawn cut arrives with free play.
+        // The code that handles drawing a line across links is in the lazy chunk for free play.
         Vec::from_iter(matches!(self, Command::Cut).then_some(Need::Views(Views::Playing)))
     }
 
@@ -118,7 +119,7 @@ impl CommandHandler<State> for Command {
             Command::Read => player.request.read().is_err(),
             _ => false,
         };
-        // The field says what is wrong.
+        // Keep the card open, because its field shows the error.
         if is_invalid && state.composing.is_some() {
             player.request.note_refusal();
             return screen.focus(Focus::Request);
@@ -139,11 +140,11 @@ impl CommandHandler<State> for Command {
             },
             Command::AskAgain(number) => player.ask_again_for(number),
             Command::TapReceipt(number) => player.tap_receipt(number),
-            // Only the tools have a bar for the chosen link.
+            // Without the tools, there is no toolbar for the chosen link, so toggle the link without choosing it.
             Command::ToggleLink(one, other) if screen.plays_by_hand(player) => {
                 toggle_between(one, other, true, player)
             }
-            // The card has *Send here*.
+            // The inspector has its own *Send here* button, so *Send* ignores the selected server.
             Command::Send if screen.has_inspector(player) => player.send(None),
             Command::Send => player.send(player.selected_server()),
             Command::Choose => state.tool = Some(Tool::Partition(ServerSet::EMPTY)),
@@ -151,15 +152,16 @@ impl CommandHandler<State> for Command {
             Command::Resize(width, height) | Command::ResizeRows(width, height) => {
                 let was_in_rows =
                     std::mem::replace(&mut state.is_in_rows, matches!(self, Command::ResizeRows(..)));
-                // A tap on the prerendered picture may have opened the drawer before the first measurement.
+                // A tap on the prerendered picture may have opened the drawer before the first measurement, so the prerendered size may not
+                // fit.
                 let fits = state.size.is_some_and(|kept| kept.0 <= width && kept.1 <= height);
-                // Enlarged to twice its size, a shape would have huge words and no room for them.
+                // If the prerendered layout were scaled to twice its size, its text would be huge and leave no room for labels.
                 let is_close = state.size.is_some_and(|kept| width < 2 * kept.0 || height < 2 * kept.1);
                 state.measured = Some((width, height));
                 state.glides = false;
-                // Such a tap may also have led to another screen, which has nothing of the prerendered picture.
+                // An early tap may also have opened another screen, to which the prerendered layout doesn't apply.
                 let is_same_screen = state.prerendered.take() == Some((player.scene, player.shows.to_class));
-                // The rows of the logs leave no choice of height.
+                // With one row per server, the height must match exactly, so that the servers line up with their logs.
                 let is_aligned = was_in_rows == state.is_in_rows
                     && (!was_in_rows || state.size.is_some_and(|kept| kept.1 == height));
                 if !(is_same_screen && fits && is_close && is_aligned) {

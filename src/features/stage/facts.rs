@@ -1,4 +1,5 @@
-//! The panel below the cluster: durations as bars on one scale, and options. `focus::facts` chooses them.
+//! The panel of facts below the cluster. It shows durations as bars on a common scale, and the values of options. `focus::facts` chooses
+//! the facts.
 
 use sim::Span;
 
@@ -35,7 +36,7 @@ pub(super) fn height(rows: usize) -> f64 {
     rows as f64 * ROW + 2.5 * PADDING
 }
 
-/// Where the panel is: at the bottom of the picture.
+/// The area of the panel, at the bottom of the picture.
 pub(super) fn area(facts: &[Fact], layout: Layout) -> Rect {
     let em = layout.font_size;
     let bars = if facts.iter().any(|fact| fact.span.is_some()) { MAX_BAR * em } else { 0.0 };
@@ -45,7 +46,7 @@ pub(super) fn area(facts: &[Fact], layout: Layout) -> Rect {
     Rect::new(vector(layout.view.center.x, layout.view.max().y - 1.0 - size.y / 2.0), size)
 }
 
-/// A bar is solid up to the shortest duration of its span, and pale from there to the longest.
+/// Draws the panel. A bar is solid up to the minimum of its range, and pale from there to the maximum.
 pub(super) fn draw(facts: &[Fact], layout: Layout) -> Html {
     let em = layout.font_size;
     let area = area(facts, layout);
@@ -61,7 +62,7 @@ pub(super) fn draw(facts: &[Fact], layout: Layout) -> Html {
             let width = ((right - start) * length.as_micros() as f64 / longest as f64).max(2.0);
             rectangle(class, Rect::new(vector(start + width / 2.0, middle), vector(width, em)), 2.0)
         };
-        // Words that might be wider than the panel get narrower.
+        // Condense text that might be wider than the panel.
         let length = (usual_width(&fact.words, em) > right - left).then(|| px(right - left));
         html! {
             <g>

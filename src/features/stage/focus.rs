@@ -1,4 +1,5 @@
-//! What the picture is about. Only this module chooses labels, and it chooses those that belong to the sentence above the picture.
+//! Decides what the picture emphasizes. Only this module chooses labels, and it chooses the labels that illustrate the sentence above the
+//! picture.
 //!
 //! | the sentence is about | its labels come from |
 //! | --- | --- |
@@ -7,7 +8,8 @@
 //! | a step of a lesson or a figure | `step` and `sentence`, and the author's own from `callouts` |
 //! | a key moment, in the picture of a recorded run | `still` |
 //!
-//! `facts` chooses the durations and options below the cluster. The marks of a step have labels of their own (`stage/marks`).
+//! `facts` chooses the durations and options that are shown below the cluster. A step's marks, such as outlines around groups of servers,
+//! have their own labels (see `stage/marks`).
 
 mod callouts;
 pub(super) mod counters;
@@ -34,11 +36,11 @@ pub(super) use step::link_sentences;
 pub(super) struct StageFocus {
     /// The servers that a step names.
     pub(super) named: ServerSet,
-    /// The messages that belong to the subject. The others are small gray dots.
+    /// The messages that the sentence above the picture is about. All other messages are drawn as small gray dots.
     pub(super) messages: Vec<MessageId>,
-    /// The most important first.
+    /// The labels to show, the most important first.
     pub(super) labels: Vec<Label>,
-    /// Whether the subject is who can reach whom, so that the working links stand out.
+    /// Whether the sentence is about which servers can reach each other. If so, the working links are emphasized.
     pub(super) is_about_reach: bool,
     pub(super) reliance: Reliance,
 }
@@ -46,14 +48,15 @@ pub(super) struct StageFocus {
 player::linked! {
     static OF_EPISODE: fn(StageInputs<'_>) -> StageFocus = episode::focus;
     fn of_episode();
-    /// Lets the picture label an episode of the account. A lesson needs that only once the reader changes its run.
+    /// Registers the lazily loaded code that labels an episode of the run, such as an election. A lesson only needs this code once the
+    /// reader changes the run.
     pub(crate) fn link_episodes();
 }
 
 player::linked! {
     static OF_SIGHT: fn(&Sight, StageInputs<'_>) -> StageFocus = sight::focus;
     fn of_sight();
-    /// Lets the picture show how the selected server has learned what it knows.
+    /// Registers the lazily loaded code that shows how the selected server learned what it knows.
     pub(crate) fn link_sight();
 }
 
@@ -64,7 +67,7 @@ impl StageFocus {
             None if follows_account(inputs) => of_episode().map(|focus| focus(inputs)).unwrap_or_default(),
             None => step::focus(inputs),
         };
-        // A tap or a key reveals any message.
+        // A selected message always gets a label, which comes first.
         if let Some(Selected::Message(selected)) = inputs.marked.selection
             && let Some((_, flight)) = visible(inputs).into_iter().find(|(id, _)| *id == selected)
         {
@@ -75,7 +78,9 @@ impl StageFocus {
     }
 }
 
-/// The account takes over once the reader has changed a lesson's run, unless its words are new to them or could answer a question.
+/// Whether the labels follow the account (the generated narration of the run) instead of a lesson's step. They do in free play, and once
+/// the reader has changed a lesson's run. They don't if the account uses terminology that the reader hasn't learned, or if it could give
+/// away the answer to a question.
 fn follows_account(inputs: StageInputs<'_>) -> bool {
     let player = inputs.player;
     let is_own_run = player.is_free() || player.has_changed_run() && !player.is_at_step();

@@ -1,7 +1,8 @@
-//! Where things stand. Lengths are in the units of the picture, in which a server always has about the radius `BODY`.
+//! Computes the positions of everything on the stage. Lengths are in SVG units, in which the radius of a server is always about `BODY`.
 //!
-//! `fit` chooses a [`Layout`] for the size of the picture, which gives the servers and the `clients` their places. Lessons also have
-//! `rows` and the `shop`. All words outside of the figures stand on a [`Plate`], which takes the first free place in the [`Space`], or is left out.
+//! `fit` chooses a [`Layout`] for the size of the picture, which positions the servers and the `clients`. Lessons can also use the layouts
+//! in `rows` and `shop`. All text outside of the servers and clients is drawn on a [`Plate`], a small box. A plate takes the first free
+//! position in the [`Space`], and is omitted if there is none.
 
 mod clients;
 mod fit;

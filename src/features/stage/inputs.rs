@@ -1,4 +1,4 @@
-//! Everything that the stage depends on, and what its parts share.
+//! The inputs for drawing the stage, and the helpers that its modules share.
 
 mod groups;
 
@@ -17,18 +17,18 @@ pub(crate) use groups::{
     Viewpoint,
 };
 
-/// How far a message travels that will be lost, in thousandths of its path.
+/// How far a message travels before it is lost, in thousandths of its path.
 pub(super) const LOST_AFTER: u64 = 600;
 
-/// For a projector, this makes 18 pixels of the smallest letters.
+/// The zoom in presentation mode. It enlarges the smallest text to 18 pixels, for a projector.
 const PRESENTED_ZOOM: f64 = 1.5;
 
-/// Everything that the stage depends on. What the mode of the page means for the picture is decided here.
+/// Everything that the stage depends on. The constructors translate the page's mode into settings for the picture.
 #[derive(Clone, Copy)]
 pub(crate) struct StageInputs<'a> {
-    /// What applies to all pictures: the time, and the open lesson.
+    /// The state that the pictures of all branches share: the time, and the open lesson.
     pub(crate) player: &'a Player,
-    /// The run that is shown: the player's, or that of another branch.
+    /// The run that is shown: the player's own run, or the run of another branch.
     pub(crate) run: &'a Experiment,
     pub(crate) reader: Reader,
     /// Whether this is a step of a figure, which shows one decision with its messages, and no other messages.
@@ -43,7 +43,7 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) room: Room<'a>,
 }
 
-/// Whether timers matter now. Beginners who play need them only to see who will ask for votes next.
+/// Whether election timers are drawn. Beginners in free play or in a task only need them to see which server will start the next election.
 fn has_timers(player: &Player, screen: &Screen) -> bool {
     match screen.detail(player) {
         Detail::Values if player.is_hands_on_task() => {
@@ -55,7 +55,7 @@ fn has_timers(player: &Player, screen: &Screen) -> bool {
 }
 
 impl<'a> StageInputs<'a> {
-    /// A player's world, without any tools.
+    /// The inputs for a player's current state, without any tools.
     pub(crate) fn at(player: &'a Player) -> StageInputs<'a> {
         let can_act = player.is_free() || player.is_hands_on_task();
         let can_send = can_act && !player.has_guests() && !player.world().is_replaying();
@@ -97,7 +97,7 @@ impl<'a> StageInputs<'a> {
         }
     }
 
-    /// The player's world as the visitor sees it, with the tool and the highlights.
+    /// The inputs for the picture as the visitor sees it, including the selected tool and the highlights.
     pub(crate) fn of(cx: &FeatureContext<'a, State>) -> StageInputs<'a> {
         let (state, player, screen) = (cx.state, cx.player, cx.screen);
         let is_fast =
@@ -127,7 +127,7 @@ impl<'a> StageInputs<'a> {
         let rows =
             screen.plan_of_frame(player).filter(|plan| state.is_in_rows && plan.has_logs() && !has_inspector);
         let links = if rows.is_some() {
-            // The arcs lie too close together for a finger, so a server's card cuts its links.
+            // The arcs are too close together to tap, so the visitor cuts links from a server's card instead.
             LinkUse::None
         } else if matches!(state.tool, Some(Tool::Cut(_)))
             || cx.view.is_task_with(super::Command::Cut) && !player.has_own_buttons()
@@ -171,7 +171,7 @@ impl<'a> StageInputs<'a> {
                     && screen.mode(player) == Mode::Playing
                     && !cx.view.is_locked(super::Command::Compose)
                     || player.replays_taps() && !player.names().are_given(),
-                // Otherwise *Heal* is one of the four actions, or a lesson does it.
+                // In all other cases, *Heal* is one of the four main action buttons, or the lesson heals the partition itself.
                 offers_healing: has_tools && !has_guests
                     || is_by_hand && !is_plain && !player.has_own_buttons(),
                 offers_restart: plays_freely
@@ -220,12 +220,12 @@ impl<'a> StageInputs<'a> {
         }
     }
 
-    /// Whether the timer and the votes of a server are drawn. No other server knows them.
+    /// Whether a server's timer and votes are drawn. They are hidden while the picture shows what another server knows.
     pub(super) fn shows_inside(self, server: ServerId) -> bool {
         self.viewpoint.sight.is_none_or(|sight| sight.knowledge.server == server)
     }
 
-    /// What has happened since the step before. No single server knows that.
+    /// What has happened since the previous step. This is `None` at high speeds, and while the picture shows only what one server knows.
     pub(super) fn marks(self) -> Option<Marks<'a>> {
         match self.step_before {
             _ if self.viewpoint.sight.is_some() || self.motion.traffic.is_some() => None,
@@ -234,26 +234,29 @@ impl<'a> StageInputs<'a> {
         }
     }
 
-    /// The marks of the step. They belong to the player's own run, as an onlooker sees it.
+    /// The step's marks, such as outlines around groups and comparisons of terms. They are empty on another branch, and while the picture
+    /// shows only what one server knows.
     pub(super) fn argument(self) -> Argument {
         let is_onlooker = self.viewpoint.sight.is_none() && std::ptr::eq(self.run, &self.player.run);
         if is_onlooker { self.player.argument() } else { Argument::default() }
     }
 
-    /// The server whose decision this step of a figure is.
+    /// The server whose decision is shown, if this is a step of a figure.
     pub(super) fn decider(self) -> Option<ServerId> {
         let (moment, server) = self.run.last_decision()?;
         (self.is_figure_step && moment == self.run.moment()).then_some(server)
     }
 
-    /// At a step, messages make room for each other. Otherwise they keep their course, so that nothing jumps, not even when time stops.
+    /// Whether messages are moved so that they don't overlap, as they are at a step. Otherwise they stay on their normal course, so that
+    /// nothing jumps, even when playback pauses.
     pub(super) fn is_arranged(self) -> bool {
         self.motion.style == MotionStyle::Reduced
             || self.is_figure_step
             || self.player.is_at_step() && !self.player.is_free()
     }
 
-    /// Whether the picture belongs to a sentence that is being read, and not to the tools or to a task.
+    /// Whether the picture illustrates a lesson's sentence that the visitor is reading. This is false while *Details* is open or a task is
+    /// unsolved.
     pub(super) fn is_read(self) -> bool {
         let player = self.player;
         let is_open_task = player.is_hands_on_task() && !player.has_reached_goals();
@@ -265,10 +268,12 @@ impl<'a> StageInputs<'a> {
     }
 }
 
-/// Messages that wait at a paused server form a row of this length. Thousands come while the page stays open.
+/// The maximum number of messages that are drawn waiting on one link to a paused server. Thousands can accumulate while the page stays
+/// open.
 const MAX_ROW_LENGTH: usize = 4;
 
-/// Whether a message stands out although it may be routine: the visitor has selected, held or traced it, or has written its sender.
+/// Whether a message is emphasized even if it is routine, like a heartbeat. This is the case if the visitor has selected, held or traced
+/// the message, or has written the code of its sender.
 pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> bool {
     inputs.marked.selection == Some(Selected::Message(id))
         || inputs.marked.highlight.number(id).is_some()
@@ -276,7 +281,8 @@ pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs
         || inputs.symbols.routine == Routine::Worded
 }
 
-/// Beside its card, a server has only its own messages, and a decision has none but the one that has arrived.
+/// Whether a message is hidden because the inspector shows a server. Only the messages to and from that server are drawn. While the
+/// inspector shows a decision, all messages in flight are hidden, and only the message that has just arrived is shown.
 fn is_out_of_sight(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     let Some(sight) = inputs.viewpoint.sight.filter(|_| inputs.room.inspector.is_some()) else {
         return false;
@@ -285,7 +291,8 @@ fn is_out_of_sight(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     inputs.player.shows_decision() || flight.packet.from() != own && flight.packet.to() != own
 }
 
-/// Beside a figure's decision, only what it has sent matters, and the requests of rivals in its election.
+/// Whether a message is irrelevant to the decision that a figure shows. The only relevant messages are those that the deciding server has
+/// just sent and, if it is a candidate, the RequestVote messages of all candidates.
 fn is_stray(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     let Some(decider) = inputs.decider() else { return false };
     let world = inputs.run.world();
@@ -298,9 +305,9 @@ fn is_stray(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     }
 }
 
-/// The visible messages in the order of sending: all of them, or at high speeds only those that do not move.
+/// The visible messages, in the order in which they were sent. At high speeds, moving messages are omitted.
 pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
-    // A beginner's first picture has no messages of a leader: they are left from setting the lesson up.
+    // The first step of a beginners' lesson shows no messages if there is a leader, because they are left over from the lesson's setup.
     let player = inputs.player;
     let is_first = player.sentence() == Some(0) && player.is_at_step();
     if inputs.is_plain() && player.is_for_beginners() && is_first && player.world().leader().is_some() {
@@ -331,7 +338,7 @@ pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
     visible
 }
 
-/// How far a message has travelled, in thousandths.
+/// How far a message has traveled, in thousandths of its path.
 pub(super) fn progress(now: Time, inputs: StageInputs<'_>, id: MessageId, flight: &Flight) -> u64 {
     if flight.waits {
         return 1_000;
@@ -346,7 +353,8 @@ pub(super) fn progress(now: Time, inputs: StageInputs<'_>, id: MessageId, flight
     done * if flight.doomed { LOST_AFTER } else { 1_000 } / all
 }
 
-/// Makes a shape a button: it reacts to clicks, and to Enter and Space unless it is selected.
+/// The handlers that make an SVG shape act as a button. The shape reacts to clicks, and also to Enter and Space unless it is already
+/// selected.
 pub(super) fn press_handlers(
     on: &Callback<Command>,
     action: Command,

@@ -1,6 +1,6 @@
-//! The one label of the stage, and how few of them a picture has.
+//! The `Label` type that the whole stage uses, and the limits on the number of labels in a picture.
 //!
-//! The focus lists the labels that it wants, the most important first. [`place`] takes them in that order until the picture is full.
+//! The `focus` module lists the labels, the most important first. [`place`] places them in that order until the picture is full.
 
 use raft::{ClientId, Term};
 use sim::{Endpoint, MessageId};
@@ -11,14 +11,14 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// More labels can't be read at a glance.
+/// The maximum number of labels in a picture. More can't be read at a glance.
 const MAX_LABELS: usize = 4;
 const MAX_AT_A_STEP: usize = 3;
 const MAX_ON_A_PHONE: usize = 2;
 const MAX_DIFFERENT: usize = 2;
 /// In em: the distance between two dots of a counter.
 const PITCH: f64 = 0.9;
-/// The room around the tip of an arrow, from which a label keeps its distance.
+/// The size of the area around an arrowhead that labels stay out of.
 const ARROWHEAD: Vector = vector(12.0, 12.0);
 
 /// A few words about one thing in the picture.
@@ -26,7 +26,7 @@ const ARROWHEAD: Vector = vector(12.0, 12.0);
 pub(crate) struct Label {
     pub(crate) anchor: Anchor,
     pub(crate) tone: Tone,
-    /// Its words, and then shorter ones for a small picture.
+    /// The label's full text, followed by shorter versions for small pictures.
     pub(crate) forms: Vec<String>,
     pub(crate) counter: Option<Counter>,
 }
@@ -36,7 +36,7 @@ pub(crate) struct Label {
 pub(crate) enum Anchor {
     Server(ServerId),
     Client(ClientId),
-    /// A message that has arrived, or was lost. Its arrow stays.
+    /// A message that has arrived or was lost. It is drawn as an arrow.
     Arrow {
         from: Endpoint,
         to: Endpoint,
@@ -56,7 +56,7 @@ pub(crate) enum Tone {
     No,
 }
 
-/// A dot for each server, filled for those that count.
+/// A row of dots, one per server. `count` of the `total` dots are filled.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Counter {
     pub(crate) term: Term,
@@ -69,7 +69,7 @@ impl Anchor {
         Anchor::Arrow { from: Endpoint::Server(from), to: Endpoint::Server(to) }
     }
 
-    /// The servers that it touches.
+    /// The server that the label is attached to, or the servers at the ends of its arrow.
     pub(crate) fn servers(self) -> ServerSet {
         let server = |end| if let Endpoint::Server(server) = end { Some(server) } else { None };
         match self {
@@ -81,7 +81,7 @@ impl Anchor {
         }
     }
 
-    /// The two ends of its arrow, if it has one.
+    /// The sender and the receiver, if the anchor is a message.
     pub(crate) fn way(self) -> Option<[Endpoint; 2]> {
         match self {
             Anchor::Arrow { from, to } | Anchor::Flight { from, to, .. } => Some([from, to]),
@@ -89,7 +89,7 @@ impl Anchor {
         }
     }
 
-    /// Whether both have an arrow between the same two ends, in either direction.
+    /// Whether both anchors are messages between the same two endpoints, in either direction.
     pub(crate) fn shares_link(self, other: Anchor) -> bool {
         self.way().is_some_and(|[from, to]| [Some([from, to]), Some([to, from])].contains(&other.way()))
     }
@@ -106,7 +106,7 @@ impl Anchor {
 }
 
 impl Tone {
-    /// The tone of ✓, of ✕, or of no sign.
+    /// The tone for a label's sign: `Some(true)` is ✓, `Some(false)` is ✕, and `None` is no sign.
     pub(crate) fn of(sign: Option<bool>) -> Tone {
         match sign {
             None => Tone::Neutral,
@@ -141,13 +141,13 @@ impl Label {
         Label::new(Anchor::Server(server), tone, words)
     }
 
-    /// Adds a shorter form.
+    /// Adds a shorter text, which is used if the longer texts don't fit.
     pub(crate) fn or(mut self, words: impl Into<Option<String>>) -> Label {
         self.forms.extend(words.into());
         self
     }
 
-    /// Its plates, the largest first. A counter gives up its dots last.
+    /// The ways to draw this label, in order of preference. A counter tries all of its texts with dots before it omits the dots.
     fn plates(&self, layout: Layout) -> Vec<Plate> {
         let mut plates = Vec::new();
         if let Some(counter) = self.counter {
@@ -155,7 +155,7 @@ impl Label {
             plates.extend(self.forms.iter().map(|words| Plate::line(words, layout).indented(dots)));
         }
         plates.extend(self.forms.iter().map(|words| Plate::line([self.tone.sign(), words].concat(), layout)));
-        // Beside a long log, a refusal may have room only for this.
+        // Next to a long log, there may only be room for a bare *No*.
         if layout.shape == Shape::Column && self.tone == Tone::No && self.anchor.servers().len() == 2 {
             plates.push(Plate::line([self.tone.sign(), translated("No")].concat(), layout));
         }
@@ -181,7 +181,7 @@ impl Counter {
         (f64::from(self.total) + 0.9) * PITCH * em
     }
 
-    /// The dots, with a stroke after the majority.
+    /// Draws the dots, with a vertical bar after the dot that completes a majority.
     pub(super) fn draw(self, left: f64, em: f64) -> Html {
         let majority = self.total / 2 + 1;
         let x = |dot: f64| left + (1.1 + dot) * PITCH * em;
@@ -194,11 +194,11 @@ impl Counter {
     }
 }
 
-/// The labels that a picture has.
+/// The labels that were placed in a picture.
 #[derive(Clone, PartialEq, Default)]
 pub(crate) struct Placed {
     pub(crate) labels: Vec<Html>,
-    /// Their arrows, and the short lines to their servers.
+    /// The labels' arrows, and the short lines that connect labels to their servers.
     pub(crate) lines: Vec<Html>,
     /// The messages that carry a label.
     pub(crate) flights: Vec<(MessageId, Plate)>,
@@ -207,21 +207,22 @@ pub(crate) struct Placed {
 /// How close to other things a label may come.
 #[derive(Clone, Copy, PartialEq)]
 enum Fit {
-    /// It keeps its distance. Unless it is on its own arrow, it is outside the ring, and covers no wire and no tear.
+    /// The label keeps a margin around itself. Unless it is on its own arrow, it stays outside the ring, and covers neither a client's wire
+    /// nor a partition's zigzag line.
     Clear,
-    /// It only covers no server and no other label.
+    /// The label only has to avoid the servers and the other labels.
     Tight,
 }
 
 /// How much the sentence above a picture relies on its labels.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(crate) enum Reliance {
-    /// A headline says everything by itself.
+    /// The sentence is a headline, which can be understood without labels.
     #[default]
     None,
-    /// A written sentence needs the first few, which move closer in a cramped picture.
+    /// The sentence was written by an author and needs the first few labels. In a cramped picture, these labels may be packed tightly.
     First,
-    /// They only make sense together, like the counts of a split vote.
+    /// The labels only make sense together, like the vote counts of a split vote.
     All,
 }
 
@@ -230,7 +231,8 @@ pub(super) fn most_at_a_step(layout: Layout) -> usize {
     if layout.is_phone { MAX_ON_A_PHONE } else { MAX_AT_A_STEP }
 }
 
-/// Places the first labels that find room. The marks of the step have `taken` some of the places.
+/// Places labels in order until the limit is reached, and skips any that don't fit. `taken` is the number of labels that the step's marks
+/// have already used.
 pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &mut Space) -> Placed {
     let layout = space.layout;
     let must_show = reliance != Reliance::None;
@@ -241,16 +243,17 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         Reliance::None => (MAX_LABELS, MAX_DIFFERENT),
     };
     let fits = match (must_show, layout.shape) {
-        // The gaps between the logs are as high as a label.
+        // The gaps between the logs are only as high as a label, so there is no room for a margin.
         (_, Shape::Column) => &[Fit::Tight][..],
         (true, _) => &[Fit::Clear, Fit::Tight],
         (false, _) => &[Fit::Clear],
     };
 
     let mut placed = Placed::default();
-    // Each different label, with the form that has found room. Its twins take the same form.
+    // Each distinct text, with the plate that fit. Later labels with the same text use the same plate.
     let mut different: Vec<(&String, Plate)> = Vec::new();
-    // A message keeps other labels off its way, but takes its own place only in each frame.
+    // `crowded` also reserves room for the labels of messages in flight, so that other labels avoid them. `space` doesn't, because those
+    // labels are positioned again in each frame.
     let mut crowded = space.clone();
     for label in labels.iter().filter(|label| label.anchor.is_in(&layout)) {
         let twin =
@@ -260,7 +263,7 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         if is_new && (is_full || different.len() == max_different) {
             continue;
         }
-        // One label explains all arrows that have the same words.
+        // Draw the arrow even if the label limit is reached, because one label explains all arrows that have the same text.
         let way = label.anchor.way().filter(|[from, to]| layout.has_way(*from, *to));
         if let (Anchor::Arrow { .. }, Some([from, to])) = (label.anchor, way) {
             placed.lines.push(arrow(label.tone.class(), layout.arrow(from, to)));
@@ -272,7 +275,8 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         }
         let plates =
             if is_full { Vec::new() } else { twin.map_or_else(|| label.plates(layout), |plate| vec![plate]) };
-        // An arc has no room for words. A request stands in the row of its receiver, and an answer in that of its sender.
+        // In a column, an arc has no room for a label. A request's label goes in the receiver's row, and a reply's label in the sender's
+        // row.
         let anchor = match way {
             Some([_, Endpoint::Server(receiver)])
                 if layout.shape == Shape::Column && label.tone == Tone::Neutral =>
@@ -293,7 +297,7 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         let area = Rect::new(at, plate.size);
         space.reserve(area);
         placed.labels.push(label.draw(plate, at, layout.font_size));
-        // The label of a message that has no room on its link still points at the link, and not at the sender.
+        // If a message's label doesn't fit on its link, the label still points at the link rather than at the sender.
         let link = way.map(|[from, to]| layout.arrow(from, to));
         if let (Anchor::Flight { .. }, Some(link)) = (label.anchor, link) {
             placed.lines.push(arrow(label.tone.class(), link));
@@ -303,7 +307,7 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
     placed
 }
 
-/// The short line to a label from its server, or from its link. A label in the row of its server's log needs none.
+/// The short line that connects a label to its server or its link. A label in the same row as its server's log needs no line.
 fn pointer(server: ServerId, link: Option<Trajectory>, area: Rect, layout: Layout) -> Option<Html> {
     let position = layout.position(server);
     let start = link.filter(|_| layout.shape != Shape::Column).map_or(position, |link| link.at(350));
@@ -311,13 +315,13 @@ fn pointer(server: ServerId, link: Option<Trajectory>, area: Rect, layout: Layou
     if layout.shape != Shape::Column {
         return Some(html! { <path class="pointer" d={Trajectory::between(start, end, 0.0).path()} /> });
     }
-    // It goes along the gap between two logs.
+    // The line runs along the gap between two logs.
     let corner = vector(layout.shape.clearance(), area.center.y);
     let path = format!("M{start}L{corner}H{}", px(end.x));
     (area.center.y != position.y).then(|| html! { <path class="pointer" d={path} /> })
 }
 
-/// Takes a place for a label. Returns its center, and the server that it stands beside.
+/// Reserves a position for a label. Returns the label's center and, if the label is next to a server, that server.
 fn find_room(
     anchor: Anchor,
     size: Vector,
@@ -338,7 +342,7 @@ fn find_room(
         Anchor::Client(client) => Some((space.beside_client(client, size)?, None)),
         Anchor::Flight { from, to, .. } if layout.has_way(from, to) => {
             space.on(layout.way(from, to), size).map(|at| (at, None)).or_else(|| match from {
-                // Its link is too short for words.
+                // The link is too short for the label, so put the label next to the sender.
                 Endpoint::Server(sender) if fit != Fit::Clear => at_server(sender, space),
                 _ => None,
             })

@@ -1,5 +1,5 @@
-//! The symbols of the stage, for the help. The functions of the stage draw them from a short run of a real
-//! cluster, so they always look the same.
+//! The legend of the stage's symbols, for the help. The stage's own functions draw the symbols from a short run of a real cluster, so the
+//! legend always matches the stage.
 
 use sim::{ServerAction, Setup, Status};
 
@@ -12,7 +12,7 @@ use crate::features::prelude::*;
 use crate::features::shared::timer_arc::{Left, arc, timeout};
 use crate::ui::point::{ORIGIN, Vector, vector};
 
-/// The meaning of a symbol, and how to find it in a cluster.
+/// The meaning of a symbol, and a function that draws the symbol if the cluster currently has an example of it.
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
 const SYMBOLS: [Symbol; 7] = [
@@ -44,7 +44,7 @@ pub(crate) fn symbols() -> Html {
 }
 
 fn drawn() -> Vec<(Html, &'static str)> {
-    /// More events than it takes until all symbols have appeared.
+    /// An upper bound on the number of events until every symbol has appeared.
     const MAX_EVENTS: usize = 400;
     let mut player =
         Player::new(Setup { seed: 1, load_interval: Some(Duration::from_millis(50)), ..Setup::default() });
@@ -75,14 +75,14 @@ fn follower_to_crash(player: &Player) -> Option<ServerId> {
     }
 }
 
-/// One server at the origin.
+/// A layout with a single server at the origin.
 fn alone(server: ServerId) -> Layout {
-    /// A picture of this size has the scale of a symbol.
+    /// The picture size that gives the right scale for a symbol in the legend.
     const PIXELS: Vector = vector(380.0, 380.0);
     Needs::of([server].into_iter().collect()).fit(PIXELS)
 }
 
-/// The first server with this status.
+/// Draws the first server that has this status.
 fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let (world, inputs) = (player.world(), StageInputs::at(player));
     let host = world.hosts().iter().find(|host| host.status() == status)?;
@@ -100,7 +100,7 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
     Some(drawing(html! { <>{ timer }{ draw_server(&(view, Callback::noop())) }</> }))
 }
 
-/// The first message in flight with this kind.
+/// Draws the first message in flight that is of this kind.
 fn draw_flight(player: &Player, kind: Kind) -> Option<Html> {
     let world = player.world();
     let worded =

@@ -1,5 +1,5 @@
-//! The marks of a step that are drawn on the stage: `groups`, `values`, and a comparison of two `terms`. Those in the logs are in
-//! `logs/marks.rs`. This code arrives with the lessons.
+//! Marks are drawings that support a step's explanation: outlines around `groups` of servers, the servers' `values`, and a comparison of
+//! two `terms`. The marks inside the logs are in `logs/marks.rs`. This code is in the lazy chunk for lessons.
 
 mod groups;
 mod outline;
@@ -16,16 +16,16 @@ use crate::ui::spoken;
 /// The marks in one picture.
 #[derive(Default)]
 pub(super) struct DrawnMarks {
-    /// What lies below the links and the servers.
+    /// The layer that is drawn underneath the links and the servers.
     pub(super) below: Html,
     pub(super) above: Html,
-    /// How many labels they have.
+    /// The number of labels that the marks use.
     pub(super) labels: usize,
-    /// Two outlines that overlap are hard to follow among the links.
+    /// Whether to hide idle links, because they make overlapping outlines hard to follow.
     pub(super) hides_idle_links: bool,
 }
 
-/// Draws the marks, and keeps later labels off them.
+/// Draws the marks, and reserves their space so that later labels don't cover them.
 pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> DrawnMarks {
     let argument = inputs.argument();
     let is_on_stage = |callout: &&Callout| matches!(callout.target, Target::One(_) | Target::Message { .. });
@@ -33,7 +33,7 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> DrawnMarks {
     let groups = groups::draw(&argument, written, space);
     let terms = argument.comparison.as_ref().and_then(|comparison| terms::draw(comparison, space));
     let (lines, terms) = terms.unwrap_or_default();
-    // Beginners see the values at the servers anyway, and in rows they stand at the end of each log.
+    // Beginners already see the values next to the servers. With one row per server, the values are at the end of each log.
     let has_room_for_values = inputs.symbols.contents == Contents::Term && inputs.room.rows.is_none();
     let values = argument.values.as_ref().filter(|_| has_room_for_values);
     let (cables, values) =

@@ -1,4 +1,4 @@
-//! The messages: in flight, arrived or lost. Only those in focus have words.
+//! Draws the messages that are in flight, have arrived, or were lost. Only the messages in focus have labels.
 
 pub(super) mod arrow;
 pub(super) mod causes;

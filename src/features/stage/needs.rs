@@ -1,4 +1,4 @@
-//! What the picture needs room for, and the ring or row that has this room.
+//! Determines what the picture needs room for, and fits a ring or a row to those requirements.
 
 use player::servers::all_servers;
 
@@ -12,7 +12,7 @@ pub(super) fn needs(inputs: StageInputs<'_>) -> Needs {
     let has_values = inputs.room.plan.is_none_or(|plan| plan.has_values);
     let planned = inputs.room.plan.map_or(ServerSet::EMPTY, |plan| plan.servers);
     let needs = Needs {
-        // Other labels come and go, and the servers must not move each time.
+        // Only reserve room for permanent labels. Other labels come and go, and the servers must not move each time.
         has_labels: inputs.symbols.contents == Contents::Cells && has_values
             || !inputs.symbols.sites.is_empty(),
         min_zoom: inputs.room.min_zoom,

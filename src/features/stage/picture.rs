@@ -31,7 +31,7 @@ use crate::features::shared::timer_arc::{Left, Remaining, arc, lease};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 use crate::ui::{keyed, memo, moving, use_size};
 
-/// The parts of the stage that only change when something happens.
+/// The parts of the stage that change only with an event, rather than in every frame.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Background {
     layout: Layout,
@@ -40,9 +40,9 @@ pub(crate) struct Background {
     hides_idle_links: bool,
     links: LinksView,
     servers: Vec<ServerView>,
-    /// Whether drawn lines cut links.
+    /// Whether the *Cut* tool is active, so that drawing a line cuts links.
     cuts: bool,
-    /// Whether a card is open, which a tap on the background closes.
+    /// Whether the inspector is open. If so, a tap on the background closes it.
     has_inspector: bool,
     glides: bool,
     /// The server whose knowledge is shown.
@@ -51,15 +51,15 @@ pub(crate) struct Background {
     placed: Placed,
     /// The clients, the notes on links, and the labels of the marks.
     notes: Html,
-    /// The shop and the facts of a lesson, the wires of the clients, and the arrows of one-way cuts.
+    /// A lesson's ticket shop and panel of facts, the lines from clients to servers, and the arrows of one-way cuts.
     wires: Html,
     offers: Vec<Offer>,
     you: Option<clients::YouButton>,
-    /// The room that all this leaves for the messages.
+    /// The space that the background leaves free for the messages.
     space: Space,
 }
 
-/// Most frames share the same background, and an [`Rc`] only compares addresses first if its content is `Eq`.
+/// Most frames share the same background. Implementing `Eq` lets an [`Rc`] compare addresses first, and skip comparing the contents.
 impl Eq for Background {}
 
 /// The content of the stage.
@@ -79,7 +79,8 @@ pub(crate) struct PictureView {
 }
 
 impl PictureView {
-    /// Without what only makes sense in motion: the gray dots, and lost messages unless a lesson tells of them.
+    /// Removes what only makes sense in an animation: the gray dots of unimportant messages, and the crosses of lost messages. The crosses
+    /// are kept if `is_told` is set, because a lesson may refer to them.
     pub(super) fn without_noise(mut self, is_told: bool) -> PictureView {
         self.messages.retain(|(message, _)| message.look != Look::Quiet);
         if !is_told {
@@ -89,16 +90,17 @@ impl PictureView {
     }
 }
 
-/// The size of a picture that isn't measured. Its words can be read on a phone.
+/// The size that is assumed until the picture is measured. At this size, text is readable on a phone.
 const UNMEASURED: (u32, u32) = (374, 300);
 
-/// At a step of a lesson, more gray dots than these would hide its subject, so none is drawn.
+/// The maximum number of gray dots at a lesson's step. More would hide what the step is about, so above this limit no gray dots are drawn.
 const MAX_GRAY_DOTS: usize = 8;
 
 /// How far inside its leader's rim the arc of a lease runs.
 const LEASE_INSET: f64 = 3.0;
 
-/// The layout for the size of the picture. A scenario has one for all its steps. In free play, it follows the sides of a split.
+/// The layout for the picture's size. A scenario uses one layout for all its steps. In free play, the servers are reordered to match the
+/// sides of a partition.
 pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
     let (width, height) = inputs.room.size.unwrap_or(UNMEASURED);
     let pixels = vector(width.into(), height.into());
@@ -123,14 +125,14 @@ struct PlannedCode {
 player::linked! {
     static PLANNED: PlannedCode = PlannedCode { layout: planned::layout, scenery: planned::scenery, marks: marks::draw };
     fn planned_code();
-    /// Lets the picture follow the plan of a scenario.
+    /// Registers the lazily loaded code that draws a scenario's layout, scenery and marks.
     pub(super) fn link_planned();
 }
 
 player::linked! {
     static PAD: fn(Layout, Callback<Command>) -> Html = |layout, on| html! { <Pad {layout} {on} /> };
     fn pad();
-    /// Lets the visitor cut links by drawing across them.
+    /// Registers the lazily loaded code that lets the visitor cut links by drawing across them.
     pub(crate) fn link_pad();
 }
 
@@ -141,7 +143,6 @@ fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
     Some(Rect::new(layout.view.min() + size / 2.0, size))
 }
 
-/// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     background_in(layout(inputs), StageFocus::of(inputs), inputs)
 }
@@ -154,7 +155,7 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
         space.reserve(area);
     }
     let scenery = inputs.room.plan.and(planned_code()).map(|code| (code.scenery)(&mut space, inputs));
-    // What is placed last is the first to be left out.
+    // Elements are placed in order of importance, because later elements are omitted when space runs out.
     let servers = server::views(&mut space, focus.named, inputs);
     let partition = islands::view(&sides, &mut space, inputs);
     let (ways, wires) = if inputs.viewpoint.sight.is_some() {
@@ -169,7 +170,7 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
     let you = clients::YouButton::of(layout, inputs);
     offers.extend(you.as_ref().and_then(|you| clients::ask_again(you, &mut space, inputs.player)));
     let (cuts, faults) = links::labels(&links, &mut space, inputs);
-    // Even a label on its own arrow keeps off a tear, unless an author's sentence needs it.
+    // Even a label on its own arrow must avoid a partition's zigzag line, unless an author's sentence depends on the label.
     for corner in partition.tears.into_iter().filter(|_| focus.reliance == Reliance::None) {
         space.reserve(Rect::new(corner, vector(1.0, 1.0)));
     }
@@ -197,7 +198,7 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
     })
 }
 
-/// The moving parts, on a known background.
+/// Computes the moving parts of the picture, on top of an existing background.
 pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> PictureView {
     let (world, layout, mut space) = (inputs.run.world(), background.layout, background.space.clone());
     let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.motion.pace));
@@ -226,8 +227,8 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
     }
 }
 
-/// The stage. The picture of another branch is not the main one. This function renders what moves in every frame; the other parts are only
-/// rendered when something happens to them.
+/// Draws the stage. `is_main` is false for the picture of another branch. The moving parts are rendered in every frame, and the other parts
+/// only when they change.
 pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command>)) -> Html {
     let background = &view.background;
     let layout = background.layout;
@@ -257,7 +258,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
         let drawing = memo(draw_message, (message.clone(), on.clone()));
         moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), drawing)
     };
-    // Dots pass below all words.
+    // Messages are drawn in separate layers, so that dots pass underneath all labels.
     let messages = |has_look: fn(&Look) -> bool| {
         let chosen = view.messages.iter().filter(|(message, _)| has_look(&message.look));
         // Messages that come and go would disturb a screen reader's place in the page.
@@ -292,7 +293,8 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     }
 }
 
-/// What a probe measures. The style sheet shows the probe for a ring or that for rows, and so chooses between them.
+/// What an invisible probe element measures. The style sheet displays either the `Ring` probe or the `Rows` probe, and thereby chooses the
+/// layout.
 #[derive(Clone, Copy, PartialEq)]
 enum Probe {
     Ring,
@@ -315,7 +317,7 @@ fn SizeProbe(props: &SizeProbeProps) -> Html {
         let command = match probe {
             Probe::Ring => super::Command::Resize(width, height),
             Probe::Rows => super::Command::ResizeRows(width, height),
-            // An element without a width isn't reported, so the cover has one pixel more.
+            // An element with a width of 0 isn't reported, so the probe is one pixel wider than the covered area.
             Probe::Cover => super::Command::Cover(width - 1),
         };
         on.emit(command.into());
@@ -328,11 +330,11 @@ fn SizeProbe(props: &SizeProbeProps) -> Html {
     html! { <div {class} ref={node} /> }
 }
 
-/// The element with the links. They are drawn below the servers, but read after them.
+/// The ID of the element that contains the links. The links are drawn underneath the servers, but screen readers read them after the
+/// servers.
 const LINKS: &str = "links";
 
-/// The parts below the messages: sides of a partition, and links. The picture of another branch is not the main
-/// one.
+/// Draws the layers underneath the messages: the sides of a partition, and the links. `is_main` is false for the picture of another branch.
 fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) -> Html {
     let layout = background.layout;
     html! {
@@ -379,7 +381,7 @@ fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     }
 }
 
-/// The picture of the cluster, on a background that only changes with an event or a lease.
+/// The pane with the picture of the cluster. Its background is cached until an event happens, or a lease begins or ends.
 pub(crate) const PANE: Pane = Pane::new(Follows::Events, |cx, _| {
     let background = background(StageInputs::of(&cx.for_feature()));
     Drawing::Moving(Box::new(StageBackdrop {
@@ -395,7 +397,7 @@ struct StageBackdrop {
     sight: Option<Rc<Sight>>,
 }
 
-/// The number of events, the leaders with a valid lease, and what the step names.
+/// The cache key of the background: the number of events, the leaders with a valid lease, and what the step names.
 fn depends_on(player: &Player) -> (u64, ServerSet, Named) {
     let world = player.world();
     let holders = world.hosts().iter().filter(|host| lease(world, host).is_some());

@@ -1,4 +1,4 @@
-//! The stage of a scenario, which has one layout for all its steps. This code arrives with the lessons.
+//! The stage for a scenario, which uses one layout for all its steps. This code is in the lazy chunk for lessons.
 
 use player::servers::{all_servers, sides};
 use scenario::Symbol;
@@ -12,7 +12,7 @@ use crate::features::prelude::*;
 use crate::features::shared::plan::{LogsPlan, StagePlan};
 use crate::ui::point::{Rect, Vector, vector};
 
-/// Makes room for the player's picture.
+/// Extends `plan` so that the layout has room for everything that the player's current step shows.
 pub(crate) fn include(plan: &mut StagePlan, player: &Player) {
     let inputs = StageInputs::at(player);
     let world = player.world();
@@ -31,7 +31,8 @@ pub(crate) fn include(plan: &mut StagePlan, player: &Player) {
     include_split(plan, world);
 }
 
-/// In rows, the height of what stands below the last log: ghost rows, a comparison, or the line that says which entries match.
+/// With one row per server, the height of the content below the last log: hypothetical logs (ghost rows), a comparison, or the line that
+/// says which entries match.
 fn below_logs_px(player: &Player) -> u32 {
     match player.argument().rows_below_logs() as u32 {
         0 if player.shows(Symbol::Matches) => 22,
@@ -39,7 +40,7 @@ fn below_logs_px(player: &Player) -> u32 {
     }
 }
 
-/// Lets the servers of each side sit together, if earlier splits allow that.
+/// Records the current partition in `plan`, so that the servers of each side are drawn next to each other if earlier partitions allow that.
 pub(super) fn include_split(plan: &mut StagePlan, world: &World) {
     let sides = sides(world);
     if !sides.is_empty() && !plan.splits.contains(&sides) {
@@ -49,7 +50,7 @@ pub(super) fn include_split(plan: &mut StagePlan, world: &World) {
 
 /// The layout for a picture of this many pixels, with room for the facts at its bottom.
 pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) -> Layout {
-    /// In a picture with less room for the cluster, the facts are left out.
+    /// The minimum height for the cluster. The panel of facts is omitted if it would leave less than this.
     const MIN_CLUSTER_PX: f64 = 70.0;
     let needs = needs(inputs);
     let with_facts = |facts_px: f64, fit: &dyn Fn(Vector) -> Layout| {
@@ -72,7 +73,8 @@ pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) 
     if has_facts { with_facts(facts_px, &ring) } else { alone }.grouped_by(&groups(plan, needs))
 }
 
-/// The servers in groups, in an order around the ring in which a line can show each split, or at least the first two.
+/// Groups the servers, and orders the groups around the ring so that one line can separate the sides of each partition in the scenario.
+/// This works for at least the first two partitions.
 fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
     let is_together = |side: &ServerSet| {
         let inside: Vec<bool> = servers.iter().map(|server| side.contains(server)).collect();
@@ -87,7 +89,7 @@ fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
         for (index, group) in groups.iter().enumerate() {
             let mut parts: Vec<ServerSet> = sides.iter().map(|side| side.intersection(*group)).collect();
             parts.push(sides.iter().fold(*group, |rest, side| rest.difference(*side)));
-            // So the last part of one group is on the same side as the first part of the next.
+            // Reverse every other group, so that the last part of one group is on the same side as the first part of the next.
             if index % 2 == 1 {
                 parts.reverse();
             }
@@ -98,7 +100,7 @@ fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
     groups
 }
 
-/// Draws the shop and the facts, and keeps labels off them and off the logs.
+/// Draws the ticket shop and the panel of facts, and reserves space so that labels cover neither these nor the logs.
 pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     if let Some(logs) = inputs.room.rows.filter(|_| space.layout.shape == Shape::Column) {
         reserve_logs(logs, space, inputs);
@@ -109,7 +111,8 @@ pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     html! { <>{ shop::draw(space, inputs) }{ has_facts.then(|| facts::draw(&facts, space.layout)) }</> }
 }
 
-/// The table is below the picture, which can only work out how far each log reaches.
+/// Reserves the space of the logs, so that labels don't cover them. The logs are a separate table underneath the picture, so their widths
+/// have to be calculated from the plan.
 fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     let (player, layout) = (inputs.player, space.layout);
     let hosts = inputs.run.world().hosts();
@@ -132,7 +135,8 @@ fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
         space.reserve(layout.below_rows(last, below_logs_px(player).into()));
     }
     let Some(first) = hosts.first().map(|host| layout.cells(host.id(), 1.0)) else { return };
-    // The indexes stand above the first log, and a desk takes the place of all logs.
+    // Reserve the row of indexes above the first log. When the reader plays a server, a panel (the desk) replaces the logs, so reserve
+    // their whole area.
     let bottom = if has_desk { layout.column.min().y } else { first.min().y };
     let top = Rect::new(vector(first.center.x, layout.view.min().y), vector(first.size.x, 0.0));
     space.reserve(top.joined(Rect::new(vector(first.center.x, bottom), top.size)));

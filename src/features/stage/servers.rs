@@ -1,4 +1,4 @@
-//! The servers, and what stands at them: timers, values, notes, buttons and the menu.
+//! Draws the servers, and what is attached to them: timers, values, notes, buttons and the menu.
 
 pub(super) mod description;
 pub(super) mod labels;

@@ -1,4 +1,5 @@
-//! The ticket shop of the story: the sale on each server's disk, a ticket for each buyer, and the one seat. All of it follows the run.
+//! Draws the ticket shop of the story lessons: the sale on each server's disk, a ticket for each buyer, and the single seat that is for
+//! sale. Everything is derived from the state of the run.
 
 use player::Commits;
 use raft::LogIndex;
@@ -16,13 +17,13 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 use crate::ui::point::{Rect, Vector, scale, translate, vector};
 
-/// The paths are drawn for a unit of this length.
+/// The SVG paths in this file assume that the shop's unit has this length.
 const DRAWN_UNIT: f64 = 18.0;
-/// The value of a seat that nobody has.
+/// The value that the seat's key has while the seat is unsold.
 const FREE: i64 = 0;
 const SMALL_SEAT: &str = "M-5.5 1.5V-6q0-4.5 4.5-4.5h2q4.5 0 4.5 4.5v7.5zM-9.5-.5a1.4 1.4 0 0 1 2.8 0V3h13.4V-.5a1.4 1.4 0 0 1 2.8 0V4q0 3-3 3v3.5h-2V7h-9v3.5h-2V7q-3 0-3-3z";
 
-/// Draws the shop, if the layout has one, and keeps labels off it.
+/// Draws the shop if the layout has one, and reserves its space so that labels don't cover it.
 pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     let layout = space.layout;
     let ClientStyle::Shop(shop) = layout.client_style else { return Html::default() };
@@ -36,7 +37,7 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
         space.reserve(seat_area.joined(Rect::new(at, TICKET * shop.unit)));
         parts.push(ticket(name, at, seat_area, is_held, &shop));
     }
-    // Where two buyers compete and no logs tell who has sold to whom, an arrow does.
+    // If two buyers compete and the logs are hidden, an arrow shows which server sold a ticket to which buyer.
     if inputs.is_plain() && layout.clients.len() == 2 && !inputs.player.shows_logs() {
         let sale = |client| {
             Some(layout.arrow(Endpoint::Server(seller(client, inputs.run)?), Endpoint::Client(client)))
@@ -67,7 +68,8 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     }
 }
 
-/// A seat can be taken without a ticket, as when its buyer got no answer. The leader knows that once it has applied all of its log.
+/// Whether the leader's state machine says that the seat is sold, once the leader has applied its whole log. The seat can be sold although
+/// nobody holds a ticket, for example if the buyer got no answer.
 fn is_taken(inputs: StageInputs<'_>) -> bool {
     let (player, world) = (inputs.player, inputs.run.world());
     let leader = world.leader().and_then(|leader| world.host(leader));
@@ -99,7 +101,7 @@ fn seat(shop: &Shop) -> Html {
     }
 }
 
-/// A ticket that isn't held is drawn, too, so that it can fade in.
+/// Draws a buyer's ticket. It is in the SVG even while the buyer doesn't hold it, so that it can fade in.
 fn ticket(name: String, at: Vector, seat: Rect, is_held: bool, shop: &Shop) -> Html {
     const OUTLINE: &str =
         "M-50-23H50q4 0 4 4v12a7 7 0 0 0 0 14v12q0 4-4 4H-50q-4 0-4-4V7a7 7 0 0 0 0-14v-12q0-4 4-4z";
@@ -118,7 +120,8 @@ fn ticket(name: String, at: Vector, seat: Rect, is_held: bool, shop: &Shop) -> H
     }
 }
 
-/// A disk shows what its saved log leads to. That is dashed until its server knows that it is committed.
+/// Draws a server's disk, with the value that results from the server's log. The value is dashed until the server knows that the entry is
+/// committed.
 fn disk(host: &Host, shop: &Shop, layout: Layout, inputs: StageInputs<'_>) -> Html {
     const LABEL: Rect = Rect::new(vector(0.0, 11.0), vector(92.0, 34.0));
     let area = shop.disk(host.id(), &layout);

@@ -17,18 +17,18 @@ use super::planned;
 use crate::features::prelude::*;
 use crate::features::shared::plan::StagePlan;
 
-/// Two such pictures fit across a page.
+/// The width of a figure in pixels. Two figures fit side by side on a page.
 const WIDTH: u32 = 356;
 
-/// What a step of a recorded run adds to its moment.
+/// The extra information that is needed to draw a moment of a recorded run as a step of a figure.
 pub(crate) struct StillStep {
-    /// The step before. What has happened since is marked.
+    /// The moment of the previous step. The picture marks what has happened since then.
     pub(crate) since: Moment,
     pub(crate) sight: Option<Rc<Sight>>,
     pub(crate) has_clients: bool,
 }
 
-/// What any step of a figure needs room for. With that, each server has the same place in all of them.
+/// The space that all steps of a figure need, combined. Sharing it gives each server the same position in every step.
 #[derive(Clone, Default)]
 pub(crate) struct StillPlaces {
     plan: StagePlan,
@@ -36,13 +36,13 @@ pub(crate) struct StillPlaces {
 }
 
 impl StillPlaces {
-    /// Makes room for the player's picture.
+    /// Extends the layout so that it has room for everything that the player's current step shows.
     pub(crate) fn include(&mut self, player: &Player) {
         planned::include(&mut self.plan, player);
         self.height = self.height.max(height(player));
     }
 
-    /// Lets the servers of each side sit together, if earlier splits allow that.
+    /// Records the current partition, so that the servers of each side are drawn next to each other if earlier partitions allow that.
     pub(crate) fn include_split(&mut self, world: &World) {
         planned::include_split(&mut self.plan, world);
     }
@@ -53,7 +53,7 @@ fn is_told(player: &Player) -> bool {
     !player.has_taught_terms() || player.lesson().is_some() || player.names().are_given()
 }
 
-/// Whether nothing but a timer can bring the next leader.
+/// Whether there is neither a leader nor a candidate, so that only an election timeout can lead to a new leader.
 fn waits_for_timer(world: &World) -> bool {
     world.hosts().iter().all(|host| matches!(host.status(), Status::Follower | Status::Crashed))
 }
@@ -96,7 +96,7 @@ fn inputs<'a>(player: &'a Player, step: Option<&'a StillStep>, highlight: &'a Hi
     }
 }
 
-/// The cluster at this moment, its size in pixels, and whether it has the line of a split.
+/// Draws the cluster at the current moment. Also returns the picture's size in pixels, and whether it shows the zigzag line of a partition.
 pub(crate) fn still_cluster(
     player: &Player,
     step: Option<&StillStep>,

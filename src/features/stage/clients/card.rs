@@ -1,4 +1,4 @@
-//! The card of *You*: a field for a request of one's own, and all receipts, the newest first.
+//! The request card of the client *You*: a field for typing a request, and a list of all requests with their results, newest first.
 
 use experiment::Receipt;
 use player::account::words::joined;
@@ -12,7 +12,7 @@ use crate::features::shared::request::error_text;
 use crate::features::stage::{self, State};
 use crate::features::{look, server};
 
-/// The card, if it is open.
+/// Draws the request card, if it is open.
 pub(crate) fn requests_card(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
     cx.state.composing.as_ref()?;
     let offer = |command: stage::Command, label| {
@@ -50,7 +50,8 @@ pub(crate) fn requests_card(cx: &FeatureContext<State>, on: &Callback<Command>) 
     })
 }
 
-/// How to fill in the field. While several servers think that they lead, it begins with the one that gets the request.
+/// The hint that explains the request field. If several servers believe that they are the leader, the hint first says which of them will
+/// get the request.
 fn hint(player: &Player) -> String {
     let target = player.choice_of_leader().map(|server| tr!("Your next request goes to {server}."));
     joined([
@@ -59,7 +60,7 @@ fn hint(player: &Player) -> String {
     ])
 }
 
-/// Why the field can't be sent, in the notation of its hint.
+/// Why the typed request can't be sent. The message uses the same notation for requests as the hint.
 fn error(player: &Player) -> Option<String> {
     Some(match (player.request.complaint()?, player.request.read().map(|read| read.key())) {
         (_, Ok(key)) => tr!("To read {key}, press Read. To write it, type {key}=42"),

@@ -1,4 +1,4 @@
-//! The red label at a client whose latest answer the run has proven wrong.
+//! The red label next to a client whose latest answer has turned out to be wrong, such as a lost write or a stale read.
 
 use experiment::Receipt;
 use player::harm::Harm;
@@ -24,14 +24,16 @@ fn lines(harm: Harm, run: &Experiment) -> Vec<String> {
     [harm.name()].into_iter().chain(harm.truth(Names(run.scenario()))).collect()
 }
 
-/// What a screen reader hears after the answer.
+/// The text that tells a screen reader what is wrong with a client's answer. It is appended to the answer, and is empty if nothing is
+/// wrong.
 pub(super) fn in_words(client: ClientId, run: &Experiment) -> String {
     let lines = of(client, run).into_iter().flat_map(|harm| lines(harm, run));
     lines.map(|line| translated(", ").to_owned() + &line).collect()
 }
 
-/// Whether the picture shows a client's harm. In a lesson, that stays only until the cluster moves on, because a later sentence may
-/// be about a cluster that is fine. A write can get lost long after its answer, so the keyword `lost` brings it back.
+/// Whether the picture shows that a client's answer was wrong. A lesson shows this only until its next step, because a later sentence may
+/// describe a healthy cluster. The exception is a lost write, which can be lost long after it was answered: later steps show it if they
+/// have the keyword `lost`, or no `# focus` comment.
 pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
     let Some(request) = latest_request(client, inputs.run) else { return false };
     let Some(harm) = Harm::of(request, inputs.run) else { return false };
@@ -43,9 +45,9 @@ pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
     matches!(harm, Harm::Lost) && (!named.has_focus || named.has(Keyword::Lost))
 }
 
-/// A label for each client that has come to harm.
+/// A label for each client whose latest answer has turned out to be wrong.
 pub(crate) fn harm_labels(inputs: StageInputs<'_>) -> Vec<Label> {
-    // In the story, the seat shows what has gone wrong, and only once it has.
+    // In the ticket shop, the drawing of the seat shows the failure instead, and only once the failure has happened.
     let is_story = inputs.is_plain() && inputs.room.plan.is_some_and(|plan| plan.has_shop);
     let label = |client: &sim::Client| {
         let harm = of(client.id(), inputs.run).filter(|_| {

@@ -1,4 +1,4 @@
-//! Which clients the picture has. A lesson leaves out those that only set its scene.
+//! Chooses the clients that are drawn. A lesson omits the clients that it only uses for its setup.
 
 use player::{Named, Target};
 use raft::ClientId;
@@ -11,7 +11,7 @@ use crate::features::prelude::*;
 use crate::features::stage::geometry::{ClientSet, Needs};
 use crate::features::stage::inputs::StageInputs;
 
-/// Adds the clients to what needs room. Where some have names, the others only set the scene.
+/// Adds the clients to the layout's requirements. If any clients have names, the unnamed clients are only used for setup and are omitted.
 pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     let player = inputs.player;
     let mut clients = ClientSet::default();
@@ -26,7 +26,7 @@ pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     Needs { clients, has_column: clients.len() > 0, keeps_clients, ..needs }
 }
 
-/// The clients that a step needs room for. In a task, that includes the one that sends the reader's requests.
+/// The clients that a step needs room for. In a task, this includes the client that sends the reader's requests.
 pub(crate) fn of_step(inputs: StageInputs<'_>) -> Vec<ClientId> {
     let player = inputs.player;
     let with_names: Vec<ClientId> = named(player.names()).collect();
@@ -44,7 +44,7 @@ fn is_request(line: &Line) -> bool {
     matches!(line.statement, Statement::Do(Instruction::Request { .. }))
 }
 
-/// The clients that have asked or will ask.
+/// The clients that have sent a request or will send one.
 pub(super) fn all(inputs: StageInputs<'_>) -> ClientSet {
     let world = inputs.run.world();
     let mut clients = ClientSet::default();
@@ -65,7 +65,7 @@ pub(super) fn all(inputs: StageInputs<'_>) -> ClientSet {
     clients
 }
 
-/// Whether a client has asked or got its answer since the step before, or the step asks for it.
+/// Whether a client is relevant to a step: it has sent a request or received an answer since the previous step, or the step refers to it.
 fn is_active(client: ClientId, named: &Named, inputs: StageInputs<'_>) -> bool {
     let player = inputs.player;
     let run = inputs.run;
@@ -94,7 +94,8 @@ fn is_active(client: ClientId, named: &Named, inputs: StageInputs<'_>) -> bool {
     is_news || is_meant && (is_latest || asked.end.is_none()) || harm::is_told(client, inputs)
 }
 
-/// Whether a step is about a request that is still to come: it asks for a client, or it is the question about that request.
+/// Whether a step is about a request that hasn't been sent yet. This is the case if the step has the keyword `client`, or if it is an open
+/// question without a `# focus` comment.
 pub(crate) fn announces_request(named: &Named, player: &Player) -> bool {
     named.has(Keyword::Client) || !named.has_focus && player.waits_for_answer()
 }

@@ -1,4 +1,4 @@
-//! The requests of *You*: their fates in words, and the buttons that type a new one or repeat the latest.
+//! The requests of the client *You*: their results as text, and the buttons for typing a new request or retrying the latest one.
 
 use experiment::{Fate, Receipt};
 use player::harm::Harm;
@@ -11,12 +11,12 @@ use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::features::stage::servers::offers::{self, Offer};
 use crate::ui::spoken;
 
-/// What a receipt is for.
+/// The request that a receipt records, as a short text.
 pub(super) fn request(receipt: &Receipt) -> String {
     if receipt.operation.is_read() { tr!("read") } else { text::operation(receipt.operation) }
 }
 
-/// Its fate, in more words if there is room.
+/// The result of a request, as text. `has_room` allows a longer text.
 pub(super) fn fate(receipt: &Receipt, harm: Option<Harm>, has_room: bool) -> String {
     let server = receipt.server;
     match (receipt.fate, receipt.operation) {
@@ -37,7 +37,7 @@ pub(super) fn fate(receipt: &Receipt, harm: Option<Harm>, has_room: bool) -> Str
     }
 }
 
-/// Its fate where there is room for all of it.
+/// The result of a request in full, for places that have room for the longest text.
 pub(super) fn whole_fate(receipt: &Receipt, harm: Option<Harm>) -> String {
     match harm {
         Some(stale @ Harm::Stale(_)) => fate(receipt, None, true) + translated(", ") + &stale.name(),
@@ -57,12 +57,12 @@ pub(super) fn fate_class(receipt: &Receipt, harm: Option<Harm>) -> &'static str 
     }
 }
 
-/// The button that lies on *You*, and opens the card with all requests.
+/// The button that covers the client *You*, and opens the card with all requests.
 #[derive(Clone, PartialEq)]
 pub(crate) struct YouButton {
-    /// The latest request with its fate, for screen readers.
+    /// The latest request and its result, for screen readers.
     latest: String,
-    /// The reader of a figure only looks at its author's requests.
+    /// Whether the requests are the visitor's own. They aren't in a figure, where the reader only watches the author's requests.
     is_own: bool,
 }
 
@@ -90,7 +90,8 @@ impl YouButton {
     }
 }
 
-/// *Ask again*, for the latest request, or for a write that is committed without an answer, which the headline suggests to repeat.
+/// The *Ask again* button. It retries the latest write that was committed but never answered, because the headline suggests retrying such a
+/// write. If there is none, it retries the latest request.
 pub(crate) fn ask_again(you: &YouButton, space: &mut Space, player: &Player) -> Option<Offer> {
     let receipts = player.receipts();
     let untold = receipts.iter().rfind(|receipt| receipt.fate == Fate::Untold);

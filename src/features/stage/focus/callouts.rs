@@ -1,4 +1,4 @@
-//! The labels whose words the author of a scenario has written in a `# focus` comment.
+//! The labels whose text the author of a scenario wrote in a `# focus` comment.
 
 use player::traffic::is_routine;
 use player::{Callout, Named, Target};
@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 use crate::features::stage::inputs::{StageInputs, visible};
 use crate::features::stage::label::{Anchor, Label, Tone};
 
-/// The labels of a step, in the order of its comments.
+/// The labels that the author wrote for a step, in the order of the `# focus` comments.
 pub(super) fn labels(named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
     let label = |callout: &Callout| {
         let anchor = match callout.target {
@@ -23,12 +23,13 @@ pub(super) fn labels(named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
     named.callouts.iter().filter_map(label).collect()
 }
 
-/// Its tone, and its words in the reader's language.
+/// A callout's tone, and its text in the reader's language.
 pub(super) fn words(callout: &Callout) -> (Tone, String) {
     (Tone::of(callout.label.sign), lesson_line(&callout.label.words))
 }
 
-/// The message on this way that is held, or else the latest one that isn't routine. Without one, an arrow stands for the message.
+/// The anchor for a label on a message from `from` to `to`. A held message is preferred, and then the latest message that isn't routine, as
+/// heartbeats are. If there is no such message, the label is attached to an arrow.
 fn message(from: Endpoint, to: Endpoint, inputs: StageInputs<'_>) -> Anchor {
     let flights = visible(inputs).into_iter().filter(|(_, flight)| {
         let packet = &flight.packet;

@@ -1,4 +1,4 @@
-//! The counter: the votes of a candidate, or the copies of a value that isn't safe yet.
+//! Labels with a row of dots that count a candidate's votes, or the copies of a value that isn't on a majority yet.
 
 use raft::Role;
 
@@ -7,7 +7,7 @@ use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::label::{Counter, Label, Tone};
 use crate::features::stage::servers::{description, plain};
 
-/// So many of all voters have voted for a server.
+/// The label that says that a server has the votes of `some` out of `all` voters.
 pub(super) fn votes(host: &Host, some: u32, all: u32, is_pre_vote: bool) -> Label {
     let words = if is_pre_vote { tr!("{some} of {all} pre-votes") } else { tr!("{some} of {all} votes") };
     Label {
@@ -16,7 +16,8 @@ pub(super) fn votes(host: &Host, some: u32, all: u32, is_pre_vote: bool) -> Labe
     }
 }
 
-/// The votes of the latest term's candidates among these servers. A picture has only one counter, so rivals have plain labels.
+/// The vote counts of the candidates in `among` that have the highest term. A picture has at most one row of dots, so if there are several
+/// such candidates, their labels have only text.
 pub(super) fn of_candidates(among: ServerSet, world: &World) -> Vec<Label> {
     let candidates = || {
         world
@@ -33,7 +34,7 @@ pub(super) fn of_candidates(among: ServerSet, world: &World) -> Vec<Label> {
     labels
 }
 
-/// In a joint configuration, a candidate needs a majority of each half (§6).
+/// A candidate's vote count. In a joint configuration, a candidate needs separate majorities of the old and the new voters (§6).
 fn of_candidate(host: &Host) -> Option<Label> {
     let Role::Candidate(candidate) = host.server()?.role() else { return None };
     let members = host.membership();
@@ -50,13 +51,13 @@ fn of_candidate(host: &Host) -> Option<Label> {
     })
 }
 
-/// The latest value of a server that isn't safe yet, as beginners see it.
+/// For beginners, the label that counts the copies of a server's latest value, if that value isn't on a majority yet.
 pub(crate) fn copies(inputs: StageInputs<'_>) -> Option<Label> {
     let (world, names) = (inputs.run.world(), inputs.player.names());
     let all = world.hosts().len() as u32;
     let latest = |host: &Host| Some((host.id(), plain::stored(host, inputs).pop()?));
     let values = || world.hosts().iter().filter_map(latest);
-    // A client that asks again leaves its first request behind on the old leader.
+    // A client that retries with a new leader leaves its first request in the old leader's log.
     let is_safe_elsewhere = |text: &str| {
         names.are_given() && values().any(|(_, other)| other.safe == Some(true) && other.text == text)
     };
@@ -65,7 +66,7 @@ pub(crate) fn copies(inputs: StageInputs<'_>) -> Option<Label> {
     let (server, value) =
         unsafe_values.max_by_key(|(server, value)| (value.term, Some(*server) == world.leader()))?;
     let words = match names.key() {
-        // The server shows the only value beside it.
+        // There is only one value, and it is already drawn next to the server, so the label doesn't repeat it.
         Some(_) => tr!("saved on {} of {all}", value.copies),
         None => tr!("{} on {} of {all}", value.text, value.copies),
     };

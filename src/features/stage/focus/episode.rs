@@ -1,4 +1,4 @@
-//! The focus of the episode that the headline is about.
+//! Chooses the labels and messages for the episode that the headline describes, such as an election or a client's request.
 
 use player::account::{
     Account, Delivery, Effect, Election, ElectionOutcome, Episode, Hindrance, Kind, Obstacle, Outlook,
@@ -27,7 +27,7 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     flights.retain(|(id, flight)| episode.is_open() && owns(episode, *id, &flight.packet, world));
     let mut labels = match episode.election() {
         Some(election) => of_election(election, &outlook, inputs),
-        // The counter of an election says what its messages are for, but other messages need words.
+        // In an election, the vote counter explains the messages. In any other episode, the messages need their own labels.
         None => {
             let in_flight = flights.iter().map(|(id, flight)| messages::in_flight(*id, flight, inputs));
             outlook
@@ -39,7 +39,7 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
                 .collect()
         }
     };
-    // An episode can stay the subject after its server has crashed.
+    // The headline can still describe an episode after the server involved has crashed. A crashed server gets no label.
     labels.retain(|label| !matches!(label.anchor, Anchor::Server(server) if world.server(server).is_none()));
     let lacks_links = |hindrance: &Hindrance| matches!(hindrance.obstacle, Obstacle::TooFew { .. });
     StageFocus {
@@ -52,14 +52,15 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     }
 }
 
-/// Whether links are cut within a side. The sides of a partition show by themselves who can reach whom.
+/// Whether any link is cut between servers on the same side. If only the links between sides are cut, the drawing of the partition already
+/// shows which servers can reach each other.
 fn has_single_cuts(world: &World) -> bool {
     let sides = player::servers::sides(world);
     player::servers::cut(world)
         .any(|(from, to)| sides.iter().all(|side| side.contains(from) == side.contains(to)))
 }
 
-/// Whether a message is a part of an open episode.
+/// Whether a message belongs to an episode that is still in progress.
 fn owns(episode: &Episode, id: MessageId, packet: &Packet, world: &World) -> bool {
     match (&episode.kind, packet) {
         (Kind::Message(handled), _) => handled.id == id,
@@ -124,7 +125,7 @@ fn hindrance(&Hindrance { server, obstacle }: &Hindrance) -> Option<Label> {
         Obstacle::LogBehind { .. } => no(tr!("Its log is behind")).or(text::capitalize(&tr!("log behind"))),
         Obstacle::Ignored => no(tr!("Ignored")),
         Obstacle::NoReplies => no(tr!("Too few replies")),
-        // The server itself or its log shows the others.
+        // The other obstacles are already visible on the server or in its log.
         _ => return None,
     })
 }

@@ -1,4 +1,4 @@
-//! The durations and the options that a step asks for. Their values come from the run.
+//! Chooses the durations and options that a step shows below the cluster. Their values come from the run.
 
 use player::servers::all_servers;
 use player::{Named, Target};
@@ -12,7 +12,7 @@ use crate::features::shared::timer_arc::timeout;
 use crate::features::stage::facts::Fact;
 use crate::features::stage::inputs::StageInputs;
 
-/// More rows would take the room of the cluster.
+/// The maximum number of facts. More rows would leave too little room for the cluster.
 const MAX_FACTS: usize = 5;
 
 /// An option of the servers: its keyword, its label, and its value.
@@ -27,7 +27,7 @@ const SWITCHES: [Switch; 6] = [
     (Keyword::Backtracking, translatable("Backtracking"), |config| config.backtracking),
 ];
 
-/// The facts of the latest step. They stay until the next step, so that the cluster keeps its size on the way there.
+/// The facts of the latest step. They stay visible until the next step, so that the cluster doesn't change size between steps.
 pub(crate) fn of_step(inputs: StageInputs<'_>) -> Vec<Fact> {
     if inputs.viewpoint.sight.is_some() && !inputs.has_tools() || inputs.is_figure_step {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! The labels of messages in flight, and of the answers that clients have got.
+//! The labels of messages in flight, and of the answers that clients have received.
 
 use experiment::Receipt;
 use player::harm::Harm;
@@ -15,7 +15,7 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
     let packet = &flight.packet;
     let wording = wording::of(packet, inputs.run, !inputs.player.has_taught_entries());
     let words = wording.entry.map_or(wording.words, |(cell, _)| cell);
-    // A reader who is the server knows that the message waits for them.
+    // A reader who plays a server already knows that the message is waiting for their decision.
     let addition = if flight.held.is_some() {
         let words = if inputs.player.is_at_step() { tr!("delayed") } else { tr!("held") };
         inputs.player.you().is_none().then_some(words)
@@ -29,19 +29,19 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
     with_reason(anchor, wording.kind.tone(), words, addition).or(wording.short)
 }
 
-/// The reason for a refusal, unless a comparison draws it.
+/// The reason for a refusal, unless the step already shows the reason by comparing two terms or entries.
 pub(super) fn reason_for_label(reason: raft::Reason, inputs: StageInputs<'_>) -> Option<String> {
     refusal::because(reason, inputs.player).filter(|_| inputs.argument().comparison.is_none())
 }
 
-/// The request that a client sends right after the current step, whose sentence speaks of it.
+/// The label of the request that a client will send right after the current step, for a step whose sentence mentions that request.
 pub(super) fn upcoming_request(inputs: StageInputs<'_>) -> Option<Label> {
     let (client, server, operation) = clients::upcoming(inputs.player)?;
     let anchor = Anchor::Arrow { from: Endpoint::Client(client), to: Endpoint::Server(server) };
     Some(Label::new(anchor, Tone::Neutral, wording::asked(operation)).or(text::operation(operation)))
 }
 
-/// A label such as *No: log behind*, which is only *No* in a small picture.
+/// A label with a reason, such as *No: log behind*. A small picture omits the reason.
 pub(super) fn with_reason(anchor: Anchor, tone: Tone, words: String, reason: Option<String>) -> Label {
     match reason {
         Some(reason) => Label::new(anchor, tone, tr!("{}: {}", words, reason)).or(words),
@@ -49,7 +49,7 @@ pub(super) fn with_reason(anchor: Anchor, tone: Tone, words: String, reason: Opt
     }
 }
 
-/// The arrow of an answer that has arrived, with its value.
+/// The arrow for an answer that a client has received, labeled with the answer's value.
 pub(super) fn answer(receipt: &Receipt, run: &Experiment) -> Option<Label> {
     let (_, answer) = receipt.answer?;
     let wording = wording::of_answer(answer, Some(receipt.operation), run);

@@ -1,4 +1,4 @@
-//! What servers have said to each other since the step before. These arrows stay after their messages have arrived.
+//! Labels for the messages that servers have exchanged since the previous step. Their arrows remain after the messages have arrived.
 
 use experiment::Response;
 use player::Named;
@@ -14,7 +14,8 @@ use crate::features::stage::label::{Anchor, Label, Tone};
 use crate::features::stage::messages::wording;
 use crate::features::stage::servers::news;
 
-/// An arrow over a link that is cut by now would say that it works.
+/// The anchor for a message that `from` has sent to `to`. If the link has been cut since, the label goes next to the sender, because an
+/// arrow would suggest that the link works.
 fn said_to(from: ServerId, to: ServerId, world: &World) -> Anchor {
     if world.host(to).is_none() || world.link(from, to).cut {
         Anchor::Server(from)
@@ -35,7 +36,7 @@ pub(super) fn vote(host: &Host, inputs: StageInputs<'_>) -> Option<Label> {
     })
 }
 
-/// A candidate's requests, while they wait for its disk.
+/// Labels for RequestVote messages that a candidate can't send until its disk write has finished.
 pub(super) fn unsent_requests(world: &World) -> Vec<Label> {
     let requests = world
         .hosts()
@@ -53,7 +54,7 @@ pub(super) fn snapshot(host: &Host, inputs: StageInputs<'_>) -> Option<Label> {
     plain(inputs.marks()?.snapshot_from(host)?, host.id(), tr!("Snapshot"), inputs.run.world())
 }
 
-/// The entries that a server has got from a leader.
+/// The label for the entries that a server has received from a leader.
 pub(super) fn copy(host: &Host, marks: Marks<'_>, world: &World) -> Option<Label> {
     let (leader, first, last) = marks.copied(host).filter(|(.., last)| *last <= host.log().last_index())?;
     plain(leader, host.id(), text::capitalize(&scenario::entry_range(first, last)), world)
@@ -63,7 +64,8 @@ pub(super) fn step_down(server: ServerId) -> Label {
     Label::at(server, Tone::Neutral, text::capitalize(&tr!("stepped down")))
 }
 
-/// What a learner's server has just done wrong. The picture stops before its reply has left, and labels nothing else.
+/// Labels for the mistake that a server written by the visitor has just made. The run pauses before the server's reply is sent, and the
+/// picture has no other labels.
 pub(super) fn mistake(inputs: StageInputs<'_>) -> Option<Vec<Label>> {
     use sim::Mistake;
     let (server, mistake) = inputs.player.mistaken_guest()?;
@@ -99,7 +101,7 @@ pub(super) fn mistake(inputs: StageInputs<'_>) -> Option<Vec<Label>> {
     })
 }
 
-/// The message on which the server of a figure's step has decided.
+/// In a figure's step that shows a server's decision, the label of the message that caused the decision.
 pub(super) fn deciding_message(inputs: StageInputs<'_>) -> Option<Label> {
     let decider = inputs.decider()?;
     let (packet, message) = inputs.run.happened().iter().find_map(|event| match &event.kind {
@@ -114,7 +116,7 @@ pub(super) fn deciding_message(inputs: StageInputs<'_>) -> Option<Label> {
     Some(Label::new(Anchor::between(message.from, decider), wording.kind.tone(), wording.words).or(shorter))
 }
 
-/// The refusal of a server that a step can be about.
+/// The label for the first of a server's recent refusals that is relevant to the step.
 pub(super) fn refusal(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label> {
     let marks = inputs.marks()?;
     marks
@@ -135,9 +137,9 @@ fn of_refusal(
     }
     let is_named = |server| named.contains(server) || inputs.player.is_free() || inputs.player.is_at_task();
     let is_over = matches!(response.reason, Reason::RefusedVote { term, because: Refusal::LogBehind { .. }, .. } if term < host.term());
-    // Most elections and all repairs have refusals that a step isn't about.
+    // Most elections and all log repairs include refusals that are irrelevant to the step.
     let is_in_focus = match response.reason {
-        // A figure's decision has only the refusals of the same request beside it.
+        // A figure that shows a decision only includes the refusals of the same request.
         _ if inputs.decider().is_some() => {
             let latest =
                 inputs.run.recent().responses().last().filter(|latest| latest.moment == inputs.run.moment());
@@ -166,14 +168,15 @@ fn of_refusal(
         }
         Reason::RefusedMismatch { .. } => (tr!("No match"), None),
         Reason::IgnoredCandidate { .. } | Reason::IgnoredOldSnapshot { .. } => (tr!("Ignored"), why),
-        // Beside the votes of a later election, it must say whom it has refused.
+        // Next to the votes of a later election, the label must name the candidate that was refused.
         _ if is_over => (tr!("No to {}", response.asker), why),
         _ => (text::capitalize(&tr!("no")), why),
     };
     Some(with_reason(said_to(response.server, response.asker, inputs.run.world()), Tone::No, words, why))
 }
 
-/// The leader's latest sign of life, between two that are in flight.
+/// The arrow for the heartbeat that a follower has most recently received from the leader. It is only shown while no AppendEntries is in
+/// flight.
 pub(super) fn heartbeat(host: &Host, world: &World) -> Option<Label> {
     let server = host.server()?;
     let leader = server.leader().filter(|leader| *leader != host.id() && world.leader() == Some(*leader))?;
@@ -185,7 +188,7 @@ pub(super) fn heartbeat(host: &Host, world: &World) -> Option<Label> {
     if is_fresh && is_between { plain(leader, host.id(), tr!("Heartbeat"), world) } else { None }
 }
 
-/// The answers with which a leader has just committed an entry that the step names.
+/// Labels for the followers' replies that have just allowed a leader to commit an entry that the step names.
 pub(super) fn confirmations(marks: Marks<'_>, named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
     let mut replies = Vec::new();
     for (server, reason) in marks.decisions() {

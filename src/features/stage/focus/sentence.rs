@@ -1,4 +1,4 @@
-//! The labels that only the step of a scenario can have. Their code arrives with the lessons.
+//! The labels that only appear at a step of a scenario. This code is in the lazy chunk for lessons.
 
 use player::Named;
 use player::marks::Marks;
@@ -15,23 +15,23 @@ use crate::features::stage::servers::{news, timers};
 /// When a label is shown.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Shown {
-    /// A step that has it is about it.
+    /// The label is shown whatever keywords the step has.
     Always,
-    /// If the step has this keyword, or no focus at all.
+    /// The label is shown if the step has this keyword, or has no `# focus` comment.
     Usually(Keyword),
-    /// Only if the step has this keyword.
+    /// The label is shown only if the step has this keyword.
     OnlyIf(Keyword),
 }
 
 #[derive(Default)]
 pub(super) struct SentenceLabels {
-    /// Those whose words the author has written.
+    /// The labels whose text the scenario's author wrote.
     pub(super) written: Vec<Label>,
-    /// Those that tell more than a vote or a message.
+    /// The labels that take priority over the labels of votes and messages.
     pub(super) first: Vec<(Shown, Label)>,
-    /// The answers and copies that have arrived since the previous step.
+    /// The labels of answers and replicated entries that have arrived since the previous step.
     pub(super) happened: Vec<(Shown, Label)>,
-    /// Those that tell least.
+    /// The labels with the lowest priority.
     pub(super) last: Vec<(Shown, Label)>,
 }
 
@@ -48,7 +48,7 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     let world = inputs.run.world();
     let mut all = Vec::new();
     let mut add = |shown: Shown, label: Option<Label>| all.extend(label.map(|label| (shown, label)));
-    // The author's focus leaves out what is otherwise always worth a label.
+    // These labels are normally always shown, but a step with a `# focus` comment has to request them by keyword.
     let unless_focused = |keyword| if named.has_focus { Shown::OnlyIf(keyword) } else { Shown::Always };
     for host in world.hosts() {
         let deleted =
@@ -76,12 +76,13 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     all
 }
 
-/// What has happened since the previous step, while a step stands.
+/// What has happened since the previous step, or `None` unless the run is paused at a step.
 fn news_at_step(inputs: StageInputs<'_>) -> Option<Marks<'_>> {
     inputs.marks().filter(|_| is_at_step(inputs))
 }
 
-/// What comes before the first step has only set the scene, so that step has to ask for it.
+/// When to show a label for a recent event. Events before the first step are only setup, so the first step has to request their labels by
+/// keyword.
 fn if_news(keyword: Keyword, inputs: StageInputs<'_>) -> Shown {
     let has_step_before = inputs.step_before.or(inputs.player.step_before(inputs.run)).is_some();
     if has_step_before { Shown::Usually(keyword) } else { Shown::OnlyIf(keyword) }
@@ -101,7 +102,7 @@ fn happened(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
         add(Usually(Keyword::Candidate), replies::unsent_requests(world));
     }
     let Some(marks) = news_at_step(inputs) else { return all };
-    // The people of a story hold their answers in their hands.
+    // Named clients already display their own answers, so these answers need no arrow.
     let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
         !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
     });
@@ -149,7 +150,8 @@ fn tag(host: &Host, tone: Tone, words: &str) -> Label {
     Label::at(host.id(), tone, text::capitalize(words))
 }
 
-/// The variable of a server that the sentence names (Figure 2). Those that are indexes are in the logs.
+/// The label with a server's `votedFor` or `currentTerm` (Figure 2), if the sentence names that variable. Variables that hold a log index
+/// are shown in the logs instead.
 fn variable(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label> {
     let is_meant = match inputs.viewpoint.alone {
         Some(you) => you == host.id(),

@@ -1,4 +1,5 @@
-//! How the selected server has learned what it knows: the message of its decision, or else those that it keeps hearing.
+//! Shows how the selected server learned what it knows. The picture labels the message that caused the server's decision or, if there is
+//! none, the messages that the server receives regularly.
 
 use player::knowledge::Peer;
 use player::sight::Sight;
@@ -19,12 +20,12 @@ pub(super) fn focus(sight: &Sight, inputs: StageInputs<'_>) -> StageFocus {
     let mut flights = visible(inputs);
     flights.retain(|(_, flight)| !is_routine(&flight.packet, world));
     let mut labels = Vec::from_iter(sight.message.as_ref().map(|message| arrived(message, sight, inputs)));
-    // The card of a decision has its own count.
+    // The card that explains a decision already shows the vote count.
     if inputs.symbols.has_counts && !inputs.player.shows_decision() {
         labels.extend(counters::of_candidates(ServerSet::from_iter([own]), world));
     }
     labels.extend(flights.iter().map(|(id, flight)| messages::in_flight(*id, flight, inputs)));
-    // While time runs, the messages themselves are there.
+    // While the run is playing, the messages themselves are visible, so these arrows are unnecessary.
     if sight.message.is_none() && !inputs.player.shows_decision() && !inputs.player.is_playing() {
         let busy = labels.iter().fold(ServerSet::EMPTY, |busy, label| busy.union(label.anchor.servers()));
         labels.extend(

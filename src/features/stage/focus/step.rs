@@ -1,5 +1,5 @@
-//! The focus of a step of a lesson or a figure. The run says what can be labeled. The step's keywords choose among that, and
-//! without any, the picture has what matters most of all that has happened since the previous step.
+//! Chooses the labels and messages for a step of a lesson or a figure. The state of the run determines the possible labels, and the step's
+//! keywords select among them. A step without keywords shows the most important events since the previous step.
 
 use player::Named;
 use player::servers::all_servers;
@@ -17,13 +17,13 @@ use crate::features::stage::label::{Anchor, Label, Reliance, Tone};
 use crate::features::stage::messages::{losses, wording};
 use crate::features::stage::servers::news;
 
-/// At a step, more messages than these are a knot.
+/// The maximum number of emphasized messages at a step. More would be too tangled to read.
 const MAX_IN_FOCUS: usize = 6;
 
 player::linked! {
     static OF_SENTENCE: fn(&Named, StageInputs<'_>) -> SentenceLabels = sentence::labels;
     fn of_sentence();
-    /// Lets the picture have the labels that only a scenario's sentence can ask for.
+    /// Registers the lazily loaded code for the labels that only a scenario's sentence can request.
     pub(crate) fn link_sentences();
 }
 
@@ -34,7 +34,7 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     }
 }
 
-/// The focus of a step that names these things.
+/// The focus of a step that mentions the servers, entries and keywords in `named`.
 pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     let mut flights = flights_in_focus(&named, inputs);
     if inputs.player.scene == Scene::Welcome {
@@ -46,7 +46,7 @@ pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     let mut all = candidates(first, happened, &flights, &named, inputs);
     all.extend(last);
     for label in choose(all, &named) {
-        // One link has room for one arrow, and the author's come first.
+        // A link has room for only one arrow, and the author's labels take priority.
         let is_twin = |other: &Label| other.anchor.shares_link(label.anchor);
         if !labels.iter().any(is_twin) {
             labels.push(label);
@@ -56,7 +56,7 @@ pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     if player.turning_point().is_some() {
         labels.retain(|label| label.anchor.servers().difference(named.servers).is_empty());
     } else if player.lesson().is_some() && player.is_past_last_step() && !player.has_changed_run() {
-        // They would be about the last sentence, which is gone.
+        // The labels would refer to the final sentence, which is no longer shown.
         labels.clear();
     }
     if inputs.is_read() && inputs.viewpoint.alone.is_none() {
@@ -81,7 +81,8 @@ fn is_asked_for(shown: Shown, named: &Named) -> bool {
     matches!(shown, Shown::Usually(keyword) | Shown::OnlyIf(keyword) if named.has(keyword))
 }
 
-/// The labels that the step asks for, those of its servers first. Each subject gets one label before any gets a second.
+/// Selects the labels that the step requests, and sorts them. Each kind of label (each value of `Shown`) appears once before any kind
+/// appears twice. Within a kind, labels at the servers that the step names come first.
 fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     candidates.retain(|(shown, _)| match shown {
         Shown::Always => true,
@@ -100,8 +101,8 @@ fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     chosen.into_iter().map(|(_, label)| label).collect()
 }
 
-/// All that can be labeled in any run, the most telling first. The labels `of_sentence` come after those that are always shown,
-/// and what has `happened` after the messages that are still on their way.
+/// All possible labels, the most informative first. The labels in `of_sentence` follow the labels that are always shown. The labels in
+/// `happened` follow the labels of messages in flight, except heartbeats.
 fn candidates(
     of_sentence: Vec<(Shown, Label)>,
     happened: Vec<(Shown, Label)>,
@@ -153,13 +154,13 @@ fn candidates(
     all
 }
 
-/// Whether a sentence has the paper's name for a message.
+/// Whether the step's sentence mentions this kind of message by its name in the Raft paper, such as AppendEntries.
 fn has_name_of(packet: &Packet, named: &Named) -> bool {
     named.messages.contains(&text::kind(packet))
 }
 
 fn when_shown(flight: &Flight, named: &Named, inputs: StageInputs<'_>) -> Shown {
-    // A scenario holds a message to speak of it, but it holds heartbeats to keep them out of the way.
+    // A scenario usually holds a message in order to discuss it. Heartbeats, however, are only held to keep them out of the way.
     let is_held_for_step = !named.has_focus && !is_routine(&flight.packet, inputs.run.world());
     let is_held = flight.held.is_some();
     Shown::Usually(match &flight.packet {
@@ -194,14 +195,14 @@ fn of_flight(id: MessageId, flight: &Flight, named: &Named, inputs: StageInputs<
     label
 }
 
-/// The messages between the servers that a step names, except routine ones and those that no longer matter.
+/// The messages between the servers that a step names, except routine messages such as heartbeats, and messages that no longer matter.
 fn flights_in_focus<'a>(named: &Named, inputs: StageInputs<'a>) -> Vec<(MessageId, &'a Flight)> {
     let world = inputs.run.world();
     let ends =
         |flight: &Flight| Anchor::Arrow { from: flight.packet.from(), to: flight.packet.to() }.servers();
     let named_ends = |flight: &Flight| ends(flight).intersection(named.servers).len();
     let mut flights = visible(inputs);
-    // *S1 asks the others* names only one end.
+    // A sentence such as *S1 asks the others* names only one end of each message, so both ends can't always be required.
     let most = flights.iter().map(|(_, flight)| named_ends(flight)).fold(1, u32::max);
     let needed = if !named.servers.is_empty() && inputs.player.narrows_focus() { most } else { 0 };
     flights.retain(|(id, flight)| {
@@ -213,14 +214,14 @@ fn flights_in_focus<'a>(named: &Named, inputs: StageInputs<'a>) -> Vec<(MessageI
             || is_singled_out(*id, flight, inputs)
             || is_named && !is_noise && !is_in_vain && !is_overtaken_no(packet, world)
     });
-    // At a step, the newest messages get the labels. While time runs, the oldest keep theirs, which would flicker otherwise.
+    // At a step, the newest messages get the labels. During playback, the oldest messages keep their labels, to avoid flicker.
     if inputs.is_arranged() {
         flights.reverse();
     }
     flights
 }
 
-/// Whether a reply says that two logs don't match, which are equal by now.
+/// Whether this is an outdated AppendEntries rejection: it reports a mismatch, but the two logs have since become equal.
 fn is_overtaken_no(packet: &Packet, world: &World) -> bool {
     let Packet::Raft(Message { from, to, body: Body::AppendEntriesReply(reply), .. }) = packet else {
         return false;

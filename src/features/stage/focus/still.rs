@@ -1,6 +1,7 @@
-//! The focus of a figure's step that is a key moment.
+//! Chooses the labels for a figure's step that shows a key moment of an episode, such as the end of an election.
 //!
-//! The usual focus has everything since the step before, such as the votes of an election that is over. That would contradict the caption.
+//! The usual focus includes everything since the previous step, such as the votes of a finished election, which would contradict the
+//! caption.
 
 use player::Named;
 use player::account::{Account, Campaign, ElectionOutcome, Kind, Milestone};
@@ -14,7 +15,7 @@ use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::label::{Anchor, Label, Reliance, Tone};
 use crate::features::stage::servers::description;
 
-/// `None` at any other moment.
+/// The focus for the current moment, or `None` if it isn't a key moment with labels of its own.
 pub(in crate::features::stage) fn of_key_moment(inputs: StageInputs<'_>) -> Option<StageFocus> {
     let run = inputs.run;
     let world = run.world();

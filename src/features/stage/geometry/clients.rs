@@ -1,4 +1,4 @@
-//! The places of the clients: in a column beside the servers, in a strip below them, or around the seat of the shop.
+//! The positions of the clients: in a column beside the servers, in a strip below them, or around the seat that the ticket shop sells.
 
 use raft::ClientId;
 use sim::{Client, World};
@@ -11,12 +11,12 @@ const FACE: f64 = 29.0;
 /// The height of a client's name and status, in em.
 const CLIENT_WORDS: f64 = 2.9;
 
-/// The figure that stands for a client. All one-shot clients are the visitor.
+/// The client whose portrait represents `client` in the picture. All one-shot clients are drawn as the visitor.
 pub(crate) fn figure_of(client: ClientId) -> ClientId {
     if Client::is_one_shot(client) { World::VISITOR } else { client }
 }
 
-/// Some clients, with a bit for each number.
+/// A set of clients, with one bit per client ID.
 #[derive(Clone, Copy, PartialEq, Default, Debug)]
 pub(crate) struct ClientSet(u16);
 
@@ -34,7 +34,7 @@ impl ClientSet {
     }
 }
 
-/// What is drawn of each client. In a column, it depends on the height that each has.
+/// What is drawn of each client. In a column, this depends on the height that is available per client.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[expect(clippy::large_enum_variant, reason = "a layout has one style, and is `Copy`")]
 pub(crate) enum ClientStyle {
@@ -46,7 +46,7 @@ pub(crate) enum ClientStyle {
     Name,
     /// The clients stand side by side, each with the name and the status beside a small portrait.
     Strip,
-    /// The clients are the buyers of a shop.
+    /// The clients are drawn as the buyers in the ticket shop.
     Shop(Shop),
 }
 
@@ -68,32 +68,33 @@ impl ClientStyle {
 /// Where the parts of a client are.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct ClientPlace {
-    /// All that it takes up.
+    /// The client's bounding box.
     pub(crate) area: Rect,
-    /// The center of its portrait. Without one, this is the top of its words.
+    /// The center of the portrait. Without a portrait, this is the top of the text.
     pub(crate) face: Vector,
-    /// The radius of its portrait, or 0.
+    /// The radius of the portrait, or 0 if there is no portrait.
     pub(crate) radius: f64,
-    /// The room for its words.
+    /// The area for the client's name and status.
     pub(crate) words: Rect,
-    /// The middles of its name and its status.
+    /// The center of the client's name. `status` is the center of the status text.
     pub(crate) name: Vector,
     pub(crate) status: Vector,
 }
 
-/// Where the buyers, their tickets and the seat are. `shop.rs` works that out.
+/// The positions of the ticket shop's buyers, their tickets, and the seat that is for sale. `shop.rs` computes them.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Shop {
     pub(crate) seat: Vector,
     pub(crate) tickets: [Vector; 2],
     pub(super) buyers: [ClientPlace; 2],
-    /// The unit of the tickets, of the seat, and of the disks. Without disks, the last one is 0.
+    /// The scale of the tickets. `seat_unit` and `disk_unit` are the scales of the seat and the disks. `disk_unit` is 0 if no disks are
+    /// drawn.
     pub(crate) unit: f64,
     pub(crate) seat_unit: f64,
     pub(crate) disk_unit: f64,
-    /// Whether a buyer's status has the place of the ticket.
+    /// Whether a buyer's status and ticket share one position, so that only one of them can be shown.
     pub(crate) is_tight: bool,
-    /// Whether the disks of the lower servers are below them.
+    /// Whether the servers in the lower half of the ring have their disks below them instead of beside them.
     pub(super) has_disks_below: bool,
 }
 

@@ -1,5 +1,5 @@
-//! Fits the cluster into a picture. When room is short, the servers shrink, then the ring gets flat or narrow, then the clients
-//! leave, and at last the ring becomes a row.
+//! Fits the cluster into a picture of a given size. As space gets tighter, first the servers shrink, then the ring gets flat or narrow,
+//! then the clients are omitted, and finally the ring becomes a row.
 
 use raft::ServerSet;
 
@@ -8,9 +8,9 @@ use super::layout::{BODY, GAP, Layout, MAX_SERVERS, Shape};
 use super::lettering::plate_height;
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
-/// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
+/// The cosine and sine of the angle between neighbors in a ring of 1 to 9 servers.
 ///
-/// This is a table because the functions would need more bytes than everything that is drawn with them.
+/// This is a table because `sin` and `cos` would add more bytes to the bundle than all the drawing code that uses them.
 const TURNS: [(f64, f64); 9] = [
     (1.0, 0.0),
     (-1.0, 0.0),
@@ -23,53 +23,54 @@ const TURNS: [(f64, f64); 9] = [
     (0.766_044_4, 0.642_787_6),
 ];
 
-/// The length of [`BODY`] in pixels: on a laptop, on a phone, when room is short, and the least that a finger can tap.
+/// The server radius [`BODY`] in pixels: on a laptop, on a phone, when space is tight, and the smallest that a finger can tap.
 const LARGE_PX: u32 = 41;
 const PHONE_PX: u32 = 26;
 const SMALL_PX: u32 = 23;
 const TAPPABLE_PX: u32 = 20;
-/// A narrower picture has fewer labels.
+/// A picture that is narrower than this has fewer labels.
 const PHONE_WIDTH_PX: f64 = 440.0;
-/// A lower picture has a row.
+/// In a picture that is less tall than this, the servers form a row instead of a ring.
 const MIN_RING_HEIGHT_PX: f64 = 150.0;
-/// A larger picture is one of this size, enlarged with its words.
+/// A larger picture is laid out at this size, and then scaled up together with its text.
 const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
-/// The full size for up to three servers.
+/// Replaces `FULL_SIZE_PX` for up to three servers.
 const FULL_SIZE_OF_FEW_PX: Vector = vector(660.0, 480.0);
-/// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
+/// The font sizes on a phone and on a laptop. The minimum is slightly above 12, so that text is at least 12 pixels even if the size of the
+/// picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
 const MAX_FONT_PX: f64 = 14.0;
-/// The width of the column of clients, in em. Beside a roomy ring it has at least `MIN_COLUMN` units.
+/// The width of the column of clients, in em. Next to a `Shape::Ring`, the column is at least `MIN_COLUMN` SVG units wide.
 const COLUMN: f64 = 6.3;
 const MIN_COLUMN: f64 = 125.0;
 /// The width of the room for a label, in em.
 const LABEL_WIDTH: f64 = 6.2;
 
-/// What needs room. The places of the servers depend on nothing that comes and goes within a step.
+/// What a layout must have room for. This excludes anything that appears or disappears within a step, so that the servers don't move.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Needs {
     pub(crate) servers: ServerSet,
     pub(crate) clients: ClientSet,
-    /// Whether there are clients, or some may come.
+    /// Whether to reserve a column for clients, because there are some or some may appear.
     pub(crate) has_column: bool,
-    /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
+    /// Whether a lesson refers to the clients. If so, the clients stay in the picture as long as the servers remain large enough to tap.
     pub(crate) keeps_clients: bool,
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
-    /// How much everything is enlarged at least.
+    /// The minimum factor by which the whole picture is scaled up.
     pub(crate) min_zoom: f64,
 }
 
 /// A kind of ring.
 struct RingStyle {
     shape: Shape,
-    /// The largest ratio of its width and its height.
+    /// The maximum ratio of the ring's longer axis to its shorter axis.
     max_stretch: f64,
     /// The least distance between the centers of two servers.
     min_distance: f64,
 }
 
-/// The words of a message fit between any two servers.
+/// A ring in which a message's label fits between any two servers.
 const ROOMY: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 1.3, min_distance: 178.0 };
 /// A roomy ring for more than five servers, most of whose links cross the ring.
 const CROWDED: RingStyle = RingStyle { min_distance: 148.0, ..ROOMY };
@@ -77,7 +78,7 @@ const FLAT: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 2.2, min_di
 const TIGHT: RingStyle = RingStyle { shape: Shape::TightRing, max_stretch: 4.0, min_distance: 100.0 };
 
 impl Needs {
-    /// Servers, and nothing else.
+    /// The requirements of a picture that has only these servers.
     pub(crate) fn of(servers: ServerSet) -> Needs {
         let clients = ClientSet::default();
         Needs { servers, clients, has_column: false, keeps_clients: false, has_labels: false, min_zoom: 1.0 }
@@ -85,9 +86,9 @@ impl Needs {
 
     /// The layout for a picture of this many pixels.
     pub(crate) fn fit(self, pixels: Vector) -> Layout {
-        /// A picture is at least this many radii wide, so that a few servers leave room for words.
+        /// The minimum width of a picture, in server radii, so that a small cluster leaves room for labels.
         const MIN_RADII: f64 = 14.5;
-        /// From the back of a room, large servers matter more than that.
+        /// The minimum width in presentation mode. For an audience at the back of a room, large servers matter more than room for labels.
         const MIN_RADII_ENLARGED: f64 = 10.5;
         let is_enlarged = 1.0 < self.min_zoom;
         let full = if self.servers.len() <= 3 { FULL_SIZE_OF_FEW_PX } else { FULL_SIZE_PX };
@@ -121,8 +122,8 @@ impl Needs {
         row.row(pixels)
     }
 
-    /// The layout if a card covers so many pixels at the left. Unless it has to keep them, the clients give way, and the servers move
-    /// only if that isn't enough.
+    /// The layout when a card covers `covered` pixels at the left. First the clients are removed, unless `keeps_clients` is set. The
+    /// servers only move if that doesn't free enough space.
     pub(crate) fn fit_beside(self, covered: f64, pixels: Vector) -> Layout {
         let usual = self.fit(pixels);
         let edge = usual.view.min().x + covered * usual.view.size.x / pixels.x;
@@ -137,7 +138,7 @@ impl Needs {
         layout
     }
 
-    /// The sizes of a layout, with everything still at the origin.
+    /// A layout with its scale and sizes set, but with every position still at the origin.
     pub(super) fn scaled(self, shape: Shape, pixels: Vector, radius_px: f64) -> Layout {
         let scale = radius_px / BODY;
         let growth = (radius_px - f64::from(PHONE_PX)).max(0.0) / f64::from(LARGE_PX - PHONE_PX);
@@ -162,7 +163,7 @@ impl Needs {
     /// The largest ring of this style, if the picture has room for one.
     fn ring(self, style: &RingStyle, pixels: Vector, radius_px: f64) -> Option<Layout> {
         const MAX_RADIUS: f64 = 300.0;
-        /// Between the island of a partition and the edge of the picture.
+        /// The margin between the shape around a partition's side (its island) and the edge of the picture.
         const MARGIN: f64 = 7.0;
         let mut layout = self.scaled(style.shape, pixels, radius_px);
         let label = vector(LABEL_WIDTH * layout.font_size, plate_height(layout.font_size));
@@ -175,7 +176,7 @@ impl Needs {
             return None;
         }
         let bounds = unit_ring(&mut layout.centers[..self.servers.len() as usize]);
-        // One or two servers have no width, and `min` ignores the result of dividing by it.
+        // A ring of one or two servers has a width of 0. `min` discards the infinity or NaN that results from dividing by that width.
         let most = vector((room.x / bounds.size.x).min(MAX_RADIUS), (room.y / bounds.size.y).min(MAX_RADIUS));
         let radius = vector(most.x.min(most.y * style.max_stretch), most.y.min(most.x * style.max_stretch));
         for center in &mut layout.centers {
@@ -200,16 +201,17 @@ impl Needs {
         has_room.then_some(layout)
     }
 
-    /// The largest radius in pixels that the width allows in a row.
+    /// The largest server radius, in pixels, at which a row fits into the picture's width.
     fn widest_in_row(self, pixels: Vector) -> f64 {
         let column = if self.has_column { COLUMN * MIN_FONT_PX } else { 0.0 };
         radius_in_row((pixels.x - column) / f64::from(self.servers.len().max(1)))
     }
 
-    /// A row. Spare height goes first to the servers' own labels, then to the arcs, and then to other labels below.
+    /// Lays out the servers in a row. Spare height goes first to the servers' own labels, then to the arcs on which messages travel, and
+    /// then to other labels below the row.
     fn row(self, pixels: Vector) -> Layout {
         const MAX_PITCH: f64 = 240.0;
-        /// The height of a label, and the height that the arcs need for words.
+        /// The height of a label, and the height that the arcs need to carry labels, in pixels.
         const LABEL_PX: f64 = 22.0;
         const ARCS_PX: f64 = 32.0;
         /// How far a tag on the rim of a server sticks out, in em.
@@ -240,7 +242,8 @@ impl Needs {
         layout
     }
 
-    /// Puts the column left of servers of this width, level with the leftmost one, and centers both in the picture.
+    /// Puts the column of clients to the left of the servers, level with the leftmost server, and centers clients and servers together in
+    /// the picture. `width` is the total width of the servers.
     fn add_clients(self, layout: &mut Layout, width: f64) {
         const MAX_DISTANCE: f64 = 150.0;
         if !self.has_column {
@@ -261,7 +264,7 @@ impl Needs {
             layout.positions().iter().fold(ORIGIN, |best, at| if at.x < best.x - 1.0 { *at } else { best });
         let height = style.height(font_size);
         let below_face = if style == ClientStyle::Figure { height / 2.0 - style.face() } else { 0.0 };
-        // The leftmost of three is in the bottom corner.
+        // In a ring of three, the leftmost server is in the bottom corner, so keep the clients from going below the middle.
         let level = if layout.shape == Shape::Row { 0.0 } else { leftmost.y.min(layout.view.center.y) };
         let center = vector(-(width + column) / 2.0 - distance, level + below_face);
         let size = vector(column, count * most.min(height + font_size));
@@ -270,7 +273,7 @@ impl Needs {
     }
 }
 
-/// Spreads points on a circle of radius 1, and returns their bounds. A single one stays in the middle.
+/// Spreads points evenly on a circle of radius 1, and returns their bounding box. A single point stays at the center.
 pub(super) fn unit_ring(points: &mut [Vector]) -> Rect {
     if points.len() < 2 {
         return Rect::new(ORIGIN, ORIGIN);
@@ -289,7 +292,7 @@ fn seat_in_row() -> f64 {
     2.0 * (Shape::Row.shore() + GAP)
 }
 
-/// The radius of a server that has this many pixels in a row.
+/// The radius, in pixels, of a server whose slot in a row is `pixels` wide.
 fn radius_in_row(pixels: f64) -> f64 {
     pixels * BODY / seat_in_row()
 }

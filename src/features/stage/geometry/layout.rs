@@ -1,4 +1,4 @@
-//! The places of the servers and the clients, and the ways between them.
+//! The positions of the servers and the clients, and the paths between them.
 
 use raft::{ClientId, ServerId, ServerSet};
 use sim::Endpoint;
@@ -14,7 +14,7 @@ pub(crate) const BODY: f64 = 40.0;
 /// The least distance between two things that must not touch.
 pub(super) const GAP: f64 = 2.0;
 
-/// How the servers stand.
+/// How the servers are arranged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Shape {
     /// Clockwise around the origin, starting at the top.
@@ -23,7 +23,7 @@ pub(crate) enum Shape {
     TightRing,
     /// From left to right, all of one size. Messages travel on arcs above them.
     Row,
-    /// From top to bottom, each at the head of its log. Messages travel on arcs at the left.
+    /// From top to bottom, each to the left of its own log. Messages travel on arcs at the left.
     Column,
 }
 
@@ -31,7 +31,7 @@ pub(crate) enum Shape {
 pub(crate) struct Radii {
     pub(crate) body: f64,
     pub(crate) timer: f64,
-    /// It shows the selection, and takes the taps.
+    /// The radius of the outermost circle, which shows that the server is selected and receives taps.
     pub(crate) halo: f64,
 }
 
@@ -40,7 +40,7 @@ impl Shape {
         matches!(self, Shape::Ring | Shape::TightRing)
     }
 
-    /// The timer is the outline of the body.
+    /// The radii of a server in this arrangement. The election timer is drawn as the outline of the server's body.
     pub(crate) fn radii(self) -> Radii {
         match self {
             Shape::Ring => Radii { body: 46.5, timer: 48.6, halo: 53.0 },
@@ -53,7 +53,7 @@ impl Shape {
         self.radii().halo
     }
 
-    /// How far the island of a partition reaches from the center of a server.
+    /// How far the shape around a partition's side (its island) extends from the center of a server.
     pub(crate) fn shore(self) -> f64 {
         self.radii().halo + if self == Shape::Ring { 4.0 } else { 1.0 }
     }
@@ -65,16 +65,16 @@ pub(crate) struct Layout {
     pub(crate) shape: Shape,
     /// The visible area.
     pub(crate) view: Rect,
-    /// In a small picture it is larger, so that words stay readable.
+    /// The font size in SVG units. It is larger in a small picture, so that text stays readable.
     pub(crate) font_size: f64,
     /// Whether the picture is as narrow as a phone.
     pub(crate) is_phone: bool,
     pub(crate) servers: ServerSet,
-    /// Their seats, in the order of their numbers.
+    /// For each server, in the order of their IDs, the index of its position (its seat) in `centers`.
     pub(super) seats: [u8; MAX_SERVERS],
-    /// The centers of the seats.
+    /// The center of each position that a server can take.
     pub(super) centers: [Vector; MAX_SERVERS],
-    /// The clients that have a place, from the top.
+    /// The clients that are drawn, from top to bottom.
     pub(crate) clients: ClientSet,
     pub(crate) client_style: ClientStyle,
     /// The area that the clients share.
@@ -88,7 +88,7 @@ impl Layout {
         self.font_size < MAX_FONT_SIZE
     }
 
-    /// The same layout in a taller picture. The new room is this share of the picture's width.
+    /// The same layout with extra space at the bottom. `share` is the height of that space, as a fraction of the picture's width.
     pub(crate) fn with_room_below(mut self, share: f64) -> Layout {
         let extra = share * self.view.size.x;
         self.view.size.y += extra;
@@ -107,7 +107,7 @@ impl Layout {
         }
     }
 
-    /// How far a label stays from servers and other labels. With the smallest letters, this is 6 pixels.
+    /// How far a label stays from servers and other labels. At the smallest font size, this is 6 pixels.
     pub(crate) fn clearance(&self) -> f64 {
         self.font_size / 2.0
     }
@@ -122,7 +122,6 @@ impl Layout {
         self.centers[self.seat(server)]
     }
 
-    /// The place of a client.
     pub(crate) fn client(&self, client: ClientId) -> ClientPlace {
         let rank = self.clients.iter().take_while(|other| *other < figure_of(client)).count();
         self.client_style.place(rank, self.clients.len(), self.column, self.font_size)
@@ -137,17 +136,18 @@ impl Layout {
         servers.iter().map(|server| self.position(server).distance(from)).fold(f64::MAX, f64::min)
     }
 
-    /// The direction from a server that leads away from the messages.
+    /// The direction that points from a server away from the area where messages travel.
     pub(crate) fn away(&self, server: ServerId) -> Vector {
         match self.shape {
-            // For a server in the middle, that is up.
+            // The small offset makes this point up for a single server at the origin.
             Shape::Ring | Shape::TightRing => (self.position(server) - vector(0.0, 1.0)).unit(),
             Shape::Row => vector(0.0, 1.0),
             Shape::Column => vector(1.0, 0.0),
         }
     }
 
-    /// Points along the links between neighbors, and along the spokes to the middle. A label outside the ring covers none of them.
+    /// Points along the links between neighbors, and along the lines from each server to the center of the ring. A label that covers none
+    /// of these points is outside the ring.
     pub(crate) fn points_inside_ring(&self) -> Vec<Vector> {
         let all = if self.shape.is_ring() { self.positions() } else { &[] };
         let lines = (0..all.len()).flat_map(|index| {
@@ -162,7 +162,7 @@ impl Layout {
         Rect::new(self.position(server) + vector(0.0, offset), size).moved_into(self.view.inflated(-1.0))
     }
 
-    /// How wide a label can be if each server is to have one.
+    /// The maximum width of a label if every server has a label.
     pub(crate) fn max_label_width(&self) -> f64 {
         match (self.shape, self.positions()) {
             (Shape::Row, [first, second, ..]) => second.x - first.x,
@@ -170,7 +170,7 @@ impl Layout {
         }
     }
 
-    /// Half the width of the widest band between two points of a group that doesn't touch the islands of other servers.
+    /// Half the width of the widest band from `from` to `to` that stays clear of the shapes (islands) around the servers outside `group`.
     pub(crate) fn band(&self, from: Vector, to: Vector, group: ServerSet) -> f64 {
         const WATER: f64 = 4.0;
         const MIN_BAND: f64 = 3.0;
@@ -179,7 +179,7 @@ impl Layout {
         self.servers.difference(group).iter().map(room).fold(shore, f64::min).max(MIN_BAND)
     }
 
-    /// Whether a server or a client has a place.
+    /// Whether a server or a client is drawn in this layout.
     pub(crate) fn has(&self, end: Endpoint) -> bool {
         match end {
             Endpoint::Server(server) => self.servers.contains(server),
@@ -187,7 +187,7 @@ impl Layout {
         }
     }
 
-    /// Whether a line can show this way. In a column, a client's line would cross the logs.
+    /// Whether a path can be drawn between two endpoints. In a column, a line to or from a client would cross the logs.
     pub(crate) fn has_way(&self, from: Endpoint, to: Endpoint) -> bool {
         let is_between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
         self.has(from) && self.has(to) && (is_between_servers || self.shape != Shape::Column)
@@ -204,11 +204,11 @@ impl Layout {
         }
     }
 
-    /// From the rim of one server to that of another.
+    /// The path from the rim of one server to the rim of another.
     pub(crate) fn link(&self, from: ServerId, to: ServerId) -> Trajectory {
-        /// The part of the room above a row that even the shortest arc takes.
+        /// The fraction of the space above a row that even the shortest arc uses.
         const MIN_RISE: f64 = 0.5;
-        /// An arc is no higher than this part of its width.
+        /// The maximum height of an arc, as a fraction of its width.
         const MAX_STEEPNESS: f64 = 0.45;
         let (from, to) = (self.position(from), self.position(to));
         if self.shape.is_ring() {
@@ -223,7 +223,7 @@ impl Layout {
             return Trajectory::arc(from + left, to + left, vector(-bulge, 0.0));
         }
         let headroom = -self.view.min().y - BODY - GAP;
-        // Words must fit on the highest arc, if they fit at all.
+        // Leave room for a label on the highest arc, if the picture is tall enough.
         let room = (headroom - plate_height(self.font_size) / 2.0 - 2.0 * GAP).max(headroom / 2.0);
         let (width, widest) = (from.distance(to), (-2.0 * self.centers[0].x).max(1.0));
         let rise = room * (MIN_RISE + (1.0 - MIN_RISE) * width / widest);
@@ -231,7 +231,7 @@ impl Layout {
         Trajectory::arc(from + top, to + top, vector(0.0, -rise.min(MAX_STEEPNESS * width)))
     }
 
-    /// The way of a message, up to where the head of its arrow can be seen.
+    /// The path of a message, shortened so that the receiver doesn't hide the arrowhead.
     pub(crate) fn arrow(&self, from: Endpoint, to: Endpoint) -> Trajectory {
         let way = self.way(from, to);
         match to {
@@ -240,13 +240,13 @@ impl Layout {
         }
     }
 
-    /// The way of an arrow that another one can pass in the opposite direction.
+    /// The path of an arrow, shifted sideways so that an arrow in the opposite direction fits next to it.
     pub(crate) fn lane(&self, from: ServerId, to: ServerId) -> Trajectory {
         const OFFSET: f64 = 6.0;
         self.arrow(Endpoint::Server(from), Endpoint::Server(to)).shifted(OFFSET)
     }
 
-    /// From a client to a server, past the other servers and clients, and within the picture.
+    /// The path from a client to a server. It avoids the other servers and clients, and stays within the picture.
     pub(crate) fn wire(&self, client: ClientId, server: ServerId) -> Trajectory {
         let place = self.client(client);
         let start =
@@ -255,7 +255,7 @@ impl Layout {
         let own_words = place.words.inflated(-GAP);
         Trajectory::around(start, end, |at| {
             let inside = self.view.size.y / 2.0 - (at.y - self.view.center.y).abs();
-            // It would rather pass behind a server than leave the picture or cross its client's words.
+            // Leaving the picture or crossing the client's own text is worse than passing behind a server.
             if inside < 0.0 || own_words.distance(at) <= 0.0 {
                 return f64::MIN;
             }

@@ -1,4 +1,4 @@
-//! Words on a plate: the one shape of messages, roles, tallies and all other labels in the picture.
+//! A plate is a box with one line of text. Messages, roles, counters and all other labels in the picture are drawn as plates.
 
 use super::layout::{Layout, Shape};
 use super::lettering::{PADDING, plate_height};
@@ -29,7 +29,7 @@ impl Plate {
         Plate { words, size, indent: 0.0, font_size }
     }
 
-    /// A cross without a box. Beside a column, there is only room for the sign itself.
+    /// A ✕ without a box. In the column layout, there is only room for the symbol itself, without padding.
     pub(crate) fn cross(layout: Layout) -> Plate {
         let plate = Plate::line("✕", layout);
         if layout.shape == Shape::Column {
@@ -43,7 +43,7 @@ impl Plate {
         Plate { size: self.size + vector(indent, 0.0), indent, ..self }
     }
 
-    /// Around the origin.
+    /// Draws the plate centered on the origin.
     pub(crate) fn draw(&self) -> Html {
         const CORNER: f64 = 7.0;
         html! {
@@ -54,7 +54,7 @@ impl Plate {
         }
     }
 
-    /// At its place. Screen readers get the same facts from the servers and links.
+    /// Draws the plate centered on `at`. It is hidden from screen readers, which get the same facts from the servers and links.
     pub(crate) fn label(&self, class: &'static str, at: Vector) -> Html {
         html! { <g class={classes!("plate", class)} transform={translate(at)} aria-hidden="true">{ self.draw() }</g> }
     }
@@ -66,7 +66,7 @@ pub(crate) fn rectangle(class: &'static str, area: Rect, corner: f64) -> Html {
     html! { <rect {class} x={px(min.x)} y={px(min.y)} width={px(size.x)} height={px(size.y)} rx={px(corner)} /> }
 }
 
-/// The width of a text in a wide font, in em. The browser can't be asked, because the prerendered picture is drawn without one.
+/// Estimates the width of a text in a wide font, in em. The text can't be measured, because prerendering runs without a browser.
 fn max_width(text: &str) -> f64 {
     const NARROW: f64 = 0.4;
     const LATIN: f64 = 0.67;
@@ -85,7 +85,7 @@ pub(crate) fn usual_width(text: &str, font_size: f64) -> f64 {
     PART_OF_MAX * max_width(text) * font_size
 }
 
-/// A line of a server or a client, centered at the height `y`. If its letters might need more than `room`, they get narrower.
+/// A line of text for a server or a client, centered vertically on `y`. The text is condensed if it might be wider than `room`.
 pub(crate) fn fitted_line(class: &'static str, words: String, y: f64, font_size: f64, room: f64) -> Html {
     let is_tight = room < max_width(&words) * font_size;
     let length = is_tight.then(|| px(room.min(usual_width(&words, font_size))));

@@ -1,6 +1,7 @@
-//! A lesson in a small frame: each server stands at the head of its own log.
+//! The layout for a lesson in a small frame: one row per server, with the server to the left of its own log.
 //!
-//! The logs are a table below the picture. `www/styles/panels/planned.css` gives its rows the same places, from the same lengths.
+//! The logs are a separate table underneath the picture. `www/styles/panels/planned.css` uses the same lengths as this file, so that the
+//! table's rows line up with the servers.
 
 use super::clients::ClientStyle;
 use super::fit::Needs;
@@ -9,19 +10,19 @@ use super::lettering::plate_height;
 use crate::features::prelude::*;
 use crate::ui::point::{Rect, Vector, vector};
 
-/// In pixels: the room above the first row for the indexes, and below the last one for its pointers.
+/// In pixels: the space above the first row for the log indexes, and the space below the last row for pointers into its log.
 const HEAD_PX: f64 = 16.0;
 const TAIL_PX: f64 = 12.0;
-/// From the left edge: the centers of the servers, and the first cell.
+/// The distances from the left edge to the centers of the servers, and to the first cell of each log.
 const SERVERS_PX: f64 = 55.0;
 const CELLS_PX: f64 = 88.0;
 const MAX_RADIUS_PX: f64 = 27.0;
-/// The cells leave room for a label between two rows.
+/// The vertical gap between the cells of two logs, which has room for a label.
 const GAP_PX: f64 = 27.0;
 const CELL_PX: (f64, f64) = (20.0, 44.0);
 
 impl Needs {
-    /// The servers from top to bottom. Below them is a gap, and then a strip for the clients.
+    /// Lays out the servers from top to bottom. Below them is a gap, and then a strip for the clients.
     pub(crate) fn rows(self, pixels: Vector, gap_px: f64, strip_px: f64) -> Layout {
         let pitch = (pixels.y - HEAD_PX - TAIL_PX - gap_px - strip_px) / f64::from(self.servers.len().max(1));
         let radius_px = (pitch / 2.0 - 2.0).clamp(1.0, MAX_RADIUS_PX);
@@ -45,7 +46,7 @@ pub(crate) fn height_of_rows(servers: u32, pitch: u32) -> u32 {
 }
 
 impl Layout {
-    /// The units in a pixel of a column.
+    /// The number of SVG units per pixel in the column layout.
     fn unit_of_rows(&self) -> f64 {
         -self.view.min().x / SERVERS_PX
     }
@@ -55,7 +56,7 @@ impl Layout {
         self.centers[1].y - self.centers[0].y
     }
 
-    /// The cells of a server's log, up to this part of the table's width.
+    /// The area of a server's log cells. `part` is the fraction of the table's width to include.
     pub(crate) fn cells(&self, server: ServerId, part: f64) -> Rect {
         let unit = self.unit_of_rows();
         let left = (CELLS_PX - SERVERS_PX) * unit;
@@ -64,20 +65,21 @@ impl Layout {
         Rect::new(vector(left + width / 2.0, self.position(server).y), vector(width, height))
     }
 
-    /// The line below a server's cells, which is free for labels unless the log has pointers.
+    /// The strip below a server's log cells. Labels can use it unless pointers into the log are drawn there.
     pub(crate) fn below_cells(&self, server: ServerId) -> Rect {
         let cells = self.cells(server, 1.0);
         let size = vector(cells.size.x, plate_height(self.font_size));
         Rect::new(cells.center + vector(0.0, (cells.size.y + size.y) / 2.0 + 1.0), size)
     }
 
-    /// The table's foot, which begins half a row below the `last` server, and is this many pixels high.
+    /// The area at the bottom of the log table. It begins half a row below the `last` server, and is `height_px` pixels high.
     pub(crate) fn below_rows(&self, last: ServerId, height_px: f64) -> Rect {
         let size = vector(self.view.size.x, height_px * self.unit_of_rows());
         Rect::new(vector(self.view.center.x, self.position(last).y + (self.pitch() + size.y) / 2.0), size)
     }
 
-    /// The places for a label of a server, from left to right: in its own row, below its cells, and above them.
+    /// The possible positions for a server's label, from left to right: first in the server's own row, and then below or above its log
+    /// cells.
     pub(crate) fn places_in_row(&self, server: ServerId, size: Vector) -> Vec<Rect> {
         const STEPS: u32 = 16;
         let cells = self.cells(server, 1.0);

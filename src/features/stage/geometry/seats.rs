@@ -1,17 +1,18 @@
-//! Who sits where in a ring. The servers of each side of a split sit together, so that a tear can part them.
+//! Assigns each server a position (a seat) in the ring. The servers on one side of a partition get adjacent seats, so that a single zigzag
+//! line can separate them from the others.
 
 use raft::{ServerId, ServerSet};
 
 use super::layout::{Layout, Shape};
 
 impl Layout {
-    /// The layout in which no two sides cross, and the most servers have kept their seats.
+    /// Reorders the servers so that each side of a partition is contiguous, while moving as few servers as possible.
     pub(crate) fn seated_by(self, sides: &[ServerSet]) -> Layout {
-        // In a row, a band can pass over a stranger.
+        // A row needs no reordering, because the band that connects a side's servers can arc over the other servers.
         if self.shape == Shape::Row { self } else { self.grouped_by(sides) }
     }
 
-    /// Seats the servers of each side together, also in a row.
+    /// Like `seated_by`, but also reorders the servers of a row.
     pub(crate) fn grouped_by(mut self, sides: &[ServerSet]) -> Layout {
         let all: Vec<ServerId> = self.servers.iter().collect();
         let mut owners: Vec<ServerSet> = sides.iter().flat_map(|side| side.iter().map(|_| *side)).collect();
@@ -34,13 +35,13 @@ impl Layout {
         self
     }
 
-    /// The seat of a server, clockwise from the top.
+    /// The index of a server's position, counted clockwise from the top.
     pub(crate) fn seat(&self, server: ServerId) -> usize {
         let rank = self.servers.iter().take_while(|other| *other < server).count();
         self.seats.get(rank).map_or(0, |seat| usize::from(*seat))
     }
 
-    /// Some servers, in the order of their seats.
+    /// The given servers, in the order in which they are drawn.
     pub(crate) fn in_order(&self, servers: ServerSet) -> Vec<ServerId> {
         let servers = servers.intersection(self.servers);
         (0..self.seats.len())

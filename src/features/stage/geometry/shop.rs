@@ -1,4 +1,4 @@
-//! The places of the ticket shop: a disk at each server, and the buyers with their tickets around the seat.
+//! The layout of the ticket shop: a disk next to each server, and the buyers with their tickets around the seat that is for sale.
 //!
 //! Lengths are in the shop's own unit, which is about the height of a letter.
 
@@ -13,19 +13,19 @@ pub(crate) const TICKET: Vector = vector(6.0, 2.6);
 pub(crate) const SEAT: Vector = vector(6.0, 6.8);
 /// The room for the arrow from a ticket to the seat.
 const ARROW: f64 = 2.0;
-/// Between a server and its disk.
+/// The gap between a server and its disk.
 const CABLE: f64 = 0.9;
-/// The unit on a laptop, in the units of the picture. It grows with the letters of a small picture.
+/// The shop's unit on a laptop, in SVG units. In a small picture, the unit grows with the font size.
 const MIN_UNIT: f64 = 15.5;
 
-/// How the buyers stand around the seat.
+/// How the buyers are arranged around the seat.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
-    /// Above and below it, each beside the ticket.
+    /// Above and below the seat, with each buyer next to their ticket.
     Wide,
-    /// Above and below it, in one line with the tickets.
+    /// Above and below the seat, in one vertical line with the tickets.
     Narrow,
-    /// To its left and right, below the servers.
+    /// To the left and right of the seat, below the servers.
     Strip,
 }
 
@@ -102,7 +102,8 @@ impl Shop {
         self
     }
 
-    /// From a server at this point of the ring to its disk. The disk is outside the ring, and leaves the way to the buyers free.
+    /// The offset from a server at this point of the ring to its disk. The disk is outside the ring, and doesn't block the path to the
+    /// buyers.
     fn offset_of_disk(&self, server: Vector) -> Vector {
         let apart = (DISK / 2.0 + vector(CABLE, CABLE)) * self.disk_unit
             + vector(1.0, 1.0) * Shape::Ring.radii().body;
@@ -120,7 +121,7 @@ impl Shop {
 }
 
 impl Layout {
-    /// Turns the strip of clients below a column into a shop.
+    /// In the column layout, replaces the strip of clients below the servers with the ticket shop.
     pub(crate) fn with_shop_in_strip(self) -> Layout {
         let (shop, bounds) = Form::Strip.shop(self.font_size, self.font_size, self.clients.len());
         let shop = shop.moved(self.column.center - bounds.center);
@@ -132,7 +133,8 @@ impl Layout {
 impl Needs {
     /// The largest ring with a shop, if the picture has room for one.
     pub(crate) fn with_shop(self, pixels: Vector, has_disks: bool) -> Option<Layout> {
-        /// A larger picture is one of this size, enlarged with its words. A single server has no ring to fill it with.
+        /// A larger picture is laid out at this size, and then scaled up together with its text. The size is smaller for a single server,
+        /// which has no ring to fill the space.
         const FULL_SIZE_PX: Vector = vector(760.0, 480.0);
         const FULL_SIZE_OF_ONE_PX: Vector = vector(460.0, 340.0);
         let full = if self.servers.len() == 1 { FULL_SIZE_OF_ONE_PX } else { FULL_SIZE_PX };
@@ -169,7 +171,7 @@ impl Needs {
         shop.disk_unit = if disks == Disks::None { 0.0 } else { unit * if count == 1 { 1.35 } else { 1.0 } };
         shop.has_disks_below = disks == Disks::Below;
 
-        // The ring with its disks is as large as the ring of the centers, plus what the outermost servers add.
+        // The size of the cluster is that of the ring through the servers' centers, plus the outermost servers and their disks.
         let centers = &mut layout.centers[..count];
         let ring = unit_ring(centers);
         let reach = 2.0 * Shape::Ring.shore();
@@ -190,7 +192,7 @@ impl Needs {
         let room = layout.view.size - margin - beside;
         let large = vector(MAX_RADIUS, MAX_RADIUS);
         let spare = room - extent(centers, large).size;
-        // One or two servers have no width, and `min` ignores the result of dividing by it.
+        // A ring of one or two servers has a width of 0. `min` discards the infinity or NaN that results from dividing by that width.
         let most = vector(
             (MAX_RADIUS + spare.x / ring.size.x).min(MAX_RADIUS),
             (MAX_RADIUS + spare.y / ring.size.y).min(MAX_RADIUS),

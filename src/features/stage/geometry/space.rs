@@ -1,5 +1,5 @@
-//! The room that is left in the picture. There is one way to place a label: list the places that suit it, the best first, and
-//! [`Space::place`] takes the first free one.
+//! Tracks the free space in the picture. Every label is placed in the same way: the caller lists the suitable positions, the best first,
+//! and [`Space::place`] takes the first free one.
 
 use super::clients::ClientPlace;
 use super::layout::{GAP, Layout, Shape};
@@ -7,23 +7,23 @@ use super::trajectory::Trajectory;
 use crate::features::prelude::*;
 use crate::ui::point::{Rect, Vector, vector};
 
-/// A picture with its servers, and what was placed in it.
+/// A layout, and the areas in it that are already occupied.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Space {
     pub(crate) layout: Layout,
     taken: Vec<Rect>,
-    /// Points along the lines that a label should leave in sight.
+    /// Points along the lines that labels should not cover.
     lines: Rc<[Vector]>,
 }
 
-/// The places along a path that are tried are this many thousandths apart.
+/// The distance between the positions that are tried along a path, in thousandths of the path.
 const STEP: u64 = 25;
 
 impl Space {
     /// The usual gap around a server.
     pub(crate) const BESIDE: f64 = 6.0;
 
-    /// A picture with only its servers.
+    /// A space in which only the servers take up room.
     pub(crate) fn without_clients(layout: Layout) -> Space {
         Space { layout, taken: Vec::new(), lines: Rc::new([]) }
     }
@@ -52,26 +52,27 @@ impl Space {
         Some(area.center)
     }
 
-    /// Keeps later labels off an area that something passes.
+    /// Marks an area as occupied, so that later labels avoid it.
     pub(crate) fn reserve(&mut self, area: Rect) {
         self.taken.push(area);
     }
 
-    /// Notes the points of the wires and the tears. The links inside the ring count, too.
+    /// Records the lines that labels should not cover. `points` are along the clients' wires and the zigzag lines of partitions. The links
+    /// inside the ring are added here.
     pub(crate) fn set_lines(&mut self, mut points: Vec<Vector>) {
         points.extend(self.layout.points_inside_ring());
         self.lines = points.into();
     }
 
-    /// Whether an area covers no wire, no tear and no link.
+    /// Whether an area covers none of the lines that `set_lines` has recorded.
     pub(crate) fn is_off_lines(&self, area: Rect) -> bool {
         self.lines.iter().all(|point| area.distance(*point) > 0.0)
     }
 
     // ── At a server ──
 
-    /// The places around a server that are at least `gap` away from it, and that `suits` accepts. Those away from the messages
-    /// come first.
+    /// The positions around a server that are at least `gap` away from it, and that `suits` accepts. The positions that face away from the
+    /// messages come first.
     pub(crate) fn around(
         &self,
         server: ServerId,
@@ -82,9 +83,9 @@ impl Space {
         /// Cosine and sine of a 24th of a turn.
         const TURN: (f64, f64) = (0.965_925_8, 0.258_819);
         const HALF_CIRCLE: usize = 12;
-        /// How much further out the second place in each direction is.
+        /// Two positions are tried in each direction. The second is this much further from the server.
         const FURTHER: f64 = 22.0;
-        /// With this factor, a label in a diagonal direction faces its server with a corner.
+        /// With this factor, a label that lies diagonally from its server has a corner pointing at the server.
         const TO_CORNER: f64 = 1.6;
         let (layout, center) = (&self.layout, self.layout.position(server));
         let (mut headings, mut places) = ([layout.away(server); 2], Vec::new());
@@ -105,7 +106,7 @@ impl Space {
         places
     }
 
-    /// Whether a label there is seen to belong to a server: no other server and no client is nearer.
+    /// Whether a label in `area` clearly belongs to `server`, because no other server and no client is nearer.
     fn belongs_to(&self, server: ServerId, area: Rect) -> bool {
         let layout = &self.layout;
         let gap_to = |server| area.distance(layout.position(server)) - layout.shape.radii().body;
@@ -125,7 +126,8 @@ impl Space {
         self.place(&self.around(server, size, Space::BESIDE, &|area| self.belongs_to(server, area)))
     }
 
-    /// Takes the first free place beside a server that is outside the ring, and covers no wire and no tear.
+    /// Takes the first free position next to a server that is outside the ring, and covers neither a client's wire nor a partition's zigzag
+    /// line.
     pub(crate) fn outside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
         self.place(
             &self.around(server, size, GAP, &|area| self.belongs_to(server, area) && self.is_off_lines(area)),
@@ -145,7 +147,7 @@ impl Space {
             words.center + vector(apart.x, 0.0),
             face - beside_face,
         ];
-        // A strip has no room above and below.
+        // In the column layout, the clients are in a strip with no room above or below, so try the sides first.
         if layout.shape == Shape::Column {
             places.reverse();
         }
@@ -154,14 +156,14 @@ impl Space {
 
     // ── On a path ──
 
-    /// The free place on a path that is nearest to the wanted one, in thousandths.
+    /// The free position on a path that is nearest to `wanted`. Both positions are in thousandths of the path.
     pub(crate) fn along(&self, way: Trajectory, size: Vector, wanted: u64) -> Option<u64> {
         let around =
             (0..=1_000 / STEP).flat_map(|step| [wanted.wrapping_sub(step * STEP), wanted + step * STEP]);
         around.filter(|part| *part <= 1_000).find(|part| self.is_free(Rect::new(way.at(*part), size)))
     }
 
-    /// Takes the free place on a path that is nearest to the wanted one, and returns it in thousandths.
+    /// Like `along`, but also marks the position as occupied.
     pub(crate) fn take_along(&mut self, way: Trajectory, size: Vector, wanted: u64) -> Option<u64> {
         let part = self.along(way, size, wanted)?;
         self.place(&[Rect::new(way.at(part), size)])?;
@@ -173,7 +175,7 @@ impl Space {
         self.take_along(way, size, 500).map(|part| way.at(part))
     }
 
-    /// The free stretch of a path around its middle, in thousandths.
+    /// The start and the end of the free section around the middle of a path, in thousandths of the path.
     pub(crate) fn stretch(&self, way: Trajectory, size: Vector) -> Option<[u64; 2]> {
         let middle = self.along(way, size, 500)? / STEP;
         let is_free = |step: &u64| self.is_free(Rect::new(way.at(step * STEP), size));

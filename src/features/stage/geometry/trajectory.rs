@@ -1,4 +1,5 @@
-//! The path of a message: straight in a ring, an arc beside a row or a column, and bent where a client's wire has to pass others.
+//! The path of a message. It is straight in a ring, and an arc beside a row or a column. A path from a client bends to avoid other servers
+//! and clients.
 
 use crate::ui::point::{Rect, Vector};
 
@@ -7,7 +8,7 @@ use crate::ui::point::{Rect, Vector};
 pub(crate) struct Trajectory {
     pub(crate) start: Vector,
     pub(crate) end: Vector,
-    /// How far its control point is to the right of its middle, as a part of its length.
+    /// How far the control point is to the right of the path's midpoint, as a fraction of the distance from `start` to `end`.
     bend: f64,
 }
 
@@ -18,7 +19,7 @@ impl Trajectory {
         Trajectory { start: from + inset, end: to - inset, bend: 0.0 }
     }
 
-    /// An arc whose middle is moved by `bulge`, square to the straight line.
+    /// An arc whose midpoint is displaced by `bulge`, perpendicular to the straight line.
     pub(crate) fn arc(start: Vector, end: Vector, bulge: Vector) -> Trajectory {
         let straight = Trajectory { start, end, bend: 0.0 };
         if start == end {
@@ -27,7 +28,8 @@ impl Trajectory {
         Trajectory { bend: 2.0 * bulge.dot(straight.heading().turned()) / straight.length(), ..straight }
     }
 
-    /// The path with the least bend that has enough `room` at each of its points, or else the roomiest.
+    /// The least bent path that has enough clearance at every point, or else the path with the most clearance. `room` gives the clearance
+    /// at a point.
     pub(crate) fn around(start: Vector, end: Vector, room: impl Fn(Vector) -> f64) -> Trajectory {
         const ENOUGH: f64 = 12.0;
         const BEND_STEP: f64 = 0.05;
@@ -44,7 +46,7 @@ impl Trajectory {
         best.1
     }
 
-    /// The path up to where it enters a circle around its end.
+    /// Shortens the path so that it ends where it enters the given circle.
     pub(crate) fn outside(self, center: Vector, radius: f64) -> Trajectory {
         let last = (1..=100)
             .rev()
@@ -58,7 +60,8 @@ impl Trajectory {
         Trajectory { start: self.end, end: self.start, bend: -self.bend }
     }
 
-    /// A straight path gets a little shorter and moves to the right, so that arrows in both directions can pass.
+    /// Shortens a straight path slightly and shifts it to the right, so that arrows in opposite directions don't overlap. A curve is
+    /// unchanged.
     pub(crate) fn lane(self) -> Trajectory {
         const INSET: f64 = 12.0;
         const OFFSET: f64 = 8.0;
@@ -68,7 +71,7 @@ impl Trajectory {
         Trajectory::between(self.start, self.end, INSET).shifted(OFFSET)
     }
 
-    /// A straight path moves to its right.
+    /// Shifts a straight path to its right by `offset`. A curve is unchanged.
     pub(crate) fn shifted(self, offset: f64) -> Trajectory {
         let aside = self.heading().turned() * if self.is_straight() { offset } else { 0.0 };
         Trajectory { start: self.start + aside, end: self.end + aside, ..self }
@@ -91,7 +94,7 @@ impl Trajectory {
         self.start.towards(self.end, 0.5) + self.heading().turned() * (self.bend * self.length())
     }
 
-    /// The point after this part of the path, in thousandths.
+    /// The point that is this many thousandths along the path.
     pub(crate) fn at(self, thousandths: u64) -> Vector {
         let part = thousandths as f64 / 1_000.0;
         if self.is_straight() {
@@ -101,18 +104,18 @@ impl Trajectory {
         self.start.towards(control, part).towards(control.towards(self.end, part), part)
     }
 
-    /// Points along it, from end to end.
+    /// Points along the path, including both ends.
     pub(crate) fn points(self) -> impl Iterator<Item = Vector> {
         const PIECES: u64 = 25;
         (0..PIECES + 1).map(move |piece| self.at(piece * 1_000 / PIECES))
     }
 
-    /// Whether it stays at least `margin` away from an area.
+    /// Whether the path stays at least `margin` away from an area.
     pub(crate) fn avoids(self, area: Rect, margin: f64) -> bool {
         self.points().all(|point| margin <= area.distance(point))
     }
 
-    /// As the data of an SVG path.
+    /// The path as the `d` attribute of an SVG `<path>`.
     pub(crate) fn path(self) -> String {
         format!("M{}Q{} {}", self.start, self.control(), self.end)
     }

@@ -10,7 +10,7 @@ use crate::features::shared::plan::{LogsPlan, StagePlan};
 use crate::features::stage::Tool;
 use crate::features::stage::messages::traffic::Traffic;
 
-/// Who reads the picture. That decides its words and how much it shows.
+/// The kind of reader, which determines the picture's vocabulary and level of detail.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Reader {
     /// A beginner, who hasn't learned about terms and entries yet.
@@ -23,7 +23,8 @@ pub(crate) enum Reader {
 /// Restricts the picture to what one server can know.
 #[derive(Clone, Copy)]
 pub(crate) struct Viewpoint<'a> {
-    /// The only server whose state and messages are shown, because the other servers would give its decision away.
+    /// If set, only this server's state and messages are shown, because the other servers would give away the decision that the reader has
+    /// to make.
     pub(crate) alone: Option<ServerId>,
     /// What the selected server knows. Everything else is dimmed.
     pub(crate) sight: Option<&'a Sight>,
@@ -49,7 +50,7 @@ pub(crate) struct Marked<'a> {
 pub(crate) struct Motion<'a> {
     pub(crate) style: MotionStyle,
     pub(crate) pace: Option<SteadyPace>,
-    /// The traffic on each link. It replaces single messages at speeds that are too high to follow them.
+    /// The traffic on each link. It is drawn instead of individual messages when playback is too fast to follow them.
     pub(crate) traffic: Option<&'a Traffic>,
 }
 
@@ -111,7 +112,7 @@ pub(crate) struct Symbols<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Timers {
     None,
-    /// All timers except those that a task has made too long to wait for.
+    /// All timers except those that a task has lengthened to prevent elections.
     Usual,
     All,
 }
@@ -127,9 +128,9 @@ pub(crate) struct Room<'a> {
     pub(crate) inspector: Option<u32>,
     /// What all steps of the scenario need room for.
     pub(crate) plan: Option<&'a StagePlan>,
-    /// The plan of the logs, if the servers stand in a column, each in front of its own log.
+    /// The layout plan for the logs, if the servers form a column with each server to the left of its own log.
     pub(crate) rows: Option<&'a LogsPlan>,
-    /// The sides of the partition that decide where the servers stand. Without a value, the current sides decide.
+    /// The sides of the partition that determine the order of the servers. If this is `None`, the current sides are used.
     pub(crate) seated_by: Option<&'a [ServerSet]>,
 }
 
@@ -137,32 +138,32 @@ pub(crate) struct Room<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Contents {
     Term,
-    /// Its latest values as cells, for beginners who see no logs.
+    /// The server's latest values as cells, for beginners who don't see the logs.
     Cells,
-    /// Its latest safe value, on the start page.
+    /// The server's latest committed value, on the start page.
     SafeValue,
 }
 
 /// How heartbeats and their replies are drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Routine {
-    /// Heartbeats are dots. What one sees of them is the timer that they reset.
+    /// Heartbeats are drawn as dots, and their replies are hidden. A heartbeat's visible effect is that it resets a timer.
     WithoutReplies,
     Dots,
-    /// As any other message, because the visitor has written the servers.
+    /// Heartbeats are drawn like any other message, because the visitor has written the servers' code.
     Worded,
 }
 
 /// What a click on a link does.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(crate) enum LinkUse {
-    /// Nothing. On a lesson's picture, it would mostly be a slip.
+    /// A click does nothing. In a lesson, most clicks on a link would be accidental.
     #[default]
     None,
-    /// It cuts the link, which appears under the pointer.
+    /// A click cuts the link. The link appears when the pointer hovers over it.
     Hidden,
-    /// It cuts the link, and all links are drawn, so that none gives a solution away.
+    /// A click cuts the link. All links are drawn, so that the picture doesn't give away which link solves a task.
     Offered,
-    /// It cuts the link, if that can be seen.
+    /// A click cuts the link, but only if the link is drawn.
     Visible,
 }

@@ -10,7 +10,8 @@ use crate::features::stage::geometry::{Plate, Shape, Space};
 use crate::features::stage::label::{Counter, Tone, most_at_a_step};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// The author has `written` so many other labels, which come before the one for the shared servers.
+/// Draws the groups. `written` is the number of other labels that the author wrote for the step. They take priority over the *In both*
+/// label on the servers that two groups share.
 pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> DrawnMarks {
     let layout = space.layout;
     let shared = argument.shared().intersection(layout.servers);
@@ -27,7 +28,7 @@ pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> Dr
         );
         let tone = Tone::of(group.is_majority);
         let own = Some(servers.difference(shared)).filter(|own| !own.is_empty()).unwrap_or(servers);
-        // Without a sign, two groups have the same color.
+        // Two groups without a ✓ or ✕ have the same color, so the second outline is dashed.
         let is_dashed =
             tone == Tone::Neutral && argument.groups[..rank].iter().any(|other| other.is_majority.is_none());
         let look = classes!(tone.class(), is_dashed.then_some("dashed"));
@@ -36,7 +37,7 @@ pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> Dr
         }
         outlines.push(html! { <path class={classes!("group", look)} d={outline.path} /> });
     }
-    // One list may contain the other. Then the shared servers are no point of their own.
+    // If one group contains the other, the overlap is obvious and isn't marked.
     let is_nested = argument.groups.iter().any(|group| group.servers == shared);
     let overlap = if is_nested { ServerSet::EMPTY } else { shared };
     for at in overlap.iter().map(|server| layout.position(server)) {
@@ -55,7 +56,8 @@ pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> Dr
     }
 }
 
-/// The longest form of a group's label that finds room: on its outline, or else beside one of the servers that are its `own`.
+/// Draws the longest version of a group's label that fits, either on the outline or next to one of the `own` servers, which are in no other
+/// group.
 fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space: &mut Space) -> Option<Html> {
     let layout = space.layout;
     let em = layout.font_size;
@@ -65,7 +67,7 @@ fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space:
     let with_sign = |words: &String| Plate::line([tone.sign(), words].concat(), layout);
     let plates =
         || group.words.iter().flat_map(|words| with_dots(words).into_iter().chain([with_sign(words)]));
-    // A label that is nearer to a server outside the group seems to be about that server, so a shorter one is better.
+    // A label that is nearer to a server outside the group seems to describe that server, so prefer a shorter label in a better position.
     let distance = |area: Rect, servers: ServerSet| {
         servers.iter().map(|server| area.distance(layout.position(server))).fold(f64::MAX, f64::min)
     };
@@ -88,14 +90,14 @@ fn places(size: Vector, group: &Group, outline: &Outline, own: ServerSet, space:
     let layout = space.layout;
     let inside = layout.view.inflated(-1.0);
     if layout.shape == Shape::Column {
-        // The label hangs on a corner at the right, or else it stands in a row or between two.
+        // The label goes on one of the outline's right corners, or else in a server's row or between two rows.
         let on_corner = |&(corner, outward): &(Vector, Vector)| {
             [0.0, 0.25]
                 .map(|shift| Rect::new(corner - vector(size.x / 2.0, 0.0) + outward * (shift * size.y), size))
         };
         let in_rows = own.iter().flat_map(|server| layout.places_in_row(server, size));
         let on_corners = outline.rim.iter().flat_map(on_corner);
-        // Where two groups overlap, a corner seems to belong to both.
+        // If two groups overlap, a label on a corner could belong to either, so prefer the rows.
         return if own == group.servers {
             on_corners.chain(in_rows).collect()
         } else {

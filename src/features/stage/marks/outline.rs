@@ -7,14 +7,14 @@ use crate::ui::point::{ORIGIN, Rect, Vector, px, vector};
 /// One or more closed shapes.
 pub(super) struct Outline {
     pub(super) path: String,
-    /// Points on it, each with the direction that leads outward. The best ones for a label come first.
+    /// Points on the outline, each with the direction that leads outward. The best points for a label come first.
     pub(super) rim: Vec<(Vector, Vector)>,
 }
 
-/// The outline of each further group is this much smaller, so that two outlines never lie on each other.
+/// Each group's outline is this much smaller than the previous group's, so that two outlines never coincide.
 const INSET: f64 = 3.5;
 
-/// `others` are the servers of the other groups, and `rank` is the number of groups that were drawn before.
+/// The outline around `servers`. `others` are the servers of the other groups, and `rank` is the number of groups that were drawn before.
 pub(super) fn around(servers: ServerSet, others: ServerSet, rank: usize, layout: Layout) -> Outline {
     let inset = INSET * rank as f64;
     if layout.shape.is_ring() {
@@ -24,13 +24,13 @@ pub(super) fn around(servers: ServerSet, others: ServerSet, rank: usize, layout:
     }
 }
 
-/// In a ring, a rubber band around the servers and their disks. It bends away from a server that isn't in the group.
+/// The outline for a ring: a rounded convex hull of the servers and their disks. It curves inward to avoid servers outside the group.
 fn hull(servers: ServerSet, others: ServerSet, radius: f64, layout: Layout) -> Outline {
     let mut points: Vec<Vector> = servers.iter().map(|server| layout.position(server)).collect();
     if let ClientStyle::Shop(shop) = layout.client_style
         && shop.disk_unit > 0.0
     {
-        // With the radius around them, these points reach just beyond the corners of a disk, but stay in the picture.
+        // Add points such that the outline, which runs `radius` away from them, just encloses each disk's corners but stays in the picture.
         let room = layout.view.inflated(-radius);
         for disk in servers.iter().map(|server| shop.disk(server, &layout)) {
             let [x, y] =
@@ -98,7 +98,7 @@ fn convex_hull(points: &[Vector]) -> Vec<Vector> {
     corners
 }
 
-/// In a column or a row, a box around each stretch of neighbors. In a column, it includes their logs.
+/// The outline for a column or a row: a box around each run of adjacent servers. In a column, the box includes their logs.
 fn boxes(servers: ServerSet, inset: f64, layout: Layout) -> Outline {
     const CORNER: f64 = 16.0;
     let size = if layout.shape == Shape::Column {
@@ -118,7 +118,7 @@ fn boxes(servers: ServerSet, inset: f64, layout: Layout) -> Outline {
                 area.joined(Rect::new(vector(layout.view.max().x - 1.0, area.center.y), vector(0.0, size.y)));
         }
         if layout.shape == Shape::Column && layout.seat(server) == 0 {
-            // The line would strike through the indexes above the first log.
+            // Extend the box upward, so that its edge doesn't cross the indexes above the first log.
             let top = layout.cells(server, 1.0).min().y - 1.9 * layout.font_size;
             area =
                 area.joined(Rect::new(vector(area.center.x, top.max(layout.view.min().y - INSET)), ORIGIN));

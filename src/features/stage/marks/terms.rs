@@ -1,4 +1,4 @@
-//! A comparison of the current terms of two servers. It stands beside the link between them, and a line leads to each.
+//! A comparison of the current terms of two servers. It is drawn next to the link between the servers, with a line to each server.
 
 use player::argument::{Comparison, Side};
 
@@ -7,11 +7,12 @@ use crate::features::shared::classes::term_class;
 use crate::features::stage::geometry::{BASELINE, Plate, Shape, Space, Trajectory};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// In em: the room for the sign, and the distances from the link that are tried.
+/// In em: the width of the comparison operator, and the distances from the link that are tried.
 const SIGN: f64 = 1.9;
 const DISTANCES: [f64; 3] = [1.5, 3.0, 4.5];
 
-/// The lines, and the two terms with their sign. `None` if the comparison is of two cells, or finds no room.
+/// Returns two layers: the lines to the servers, and the two terms with the operator between them. Returns `None` if the comparison is
+/// between log entries, or doesn't fit.
 pub(super) fn draw(comparison: &Comparison, space: &mut Space) -> Option<(Html, Html)> {
     let layout = space.layout;
     let em = layout.font_size;
@@ -41,7 +42,7 @@ pub(super) fn draw(comparison: &Comparison, space: &mut Space) -> Option<(Html, 
         html! { <g {class} transform={translate(centers[index])}>{ plates[index].draw() }</g> }
     };
     let sign = centers[0] + vector((plates[0].size.x + SIGN * em) / 2.0, 1.6 * BASELINE * em);
-    // In a column, a line would cross the logs, and the names say enough.
+    // In a column, the lines would cross the logs. The server names on the plates are enough to identify the servers.
     let lines = if layout.shape == Shape::Column { 0..0 } else { 0..2 };
     let drawing = html! {
         <g>

@@ -1,4 +1,4 @@
-//! The value of a key, large beside each server.
+//! Shows each server's value for a key, in large text next to the server.
 
 use player::argument::{Value, Values};
 
@@ -6,14 +6,14 @@ use crate::features::prelude::*;
 use crate::features::stage::geometry::{Plate, Space, Trajectory};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// The sizes that are tried, as multiples of the usual letters.
+/// The font sizes that are tried, as multiples of the usual font size.
 const SIZES: [f64; 3] = [1.75, 1.35, 1.0];
-/// Between a server and its value.
+/// The gap between a server and its value.
 const CABLE: f64 = 12.0;
 
-/// The lines to the servers, and the plates. All have the largest size at which each finds room.
+/// Returns two layers: the lines to the servers, and the values. All values use the largest font size at which every value fits.
 pub(super) fn draw(values: &Values, space: &mut Space, player: &Player) -> (Html, Html) {
-    // In a lecture hall, nothing is larger than the question.
+    // In presentation mode, the values must not be larger than an open question.
     let sizes = if player.shows.to_class && player.waits_for_answer() { &SIZES[2..] } else { &SIZES[..] };
     let attempts = sizes.iter().map(|size| (*size, false)).chain([(1.0, true)]);
     let mut best = None;
@@ -54,7 +54,7 @@ fn place(
     let words = if is_short { &value.short } else { &value.words };
     let plate = Plate::sized(words, font_size);
     let center = layout.position(value.server);
-    // It stands outside the ring. At the top, it is on the side without the clients.
+    // The value goes outside the ring. For the top server, it goes on the side that faces away from the clients.
     let outward = if center.x.abs() > 1.0 { center.x } else { -layout.column.center.x };
     let side = if outward > 0.0 { 1.0 } else { -1.0 };
     let aside = vector(side * (layout.shape.clearance() + CABLE + plate.size.x / 2.0), 0.0);

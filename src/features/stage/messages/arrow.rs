@@ -5,7 +5,7 @@ use crate::features::stage::geometry::Trajectory;
 use crate::ui::point::draw_arrow;
 
 pub(crate) fn arrow(class: Option<&'static str>, way: Trajectory) -> Html {
-    /// Its length, and half its width.
+    /// The arrowhead's length, and half its width.
     const HEAD: (f64, f64) = (9.0, 5.5);
     let mut path = way.path();
     draw_arrow(&mut path, [way.at(990), way.end], Some(HEAD));

@@ -1,4 +1,4 @@
-//! The highlighted chain of causes.
+//! Draws the highlighted chain of causes: the messages that led to an event, as numbered arrows.
 
 use sim::Endpoint;
 
@@ -6,9 +6,9 @@ use crate::features::prelude::*;
 use crate::features::stage::geometry::Layout;
 use crate::ui::point::{Vector, draw_arrow, translate};
 
-/// The chain, as far as its messages have arrived.
+/// Draws an arrow for each message in the chain that has already arrived.
 pub(crate) fn draw_chain(arrows: &[(Endpoint, Endpoint, u32)], layout: Layout) -> Html {
-    /// Its length, and half its width.
+    /// The arrowhead's length, and half its width.
     const HEAD: (f64, f64) = (12.0, 6.0);
     let cause = |&(from, to, number): &(Endpoint, Endpoint, u32)| {
         // The other branch may have fewer servers.

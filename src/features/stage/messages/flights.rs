@@ -1,5 +1,5 @@
-//! Where the messages are drawn. A message slides along its link to the nearest free place, never over a server. Without
-//! room for its words, it is a dot.
+//! Positions the messages in flight. Each message is shifted along its link to the nearest free position, and never covers a server. If its
+//! label doesn't fit, the message is drawn as a dot.
 
 use sim::{Flight, MessageId};
 
@@ -11,7 +11,7 @@ use crate::features::stage::inputs::{LOST_AFTER, StageInputs, is_singled_out, pr
 use crate::ui::Movement;
 use crate::ui::point::{Rect, Vector, vector};
 
-/// Words keep to this part of their way, in thousandths, because the ends are crowded.
+/// The section of its path that a labeled message stays within, in thousandths. The ends of a path are too crowded for labels.
 const MIDDLE: [u64; 2] = [300, 800];
 /// The size of a dot, with its margin.
 const DOT: Vector = vector(20.0, 20.0);
@@ -20,9 +20,10 @@ const DOT: Vector = vector(20.0, 20.0);
 #[derive(Clone, PartialEq)]
 pub(crate) struct Placement {
     pub(crate) way: Trajectory,
-    /// Its position, or where it starts if the browser moves it.
+    /// The message's position, or its starting position if the browser animates it.
     pub(crate) position: Vector,
-    /// If the browser moves it: some times of the document timeline, each with the part of the way that lies behind it then.
+    /// The keyframes, if the browser animates the message. Each is a time on the document timeline, and the distance traveled by then in
+    /// thousandths of the path.
     schedule: Vec<(f64, u64)>,
 }
 
@@ -31,14 +32,15 @@ impl Placement {
         Placement { way, position: way.at(behind), schedule: Vec::new() }
     }
 
-    /// The movement of a drawing that has this transform after each part of the way.
+    /// The animation for the message, if it moves. `transform` gives the CSS transform for a position on the path, in thousandths.
     pub(crate) fn movement(&self, transform: impl Fn(u64) -> String) -> Option<Movement> {
         let places = self.schedule.iter().map(|(at, part)| (*at, transform(*part).into()));
         (!self.schedule.is_empty()).then(|| Movement(places.collect()))
     }
 }
 
-/// A message on its way. It waits at both ends of its free stretch, and has its true speed in between.
+/// A moving message. It only moves within `stretch`, the free section of its path: it waits at both ends, and travels at its true speed in
+/// between.
 struct Glide<'a> {
     flight: &'a Flight,
     way: Trajectory,
@@ -55,7 +57,7 @@ impl Glide<'_> {
         self.flight.arrives.since(self.flight.sent).as_micros().max(1)
     }
 
-    /// How much of its way lies behind it, in thousandths.
+    /// How far along its path the message is drawn at `time`, in thousandths.
     fn behind(&self, time: Time) -> u64 {
         let part = time.since(self.flight.sent).as_micros() * self.reach() / self.duration_us();
         part.min(self.stretch[1]).max(self.stretch[0])
@@ -65,7 +67,7 @@ impl Glide<'_> {
         Rect::new(self.way.at(self.behind(time)), self.size)
     }
 
-    /// Whether it will touch another one.
+    /// Whether this message will overlap `other` before either of them arrives.
     fn meets(&self, other: &Glide<'_>, now: Time) -> bool {
         let left = self.flight.arrives.min(other.flight.arrives).since(now).as_micros();
         let mut times = (0..=4).map(|quarter| now + Duration::from_micros(left * quarter / 4));
@@ -80,7 +82,7 @@ impl Glide<'_> {
         let pieces = if self.way.is_straight() { 1 } else { 8 };
         let moves =
             (0..=pieces).map(|piece| from + (to - from) * piece / pieces).map(|part| (time(part), part));
-        // At its end it stays until the program notices. An animation that began later would cost a frame.
+        // Hold the message at the end until the app notices that it has arrived. Starting another animation later would cost a frame.
         let end = (time(self.reach().max(to)) + 1_000.0, to);
         let schedule = [(time(0), from)].into_iter().chain(moves).chain([end]).collect();
         Placement { schedule, ..Placement::still(self.way, from) }
@@ -91,14 +93,14 @@ impl Glide<'_> {
 struct Placer<'a, 'b> {
     inputs: StageInputs<'a>,
     space: &'b mut Space,
-    /// The picture without its labels, below which a dot can pass.
+    /// The space without any labels in it. Dots use this space, because they can pass underneath labels.
     bare: Space,
     /// The labels that move.
     glides: Vec<Glide<'a>>,
 }
 
 impl<'a> Placer<'a, '_> {
-    /// A place for a label of this size, or else for a dot.
+    /// Finds a position for a message with a label of the given size, or for a dot if `label` is `None`.
     fn fit(
         &mut self,
         id: MessageId,
@@ -115,7 +117,7 @@ impl<'a> Placer<'a, '_> {
         }
         let [start, end] = if label.is_some() { &*self.space } else { &self.bare }.stretch(way, size)?;
         let last = if flight.doomed { last.min(LOST_AFTER) } else { last };
-        // Where several leave one server, some begin further along.
+        // If several labeled messages leave one server together, some start further along their paths so that they don't overlap.
         let glide = |first: u64| Glide {
             flight,
             way,
@@ -135,7 +137,8 @@ fn stands_still(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     inputs.is_arranged() || flight.waits || flight.held.is_some()
 }
 
-/// Places the visible messages, in the order of sending. Those `in_focus` stand out, and some of them have `labels`.
+/// Positions the visible messages, and returns them in the order in which they were sent. The messages in `in_focus` are emphasized, and
+/// those in `labels` get a label.
 pub(crate) fn place(
     space: &mut Space,
     labels: &[(MessageId, Plate)],
@@ -149,7 +152,7 @@ pub(crate) fn place(
     flights.retain(|(_, flight)| layout.has_way(flight.packet.from(), flight.packet.to()));
     let mut placer = Placer { inputs, space, bare: Space::new(layout), glides: Vec::new() };
     let mut placed: Vec<(MessageView, Placement)> = Vec::new();
-    // What stands still comes first, so that what moves can keep off it.
+    // Place stationary messages first, so that moving messages can avoid them.
     let order = sim::sorted_places(flights.iter().map(|(id, flight)| {
         (rank(*id) + if stands_still(flight, inputs) { 0 } else { labels.len() + 1 }) as u64
     }));
@@ -166,10 +169,10 @@ pub(crate) fn place(
             Some((Look::Label(plate.clone()), placement?))
         });
         let found = with_label.or_else(|| {
-            // On a crowded link, dots lie on each other.
+            // On a crowded link, dots may overlap.
             let placement = placer.fit(id, flight, way, None).or_else(|| {
                 let part = placer.bare.along(way, DOT, progress(now, inputs, id, flight));
-                // In a flat row, no place is free, but there is most room between two servers.
+                // In a very flat row, no position is free, so use the position that is furthest from the servers.
                 let room = |part: &u64| layout.distance(way.at(*part), layout.servers) as u64;
                 let roomiest = || (250..=750).step_by(25).max_by_key(room).filter(|_| stands_out);
                 Some(Placement::still(way, part.or_else(roomiest)?))
@@ -191,7 +194,7 @@ pub(crate) fn place(
             );
         }
     }
-    // The marks of lost messages keep off the labels: where they stand, or all along their way.
+    // Reserve the labels' space, so that the crosses of lost messages avoid it. During playback, reserve space all along each label's path.
     for glide in placer.glides {
         let [from, to] = if inputs.player.is_moving() { glide.stretch } else { [glide.behind(now); 2] };
         for part in [from, from.midpoint(to), to] {

@@ -1,4 +1,4 @@
-//! The marks where messages were lost.
+//! The crosses and labels that show where messages were lost.
 
 use experiment::News;
 use player::Dropped;
@@ -19,7 +19,7 @@ pub(crate) struct LossView {
     pub(crate) id: MessageId,
     at: Vector,
     plate: Plate,
-    /// Its age, in tenths of the time that it is visible.
+    /// The age of the cross, in tenths of `FADE_US`.
     age: u64,
 }
 
@@ -30,13 +30,13 @@ const FADE_US: u64 = 20_000;
 struct Loss<'a> {
     id: MessageId,
     packet: &'a Packet,
-    /// How far it got, in thousandths of its way.
+    /// How far the message traveled, in thousandths of its path.
     reached: u64,
     age: u64,
 }
 
 fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
-    // At a learner's mistake, red is for the mistake.
+    // When a server written by the visitor has made a mistake, only the mistake is shown in red.
     if inputs.player.mistaken_guest().is_some() {
         return Vec::new();
     }
@@ -48,14 +48,14 @@ fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
         return Vec::new();
     }
     let world = inputs.run.world();
-    // In tenths of the time that it is visible.
+    // The age of a loss, in tenths of `FADE_US`.
     let age = |at: Time| world.now().since(at).as_micros() * 10 / FADE_US;
     let is_fresh = |moment: Moment| age(moment.at) < 10 || moment.events == world.events();
     let fresh = inputs.run.feed().latest(true).take_while(|item| is_fresh(item.moment()));
     let lost = fresh.filter_map(|item| {
         let News::Happened(event) = &item.news else { return None };
         let EventKind::Lost { id, packet, cause } = &event.kind else { return None };
-        // A cut link and a crashed server show by themselves that nothing arrives.
+        // A cut link or a crashed server already shows that messages don't arrive, so these losses need no cross.
         let is_evident =
             *cause == LossCause::LinkCut || *cause == LossCause::ReceiverCrashed && packet.client().is_none();
         (!is_evident).then(|| Loss {
@@ -75,9 +75,9 @@ fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
     dropped.into_iter().chain(lost).collect()
 }
 
-/// The crosses that find room.
+/// The crosses for recently lost messages, as far as they fit into the picture.
 pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView> {
-    // At a step, a cross on another message's arrow would look as if that one was lost.
+    // At a step, a cross on another message's arrow would suggest that the other message was lost.
     if inputs.is_read() && inputs.marked.dropped.is_none() && !inputs.player.named().has(Keyword::Lost) {
         return Vec::new();
     }
@@ -93,7 +93,8 @@ pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView
     recent(inputs).into_iter().filter_map(place).collect()
 }
 
-/// What a lesson can say about lost messages: the rules that drop those of a client, and at a step the latest losses.
+/// The labels about lost messages. There is a label for each rule that drops a client's requests or answers and, at a lesson's step, for
+/// each recent loss.
 pub(crate) fn labels(inputs: StageInputs<'_>) -> Vec<Label> {
     let world = inputs.run.world();
     let lost = |from, to, words| Label::new(Anchor::Arrow { from, to }, Tone::No, words).or(tr!("Lost"));
@@ -122,7 +123,8 @@ pub(crate) fn labels(inputs: StageInputs<'_>) -> Vec<Label> {
     labels
 }
 
-/// The leader that has applied a client's open request since it was last asked, and so has answered, if that answer isn't in flight.
+/// The leader whose answer to a client's open request was lost. An answer counts as lost if the leader has applied the request since the
+/// client's latest attempt, and so must have answered, but no answer is in flight.
 fn sender_of_lost_answer(client: ClientId, run: &Experiment) -> Option<ServerId> {
     let asked = run.operations().latest(client).filter(|asked| asked.end.is_none())?;
     let (attempt, world) = (asked.attempts.last()?, run.world());

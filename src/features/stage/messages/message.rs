@@ -1,4 +1,4 @@
-//! A message on the stage, drawn around the origin: its words, the cell that it brings, or a dot.
+//! Draws a message, centered on the origin: as a label, as the log entry that it carries, or as a dot.
 
 use raft::Term;
 use sim::{Endpoint, Flight, MessageId};
@@ -13,7 +13,7 @@ use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::ui::point::{Vector, vector};
 use crate::ui::spoken;
 
-/// How far the center of its number is from a message's plate.
+/// The distance from a message's label to the center of the badge with its number in a chain of causes.
 const BADGE_OFFSET: f64 = 9.0;
 
 /// How a message is drawn.
@@ -28,7 +28,7 @@ pub(crate) enum Look {
     Quiet,
 }
 
-/// A message in flight, except where it is.
+/// Everything that is needed to draw a message in flight, except its position.
 #[derive(Clone, PartialEq)]
 pub(crate) struct MessageView {
     pub(crate) id: MessageId,
@@ -36,16 +36,16 @@ pub(crate) struct MessageView {
     words: String,
     pub(crate) kind: Kind,
     pub(crate) look: Look,
-    /// The term of the entry that it brings, or else its own.
+    /// The term of the entry that the message carries, or else the message's own term.
     term: Option<Term>,
     is_selected: bool,
     /// Whether a copy of the message is in flight, too.
     is_twice: bool,
-    /// Its number in the highlighted chain of causes.
+    /// The message's number in the highlighted chain of causes.
     number: Option<u32>,
-    /// Whether beginners see it.
+    /// Whether the description for screen readers uses a beginner's vocabulary.
     is_plain: bool,
-    /// Who sends it, and who gets it.
+    /// The names of the sender and the receiver.
     ends: [String; 2],
 }
 
@@ -79,7 +79,7 @@ impl MessageView {
     }
 }
 
-/// A message. A click opens its card, which has its name in the paper.
+/// Draws a message. A click opens the message's card, which shows its name in the Raft paper.
 pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Html {
     let MessageView { id, flight, is_selected, .. } = view;
     let plate = view.plate();
@@ -101,11 +101,11 @@ pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
         Look::Dot { heading } => dot(*heading, view.kind),
         Look::Quiet => html! { <circle class="box" r="4" /> },
     };
-    // On the left edge of its words, or in the place of its dot.
+    // The badge goes at the left edge of the label, or on top of the dot.
     let left = plate.map_or(0.0, |plate| plate.size.x / 2.0 + BADGE_OFFSET);
     let number = view.number.map(|number| badge(vector(-left, 0.0), number));
     html! {
-        // A message is no tab stop, because the focus would be lost when it arrives. The key `m` selects one.
+        // A message isn't a tab stop, because keyboard focus would be lost when the message arrives. The `m` key selects a message instead.
         <g {class} tabindex="-1" role="button" aria-label={spoken(&label(view))}
             aria-pressed={is_selected.to_string()} data-message={id.0.to_string()}
             data-kind={text::kind(&flight.packet)} {onclick} {onkeydown}>
@@ -116,7 +116,7 @@ pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
     }
 }
 
-/// A reply has a tick or a cross in its dot.
+/// Draws a message as a dot with a tail. The dot of a reply contains a check mark or a cross.
 fn dot(heading: Vector, kind: Kind) -> Html {
     const TAIL: f64 = 26.0;
     let side = heading.turned() * 4.5;

@@ -8,16 +8,16 @@ use crate::features::stage::geometry::Layout;
 /// Recent traffic in each direction.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Traffic {
-    /// From each server to each other server; index 0 stands for the clients.
+    /// The traffic, indexed by sender and then by receiver. Index 0 stands for all clients.
     rates: [[Rate; ENDPOINTS]; ENDPOINTS],
-    /// The counts fade as time passes. After a jump back they start again.
+    /// The current virtual time. The counts fade as time passes, and start again from zero after a jump back in time.
     pub(crate) now: Time,
 }
 
 /// The traffic in one direction, and when its latest message was sent.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 struct Rate {
-    /// In fractions of a message.
+    /// The weighted number of recent messages. A new message adds `MESSAGE_WEIGHT`.
     weight: u32,
     at: Time,
 }
@@ -72,7 +72,7 @@ impl Traffic {
 }
 
 impl Rate {
-    /// The weight that is left.
+    /// The weight that remains at `now`, after fading.
     fn weight(self, now: Time) -> u32 {
         if now < self.at {
             return 0;

@@ -1,4 +1,4 @@
-//! What each message says, in everyday words. Its card has the name and the fields of the paper.
+//! The text of each message, in everyday words. The message's card shows its name and fields from the Raft paper.
 
 use player::names::{Names, is_refused};
 use raft::{AppendEntries, AppendOutcome, Body, Command, Entry, InstallOutcome, Message, Term, VotePurpose};
@@ -7,7 +7,7 @@ use sim::{Answer, Ask, Operation, Packet};
 use crate::features::prelude::*;
 use crate::features::stage::label::Tone;
 
-/// What a message does, which decides its look.
+/// The purpose of a message, which determines how it is drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
     Request,
@@ -31,9 +31,10 @@ impl Kind {
 pub(crate) struct Wording {
     pub(crate) words: String,
     pub(crate) kind: Kind,
-    /// Fewer words, for a short link.
+    /// A shorter text, for a link that has no room for `words`.
     pub(crate) short: Option<String>,
-    /// The label and the term of the cell that it brings. It is drawn as that cell.
+    /// The text and the term of the log entry that the message carries. If this is set, the message is drawn like that entry's cell in the
+    /// log.
     pub(crate) entry: Option<(String, Term)>,
 }
 
@@ -61,7 +62,8 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
     match &message.body {
         Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => asks(tr!("Would you vote?")),
         Body::RequestVote(_) => Wording { short: Some(tr!("Vote?")), ..asks(tr!("Vote for me?")) },
-        // Other languages have other words for these than for the answers to a question.
+        // Some languages translate these votes differently from the *Yes* and *No* that answer a question, so they need their own
+        // translation keys.
         Body::RequestVoteReply(reply) if reply.vote_granted => answers(true, text::capitalize(&tr!("yes"))),
         Body::RequestVoteReply(_) => answers(false, text::capitalize(&tr!("no"))),
         Body::AppendEntries(request) if request.entries.is_empty() => {
@@ -133,7 +135,8 @@ pub(crate) fn asked(operation: Operation) -> String {
     }
 }
 
-/// The entry of a request as its cell shows it, or the number of its entries. Beginners see only the last one.
+/// The text and the term for drawing an AppendEntries request as a log cell. With several entries, the text is their number, except that
+/// beginners see only the last entry.
 fn cell(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> Option<(String, Term)> {
     let Entry { index, term, command } = request.entries.last()?;
     let label = match command {
@@ -164,8 +167,8 @@ fn entries(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> String 
     }
 }
 
-/// Whether a reply confirms entries that its receiver has sent. A new leader doesn't know of the older ones, either, but
-/// has only checked them with a heartbeat.
+/// Whether a reply acknowledges entries that the leader has actually sent, rather than a heartbeat. A higher match index alone doesn't
+/// prove that: a new leader also learns from a heartbeat's reply that a follower has older entries.
 fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
     let Some((host, (_, leader))) = world.host(reply.to).and_then(|host| Some((host, host.leading()?)))
     else {
@@ -177,7 +180,7 @@ fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
     })
 }
 
-/// What else a heartbeat says, if the step is about the entry that it checks (§5.3).
+/// A text that spells out a heartbeat's consistency check (§5.3), if the step names the entry at the heartbeat's `prev_log_index`.
 pub(crate) fn check(packet: &Packet, entries: &[(ServerSet, u64)]) -> Option<String> {
     let Packet::Raft(Message { body: Body::AppendEntries(request), .. }) = packet else { return None };
     let (index, term) = (request.prev_log_index, request.prev_log_term);

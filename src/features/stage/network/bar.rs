@@ -6,10 +6,9 @@ use crate::features::stage::{State, Tool};
 use crate::features::{look, stage};
 use crate::ui::memo;
 
-/// The toolbar.
 #[derive(Clone, PartialEq)]
 struct Bar {
-    /// The buttons, with the reason if one is not available.
+    /// The buttons. A disabled button comes with the reason why it is disabled.
     buttons: Vec<CheckedCommand>,
     /// How to use the selected tool.
     hint: Option<String>,
@@ -17,14 +16,15 @@ struct Bar {
     link: Option<[(ServerId, ServerId, bool); 2]>,
     /// The number of the visitor's requests that are queued.
     waiting: usize,
-    /// Other buttons for its row.
+    /// Additional buttons that the caller puts in the same row.
     named: Option<Html>,
-    /// Whether it is only there while a tool or a link is chosen. Then it lies over other buttons, so that nothing moves.
+    /// Whether the toolbar only appears while a tool or a link is selected. Such a toolbar overlays other buttons, so that the layout
+    /// doesn't shift.
     is_passing: bool,
 }
 
-/// The toolbar. Unless it `offers_tools`, it has only the buttons of the tool in use, and the `named` ones. In a task it offers only
-/// the tools that the task needs.
+/// Draws the toolbar. If `offers_tools` is false, the toolbar has only the buttons of the active tool and the extra buttons in `named`. In
+/// a task, it offers only the tools that the task needs.
 pub(crate) fn toolbar(
     cx: &FeatureContext<State>,
     offers_tools: bool,

@@ -1,5 +1,5 @@
-//! A partition in the picture: an island around each group of connected servers. Single servers that are cut off need none, and
-//! in a lesson the zigzag is enough.
+//! Draws a partition. Each group of connected servers gets a background shape, called an island. A single server that is cut off needs no
+//! island, and in a lesson the zigzag line between the sides is enough.
 
 use super::sides::NetworkSide;
 use super::tears::{self, Tear};
@@ -11,7 +11,8 @@ use crate::ui::point::{Vector, points, px};
 
 /// The width of an island's outline.
 const OUTLINE: f64 = 1.5;
-/// Half the width of a band: of one that arcs over strangers in a row, and of one that crosses another island.
+/// Half the width of a band that connects two servers of an island. `ARC_BAND` is for a band that arcs over other servers in a row, and
+/// `CROSSING_BAND` for a band that crosses another island.
 const ARC_BAND: f64 = 3.0;
 const CROSSING_BAND: f64 = 12.0;
 
@@ -19,7 +20,7 @@ const CROSSING_BAND: f64 = 12.0;
 struct Island {
     discs: Vec<Vector>,
     bands: Vec<Band>,
-    /// Whether the area between the bands belongs to it.
+    /// Whether the area that the bands enclose is part of the island.
     is_filled: bool,
 }
 
@@ -30,10 +31,10 @@ struct Band {
 
 /// The drawings of a partition.
 pub(crate) struct PartitionView {
-    /// The islands and the tears between them, below everything else.
+    /// The bottom layer: the islands, and the zigzag lines (tears) between them.
     pub(crate) ground: Html,
     pub(crate) buttons: Vec<Offer>,
-    /// Points along the tears.
+    /// Points along the zigzag lines.
     pub(crate) tears: Vec<Vector>,
 }
 
@@ -41,7 +42,8 @@ pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs
     let layout = space.layout;
     let groups: Vec<ServerSet> = sides.iter().map(|side| side.servers).collect();
     let mut tears = tears::between(&groups, layout);
-    // What a reader knows as a server stands in the place of the logs, and a tear would strike it through.
+    // When the reader plays a server, a panel with that server's state replaces the logs. Shorten the zigzag lines so that they don't cross
+    // the panel.
     if layout.shape == Shape::Column
         && let Some(you) = inputs.player.deciding_as()
     {
@@ -90,7 +92,7 @@ fn island(layout: Layout, servers: ServerSet, groups: &[ServerSet]) -> Island {
     Island { discs, bands, is_filled: has_area && is_alone }
 }
 
-/// Whether the islands of two groups cross. They can while a card is open, because no server changes its seat then.
+/// Whether the islands of two groups cross. This can happen while the inspector is open, because the servers aren't reordered then.
 fn cross(layout: Layout, one: ServerSet, other: ServerSet) -> bool {
     let sides: Vec<bool> =
         layout.in_order(one.union(other)).into_iter().map(|server| one.contains(server)).collect();

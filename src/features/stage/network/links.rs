@@ -1,4 +1,4 @@
-//! The links between the servers. In a large cluster or a row, one is drawn only if it is cut, has a fault, or can be tapped.
+//! Draws the links between the servers. In a large cluster or a row, a link is only drawn if it is cut, has a fault, or can be tapped.
 
 use raft::Pace;
 use scenario::Symbol;
@@ -16,17 +16,17 @@ use crate::features::stage::inputs::{LinkUse, StageInputs, press_handlers};
 
 use crate::ui::point::Rect;
 
-/// With more servers, idle links would fill the picture, and only the leader's have room for their round trips.
+/// The largest cluster in which all links are drawn. With more servers, idle links would fill the picture, and only the leader's links have
+/// room for their round-trip times.
 const MAX_WITH_ALL_LINKS: usize = 5;
 const NARROW_PX: u32 = 400;
 
-/// All links.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(crate) struct LinksView {
     pub(crate) links: Vec<LinkView>,
     /// A note on the faults that most links share.
     pub(crate) everywhere: String,
-    /// Whether the links can have the focus.
+    /// Whether every link can be reached with the Tab key.
     reachable: bool,
     usage: LinkUse,
 }
@@ -34,12 +34,12 @@ pub(crate) struct LinksView {
 /// The link between two servers.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct LinkView {
-    /// From the lower number to the higher, and back.
+    /// The direction from the lower server ID to the higher one, and then the reverse direction.
     directions: [DirectionView; 2],
-    /// Whether it connects two sides of a partition, whose gap shows that it is cut.
+    /// Whether the link connects two sides of a partition. The gap between the sides already shows that such a link is cut.
     crosses_partition: bool,
     chosen: bool,
-    /// Its round trip in the run of a plan, or empty.
+    /// The link's round-trip time if the run comes from *Plan a cluster*, and otherwise empty.
     round_trip: String,
 }
 
@@ -49,13 +49,12 @@ struct DirectionView {
     from: ServerId,
     to: ServerId,
     cut: bool,
-    /// Its faults.
+    /// A description of the faults in this direction, such as loss or delay. Empty if there are none.
     faults: String,
     /// The progress of a snapshot on this link.
     snapshot: Option<String>,
 }
 
-/// The links of a world.
 pub(crate) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView {
     let world = inputs.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
@@ -78,7 +77,7 @@ pub(crate) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     LinksView { links, everywhere, reachable: inputs.cuts(), usage: inputs.controls.links }
 }
 
-/// The label of a link in the run of a plan.
+/// The label with a link's round-trip time, if the run comes from *Plan a cluster*.
 fn round_trip(inputs: StageInputs<'_>, a: ServerId, b: ServerId) -> Option<String> {
     let world = inputs.run.world();
     let max =
@@ -90,11 +89,12 @@ fn round_trip(inputs: StageInputs<'_>, a: ServerId, b: ServerId) -> Option<Strin
     }
     let one_way = |from, to| Some(world.link(from, to).latency?.min.as_micros());
     let micros = one_way(a, b)? + one_way(b, a)?;
-    // Rounded, as in the plan.
+    // Round in the same way as *Plan a cluster* does.
     Some(text::millis(raft::Duration::from_micros(micros + if micros < 10_000 { 50 } else { 500 })))
 }
 
-/// If every link has faults, removes those that most of them share, and says them once.
+/// If every link has faults and most links have the same faults, removes those faults from the links, and returns a single note that
+/// describes them.
 fn take_shared_faults(links: &mut [LinkView]) -> Option<String> {
     let faults = || links.iter().flat_map(|link| &link.directions).map(|way| &way.faults);
     let (all, count) = (faults().count(), |one: &String| faults().filter(|other| *other == one).count());
@@ -112,7 +112,7 @@ fn take_shared_faults(links: &mut [LinkView]) -> Option<String> {
 fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
     let world = inputs.run.world();
     let link = world.link(from.id(), to.id());
-    // The distance between two regions is no fault.
+    // Latency that results from the distance between two regions isn't shown as a fault.
     let tells_delay = inputs.symbols.sites.is_empty() && inputs.symbols.has_delays;
     let usual =
         if tells_delay { world.setup().latency } else { link.latency.unwrap_or(world.setup().latency) };
@@ -152,7 +152,7 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
     let Pace::Snapshot { offset, .. } = progress.pace else {
         return None;
     };
-    // The leader is yet to hear that it has arrived, or no part of it has.
+    // Show nothing if the follower already has the snapshot but the leader doesn't know yet, or if no chunk has arrived.
     if from.log().base_index() <= to.log().base_index() || offset == 0 {
         return None;
     }
@@ -179,7 +179,8 @@ impl LinkView {
         label
     }
 
-    /// Whether it has something to show by itself. The gap of a partition shows all its cuts at once.
+    /// Whether the link is drawn even when idle links are hidden. A cut between two sides of a partition doesn't count, because the gap
+    /// between the sides already shows it.
     fn is_drawn(&self) -> bool {
         let has_fault = self.directions.iter().any(|way| !way.faults.is_empty());
         let is_cut = self.directions.iter().all(|way| way.cut);
@@ -198,12 +199,12 @@ impl LinkView {
     }
 }
 
-/// The line between two servers. A click cuts or heals the link.
+/// Draws the links. A click on a link cuts or heals it, if `view.usage` allows that.
 pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Command>)) -> Html {
     let are_buttons = view.usage != LinkUse::None;
     let draws_idle = layout.shape.is_ring() && layout.servers.len() as usize <= MAX_WITH_ALL_LINKS;
     let (role, label) = are_buttons.then_some(("group", translated("Links"))).unzip();
-    // Links through the middle of a large ring lie below, or they would cover all of a shorter one.
+    // Draw the links through the middle of a large ring first. On top, they would completely cover a shorter link.
     let (long, short): (Vec<_>, Vec<_>) = view.links.iter().partition(|link| {
         let DirectionView { from, to, .. } = link.directions[0];
         let between = layout.servers.iter().filter(|server| from < *server && *server < to).count();
@@ -226,7 +227,7 @@ pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Comma
     }
 }
 
-/// The links are one stop for Tab, and the vertical arrows move between them.
+/// Moves the keyboard focus between links with the up and down arrow keys, so that all links together need only one tab stop.
 fn move_focus(event: KeyboardEvent) {
     let step = match &*event.key() {
         "ArrowDown" => Element::next_element_sibling,
@@ -236,12 +237,12 @@ fn move_focus(event: KeyboardEvent) {
     event.prevent_default();
     let mut others = std::iter::successors(event.target_dyn_into::<Element>(), step).skip(1);
     if let Some(next) = others.find(|other| other.has_attribute("tabindex")) {
-        // An element of an SVG has the same method.
+        // The cast works because SVG elements have a `focus` method, too.
         let _ = next.unchecked_into::<HtmlElement>().focus();
     }
 }
 
-/// Only a button has a `tabindex`.
+/// Draws one link. The link is a button if `tabindex` is `Some`.
 fn draw(
     link: &LinkView,
     tabindex: Option<&'static str>,
@@ -254,7 +255,7 @@ fn draw(
     let label = link.label();
     let line = |class: &'static str| html! { <path {class} d={layout.link(low, high).path()} /> };
     if tabindex.is_none() {
-        // Only a cut is worth mentioning.
+        // Hide the link from screen readers unless it is cut.
         let is_cut = link.directions.iter().any(|way| way.cut);
         return html! {
             <g class={link.class(view.usage)} role={is_cut.then_some("img")} aria-label={is_cut.then_some(label)} aria-hidden={(!is_cut).then_some("true")}>
@@ -272,7 +273,8 @@ fn draw(
     }
 }
 
-/// The arrows of one-way cuts, and the labels of cuts and faults, each where there is room. A screen reader gets them with the link.
+/// Returns two layers: the arrows of one-way cuts, and the labels of cuts and faults that fit. Screen readers get the same facts from each
+/// link's description.
 pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_>) -> (Html, Html) {
     let (layout, mut drawn) = (space.layout, Vec::new());
     let mut arrows = Vec::new();
@@ -284,7 +286,7 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
             drawn.extend(cut_cross(layout.link(forward.from, forward.to), link, view, space));
         } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
             if [way.from, way.to].iter().any(|end| inputs.run.world().server(*end).is_none()) {
-                // An arrow would say that something gets through.
+                // One of the servers has crashed, so an arrow would wrongly suggest that messages get through.
                 drawn.extend(cross(own(way), space));
                 continue;
             }
@@ -327,9 +329,9 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
     (arrows.into_iter().collect(), drawn.into_iter().collect())
 }
 
-/// The cross of a cut. If possible, it keeps off other links, which would then look cut, too.
+/// Draws the ✕ on a cut link. If possible, the ✕ avoids other links, which would otherwise look cut, too.
 fn cut_cross(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Space) -> Option<Html> {
-    /// In thousandths of the way, the best first.
+    /// The positions to try, in thousandths of the link, the best first.
     const PLACES: [u64; 7] = [500, 400, 600, 300, 700, 200, 800];
     const MARGIN: f64 = 2.0;
     let layout = space.layout;

@@ -1,4 +1,5 @@
-//! A link that is cut in one direction. Only the other one has an arrowhead, and this one ends at a cross beside it.
+//! Draws a link that is cut in one direction. The working direction is an arrow. The cut direction is a short line beside the arrow that
+//! ends in a cross.
 
 use crate::features::prelude::*;
 use crate::features::stage::geometry::{Shape, Space};
@@ -8,7 +9,7 @@ use crate::ui::point::{Rect, Vector, vector};
 /// Half the width of the cross.
 const ARM: f64 = 6.0;
 
-/// `from` and `to` are the direction that is cut.
+/// Draws a link whose direction from `from` to `to` is cut.
 pub(super) fn draw(from: ServerId, to: ServerId, space: &mut Space) -> Html {
     let [start, end] = stub(from, to, space);
     space.reserve(Rect::new(end, vector(ARM, ARM) * 2.0));
@@ -22,12 +23,13 @@ pub(super) fn draw(from: ServerId, to: ServerId, space: &mut Space) -> Html {
     }
 }
 
-/// From the sender to the cross.
+/// The two ends of the short line from the sender to the cross.
 fn stub(from: ServerId, to: ServerId, space: &Space) -> [Vector; 2] {
-    /// In a ring: how far it goes, in thousandths of the link, and how far it is beside that.
+    /// In a ring: the length of the line in thousandths of the link, and its sideways distance from the link.
     const LENGTH: u64 = 400;
     const ASIDE: f64 = 12.0;
-    /// In a row or a column, both directions have one arc, so the cross stands in the notch between two servers.
+    /// The offset from the sender to the cross in a row or a column. There, both directions share one arc, so the cross goes in the notch
+    /// between two servers.
     const NOTCH: Vector = vector(48.0, -37.0);
     let layout = space.layout;
     if layout.shape == Shape::Row {

@@ -13,7 +13,7 @@ pub(crate) struct PadProps {
     pub(crate) on: Callback<Command>,
 }
 
-/// The area that receives the lines: everything below servers and messages.
+/// The surface on which the visitor draws lines. It covers the whole picture, underneath the servers and messages.
 #[component]
 pub(crate) fn Pad(PadProps { layout, on }: &PadProps) -> Html {
     let stroke = use_state(Vec::<Vector>::new);
@@ -24,7 +24,7 @@ pub(crate) fn Pad(PadProps { layout, on }: &PadProps) -> Html {
         Callback::from(move |event: PointerEvent| match (&*event.type_(), locate(&event, layout)) {
             ("pointerdown", Some((pad, at))) => {
                 event.prevent_default();
-                // If this fails, a line ends at the edge.
+                // If capturing the pointer fails, the line ends at the edge of the surface.
                 let _ = pad.set_pointer_capture(event.pointer_id());
                 stroke.set(vec![at]);
             }
@@ -47,17 +47,17 @@ pub(crate) fn Pad(PadProps { layout, on }: &PadProps) -> Html {
     }
 }
 
-/// The distance between two points of a line.
+/// The minimum distance between two consecutive points of a drawn line.
 const STEP: f64 = 5.0;
 /// The maximum number of points in a line.
 const MAX_POINTS: usize = 1_000;
 
-/// Whether a point is the next one of a line.
+/// Whether to add a point to the line: a line must be in progress, the pointer must have moved far enough, and the line must not be full.
 fn continues(stroke: &[Vector], at: Vector) -> bool {
     stroke.last().is_some_and(|last| STEP <= last.distance(at)) && stroke.len() < MAX_POINTS
 }
 
-/// The area, and the position of an event.
+/// The element of the drawing surface, and the position of an event in SVG units.
 fn locate(event: &PointerEvent, layout: Layout) -> Option<(Element, Vector)> {
     let pad: Element = event.target_dyn_into()?;
     let on_screen = pad.get_bounding_client_rect();
@@ -67,12 +67,12 @@ fn locate(event: &PointerEvent, layout: Layout) -> Option<(Element, Vector)> {
     Some((pad, area.min() + pixels * (area.size.x / on_screen.width().max(1.0))))
 }
 
-/// More than can be visible.
+/// The area of the drawing surface. It is deliberately larger than anything that can be visible.
 fn area(layout: Layout) -> Rect {
     Rect::new(layout.view.center, layout.view.size * 3.0)
 }
 
-/// A link as straight pieces, from the center of one server to that of the other.
+/// A link as a polyline, from the center of one server to the center of the other.
 fn corners(layout: Layout, one: ServerId, other: ServerId) -> Vec<Vector> {
     let (link, mut corners) = (layout.link(one, other), vec![layout.position(one)]);
     if !link.is_straight() {
@@ -82,7 +82,7 @@ fn corners(layout: Layout, one: ServerId, other: ServerId) -> Vec<Vector> {
     corners
 }
 
-/// The action for a line. A click is meant for the link below it.
+/// The command for a drawn line. A line with only one point is a click, which toggles the link under the pointer.
 fn command_for(stroke: &[Vector], layout: Layout) -> Option<stage::Command> {
     let at = *stroke.first()?;
     if stroke.len() == 1 {
@@ -143,7 +143,7 @@ mod tests {
         Needs::of(ServerSet::first(servers)).fit(vector(800.0, 800.0))
     }
 
-    /// The links between some and all the others.
+    /// The links between the servers in `some` and all other servers.
     fn between(layout: Layout, some: ServerSet) -> Vec<(ServerId, ServerId)> {
         pairs(layout.servers).filter(|(one, other)| some.contains(*one) != some.contains(*other)).collect()
     }

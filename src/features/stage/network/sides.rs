@@ -13,7 +13,7 @@ pub(crate) struct NetworkSide {
     pub(crate) servers: ServerSet,
     /// The number of running voters in the group, and of all voters.
     votes: (u32, u32),
-    /// Its share of the old and of the new voters of a joint configuration.
+    /// In a joint configuration, the same two numbers as in `votes`, separately for the old and the new voters.
     halves: Option<[(u32, u32); 2]>,
     quorum: QuorumStatus,
 }
@@ -21,17 +21,17 @@ pub(crate) struct NetworkSide {
 /// What a group can do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum QuorumStatus {
-    /// It has a majority, so it can elect a leader and commit entries.
+    /// The group has a majority, so it can elect a leader and commit entries.
     Majority,
-    /// It has a leader, but cannot commit entries.
+    /// The group has a leader, but cannot commit entries.
     LeaderWithoutMajority(ServerId),
-    /// It has no majority, but because of a flaw, that may not matter.
+    /// The group has a leader but no majority. Because of the flaw `CommitWithoutQuorum`, the leader may commit entries anyway.
     Flawed,
-    /// It cannot elect a leader.
+    /// The group has no leader and cannot elect one.
     NoLeader,
 }
 
-/// The groups, if there are several.
+/// The sides of the partition, or an empty list if the network isn't partitioned.
 pub(crate) fn groups(world: &World) -> Vec<NetworkSide> {
     sides(world).into_iter().map(|servers| group(world, servers)).collect()
 }
@@ -74,7 +74,7 @@ impl NetworkSide {
         }
     }
 
-    /// A description of the group for screen readers, with what can be seen of it.
+    /// A description of the group for screen readers. It reveals no more than the picture does.
     pub(crate) fn description(&self, inputs: StageInputs<'_>) -> String {
         let servers = text::servers(self.servers);
         let share = if self.servers.len() == 1 { tr!("cut off: {}", self.share()) } else { self.share() };

@@ -1,4 +1,4 @@
-//! The jagged lines between the sides of a partition, and the buttons that heal them.
+//! The zigzag lines (tears) between the sides of a partition, and the buttons that heal the partition.
 
 use crate::features::prelude::*;
 use crate::features::stage;
@@ -6,7 +6,7 @@ use crate::features::stage::geometry::{Layout, Shape, Space};
 use crate::features::stage::servers::offers::{self, Offer};
 use crate::ui::point::{Rect, Vector, points, vector};
 
-/// The length of a tooth, and how far it sticks out to either side.
+/// The length of one segment of the zigzag, and how far the zigzag swings to either side.
 pub(super) const TOOTH: f64 = 12.0;
 const SWING: f64 = 5.5;
 /// The distance from the edge of the picture.
@@ -19,7 +19,7 @@ pub(super) struct Tear {
 }
 
 impl Tear {
-    /// A zigzag along a line, as far as that is within the picture and off the clients.
+    /// A zigzag along `line`, without the parts that are outside the picture or on the clients.
     fn along(line: &[Vector], group: ServerSet, layout: Layout) -> Tear {
         let (mut at, mut corners) = (line[0], Vec::new());
         let clearance = layout.shape.clearance();
@@ -46,7 +46,7 @@ impl Tear {
 
     /// A straight zigzag across the links of a single server.
     fn before(server: ServerId, all: &[ServerId], layout: Layout) -> Tear {
-        /// How far it goes on beyond the outermost links.
+        /// How far the zigzag extends beyond the outermost links.
         const OVERSHOOT: f64 = 42.0;
         let seat = all.iter().position(|other| *other == server).unwrap_or(0);
         let own = layout.position(server);
@@ -66,7 +66,7 @@ impl Tear {
     }
 }
 
-/// The tears around each group except the largest.
+/// The zigzag lines that separate each group, except the largest, from the other servers.
 pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
     let main = groups.iter().max_by_key(|servers| servers.len());
     let all = layout.in_order(layout.servers);
@@ -92,15 +92,15 @@ pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
     tears
 }
 
-/// Whether tears show all of a partition in a ring.
+/// Whether, in a ring, the zigzag lines alone separate all sides of a partition.
 pub(crate) fn separate(groups: &[ServerSet], layout: Layout) -> bool {
     groups.len() == between(groups, layout).len() + 1
 }
 
-/// The tear around a group, if its servers are neighbors in the ring.
+/// The zigzag line that separates a group from the other servers, if the group's servers are adjacent in the ring.
 fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Tear> {
     const PIECES: u32 = 24;
-    /// How far it goes on outside the ring, as a part of the distance between the servers that it passes.
+    /// How far the zigzag extends outside the ring, as a fraction of the distance between the two servers that it passes between.
     const OVERSHOOT: f64 = 0.25;
     let size = all.len();
     let member = |index: usize| group.contains(all[index % size]);
@@ -112,16 +112,17 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
     let last = first + group.len() as usize - 1;
     let position = |index: usize| layout.position(all[index % size]);
     let (before, after) = (position(first + size - 1), position(last + 1));
-    // Directions are square to the lines between servers: in a flat ring, those from its center are not.
+    // Use directions that are perpendicular to the lines between servers. In a flattened ring, directions from the center aren't
+    // perpendicular.
     let outward = |one: Vector, other: Vector| (one - other).turned();
     let middle = if before == after { (position(first) - before).unit() } else { outward(before, after) };
-    // How far the islands on both sides extend towards the center.
+    // How far the background shapes (islands) of the two sides extend toward the center.
     let shore = layout.shape.shore();
     let own = layout.band(position(first), position(last), group);
     let others = layout.servers.difference(group);
     let theirs = if before == after { shore } else { layout.band(before, after, others) };
     let (inner, outer) = (before.dot(middle) + theirs, position(first).dot(middle) - own);
-    // Through the gaps on both sides.
+    // The line leaves the ring through the gaps at both ends of the group.
     let gap = |one: Vector, other: Vector| {
         let between = one.towards(other, 0.5);
         (between, between + outward(one, other) * (OVERSHOOT * one.distance(other)))
@@ -139,7 +140,8 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
     Some(Tear::along(&line, group, layout))
 }
 
-/// A button for each group: on its tear and near the middle, or else beyond an end.
+/// A *Heal* button for each group. The button goes on the group's zigzag line, as near the middle as possible, or else beyond one of its
+/// ends.
 pub(super) fn buttons(tears: &[Tear], space: &mut Space) -> Vec<Offer> {
     let (mut buttons, mut served) = (Vec::new(), ServerSet::EMPTY);
     for Tear { group, corners, .. } in tears {

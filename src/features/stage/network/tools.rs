@@ -43,7 +43,7 @@ pub(crate) fn partition(group: ServerSet, player: &mut Player) {
     }
 }
 
-/// Cuts the links that a line has crossed. If that splits the servers in two, it is a partition.
+/// Cuts the links that a drawn line has crossed. If those links divide the servers into two groups, this is done as a single partition.
 pub(crate) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) {
     let all = all_servers(player.world());
     let is_crossed = |one, other| crossed.contains(&(one, other)) || crossed.contains(&(other, one));
@@ -65,7 +65,8 @@ pub(crate) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) 
     }
 }
 
-/// Cuts the link between two servers, or heals it if it was cut in any of these ways.
+/// Toggles the link from `from` to `to`, including the reverse direction if `both_ways` is set. If any affected direction is cut, the link
+/// is healed. Otherwise it is cut.
 pub(crate) fn toggle_between(from: ServerId, to: ServerId, both_ways: bool, player: &mut Player) {
     let [from, to] = [from, to].map(|server| ServerSet::from_iter([server]));
     let links = Links { from, to, both_ways };

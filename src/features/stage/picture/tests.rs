@@ -95,7 +95,7 @@ fn a_candidate_shows_the_votes_of_its_configuration() {
 
 #[test]
 fn timers_follow_the_clock_of_their_server() {
-    // The part of each timer that runs out in 15 ms, in thousandths.
+    // Returns how much of each timer elapses in 15 ms, in thousandths.
     let gone = |rate_of_s2| {
         let mut page = page("servers=3&paused&load=0");
         let rate = sim::ClockRate::new(rate_of_s2).unwrap();
@@ -235,11 +235,11 @@ fn what_a_question_depends_on_is_told_as_well_as_drawn() {
     assert_eq!(plain::drawn(&unsaved.player), "x=2 on S1 isn't safe yet.");
     let label = view(&unsaved).background.servers[0].label.clone();
     assert_eq!(label, "S1, crashed, x=1, x=2 (not safe yet)");
-    // The picture hides which side of a partition has a majority, and so do the words.
+    // The picture hides which side of a partition has a majority, and so does the text for screen readers.
     assert_eq!(described_sides(&asked("basics-6-split"))[0], "S1 and S2 can reach each other");
 }
 
-/// Calls `check` at each step of a lesson, with the name of the step. The first button answers each question.
+/// Calls `check` at each step of a lesson, with the name of the step. Each question is answered with its first button.
 fn each_step(name: &str, mut check: impl FnMut(&mut Page, &str)) {
     let mut page = page(&format!("scenario={name}"));
     loop {
@@ -273,7 +273,7 @@ fn words(view: &PictureView) -> Vec<&str> {
     view.messages.iter().filter_map(|(message, _)| Some(&*message.plate()?.words)).collect()
 }
 
-/// The words of the labels that stand still.
+/// The texts of the labels that don't move with a message.
 fn labels(view: &PictureView) -> Vec<String> {
     crate::features::tests::texts(view.background.placed.labels.iter().cloned().collect())
 }

@@ -64,7 +64,7 @@ impl Standing {
     }
 }
 
-/// Whether the leader has removed a server, but is yet to commit that.
+/// Whether the leader has appended the entry that removes a server, but hasn't committed it yet.
 fn is_leaving(id: ServerId, world: &World) -> bool {
     world.leader().and_then(|leader| world.host(leader)?.leading()).is_some_and(|(leader, _)| {
         leader.log().term_at(leader.log().membership_index()) == Some(leader.current_term())
@@ -73,7 +73,7 @@ fn is_leaving(id: ServerId, world: &World) -> bool {
     })
 }
 
-/// Whether the entry that removes a server is in its own log, and isn't committed.
+/// Whether there is no leader, and a server's own log has an uncommitted entry that removes this server.
 fn has_own_open_removal(host: &Host, world: &World) -> bool {
     host.server().map(|server| server.state().log()).is_some_and(|log| {
         world.leader().is_none()
@@ -82,7 +82,7 @@ fn has_own_open_removal(host: &Host, world: &World) -> bool {
     })
 }
 
-/// What its tag doesn't say: the state of a crashed disk, unusual settings, its lease and its region.
+/// The remarks about a server besides its role: its region, the state of its disk after a crash, its unusual settings, and its lease.
 pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
     let world = inputs.run.world();
     let standing = Standing::of(host, world);
@@ -99,24 +99,23 @@ fn role(host: &Host) -> Option<&Role> {
     host.server().map(raft::Server::role)
 }
 
-/// Whether it is collecting pre-votes.
 fn is_pre_candidate(host: &Host) -> bool {
     matches!(role(host), Some(Role::Candidate(candidate)) if candidate.is_pre_vote())
 }
 
-/// Its unusual settings, in a few words.
+/// A few words for each unusual setting or condition of a server.
 fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
     let world = inputs.run.world();
     let (id, membership, mut notes) = (host.id(), membership_for(host, world), Vec::new());
     match (membership.outgoing.contains(id), membership.voters.contains(id)) {
-        // In a story, these are the words on the entry, which this server may not have.
+        // In a scenario with names, the configuration entry is labeled with the same words, and this server may not have that entry.
         _ if inputs.player.names().are_given() => {}
         (true, true) => notes.push(tr!("old + new")),
         (true, false) => notes.push(tr!("old")),
         (false, true) if membership.is_joint() => notes.push(tr!("new")),
         (false, _) => {}
     }
-    // A follower says this in the place of its role.
+    // Only a candidate needs this note. A follower shows *not a member* instead of its role.
     if host.status() == Status::Candidate && !membership.all().contains(id) {
         notes.push(Standing::NoMember.words());
     }
@@ -181,7 +180,7 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
     parts.join(translated(", "))
 }
 
-/// Who has voted for a candidate. Its own vote counts from the start, although it is still on its way to the disk.
+/// The servers that have voted for a candidate. The candidate's own vote is included from the start, even before it is written to disk.
 pub(crate) fn supporters(id: ServerId, candidate: &raft::Candidate) -> ServerSet {
     candidate.granted().union(ServerSet::from_iter([id]))
 }

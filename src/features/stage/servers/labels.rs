@@ -1,4 +1,5 @@
-//! What always stands at a server: its values, its unusual settings and its special role. Each takes a free place, and is drawn relative to the center of its server.
+//! The permanent labels of a server: its values, its unusual settings and its special role. Each label takes a free position, and is drawn
+//! relative to the center of its server.
 
 use player::Commits;
 use raft::LogIndex;
@@ -11,7 +12,8 @@ use crate::features::stage::geometry::{ClientStyle, Layout, Plate, Shape, Space}
 use crate::features::stage::inputs::{Contents, StageInputs};
 use crate::ui::point::{Vector, translate, vector};
 
-/// The label that outlasts its roles: its values for beginners, and otherwise what is unusual about it.
+/// The label that a server keeps when its role changes. It shows the server's values for beginners, and otherwise what is unusual about the
+/// server.
 pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     match inputs.symbols.contents {
         Contents::Term => remarks(host, space, inputs),
@@ -22,12 +24,13 @@ pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -
     }
 }
 
-/// Whether the values are on the disks of a shop.
+/// Whether the values are drawn on the ticket shop's disks.
 pub(super) fn has_disks(layout: Layout) -> bool {
     matches!(layout.client_style, ClientStyle::Shop(shop) if shop.disk_unit > 0.0)
 }
 
-/// Takes the usual place of a label, if possible clear of the widest halo, or else another one beside the server.
+/// Reserves a position for a server's label, and returns it relative to the server. The usual position is preferred, if possible with a gap
+/// for the widest selection ring. Otherwise, any free position next to the server is used.
 fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
     let usual = [Space::BESIDE, 0.0].map(|gap| space.layout.label(server, size + vector(0.0, 2.0 * gap)));
     let usual = if space.layout.shape == Shape::Column { &[] } else { &usual[..] };
@@ -35,7 +38,7 @@ fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
     Some(at - space.layout.position(server))
 }
 
-/// As many of its remarks as there is room for.
+/// Draws as many of a server's remarks as there is room for.
 fn remarks(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     let remarks = description::remarks(host, inputs);
     (0..remarks.len()).rev().find_map(|last| {
@@ -45,7 +48,7 @@ fn remarks(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Ht
     })
 }
 
-/// Its latest values as cells. When room is short, there is only the last one, and then that in fewer words.
+/// Draws two of a server's recent values as cells. If they don't fit, only the latest value is drawn, in its short form if necessary.
 fn cells(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     const GAP: f64 = 4.0;
     let values = plain::stored(host, inputs);
@@ -55,7 +58,7 @@ fn cells(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html
         let last = Plate::line(words, space.layout);
         let first = earlier.map(|value| (value, Plate::line(&value.text, space.layout)));
         let size = last.size + vector(first.as_ref().map_or(0.0, |(_, plate)| plate.size.x + GAP), 0.0);
-        // The cells of two neighbors must not look like one log.
+        // Leave a margin, so that the cells of two neighboring servers don't look like a single log.
         let margin = if first.is_some() { space.layout.font_size } else { 0.0 };
         if size.x + margin <= space.layout.max_label_width()
             && let Some(at) = space.place(&[space.layout.label(host.id(), size)])
@@ -70,21 +73,21 @@ fn cells(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html
     None
 }
 
-/// `known` is the server's commit index, unless a question asks about that.
+/// Draws one value. `known` is the server's commit index, or `None` while it would give away the answer to a question.
 fn cell(value: &StoredValue, plate: &Plate, at: Vector, known: Option<LogIndex>) -> Html {
     let is_known = if value.index == LogIndex::ZERO { None } else { known.map(|known| value.index <= known) };
     let class = classes!("plate", "value", term_class(value.term), committed_class(is_known));
     html! { <g {class} transform={translate(at)}>{ plate.draw() }</g> }
 }
 
-/// A word or two beside it.
+/// Draws a short label, such as a role, next to a server.
 pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html> {
     let plate = Plate::line(words, space.layout);
     let at = space.beside(host.id(), plate.size)?;
     Some(plate.label("role", at - space.layout.position(host.id())))
 }
 
-/// Its numbers in the evidence of a broken guarantee.
+/// Draws the numbers that refer to this server in the evidence for a violated guarantee.
 pub(super) fn evidence(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     let numbers = inputs.marked.highlight.numbers_of(host.id());
     if numbers.is_empty() {

@@ -9,11 +9,11 @@ use crate::ui::point::{Rect, Vector, px, vector};
 /// The size of a menu in pixels, as in the style sheet.
 const MENU_PX: Vector = vector(264.0, 48.0);
 
-/// The style that puts the top left corner of a menu at its server, if there is room for it.
+/// The inline style that positions the top left corner of a server's menu, or `None` if there is no room next to the server.
 pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Option<String> {
     let (width, height) = cx.state.measured?;
     let layout = picture::layout(StageInputs::of(cx));
-    // In a column, it would cover the logs.
+    // In a column, the menu would cover the logs.
     if layout.shape == Shape::Column {
         return None;
     }
@@ -32,9 +32,9 @@ pub(crate) fn places_in_row(cx: &FeatureContext<State>) -> Option<Vec<(ServerId,
     Some(layout.servers.iter().map(|server| (server, left(server) as i32)).collect())
 }
 
-/// The first place outward that is within a picture of this size and covers no server, in pixels.
+/// The area for a server's menu, in pixels. The area is within the picture, covers no server, and preferably faces away from the cluster.
 fn place(mut layout: Layout, size: Vector, pixels: Vector, server: ServerId) -> Option<Rect> {
-    // While the picture keeps the shape of the first one, the browser enlarges and centers it.
+    // While the prerendered layout is still in use, the browser scales and centers the picture.
     let scale = (pixels.x / layout.view.size.x).min(pixels.y / layout.view.size.y);
     layout.view.size = pixels / scale;
     let mut space = Space::without_clients(layout);

@@ -1,4 +1,4 @@
-//! What a server has done since the step before, and what troubles it now.
+//! Describes what a server has done since the previous step, and any problem that it currently has.
 
 use player::names::operation_in;
 use raft::Reason;
@@ -17,7 +17,7 @@ pub(crate) fn vote_in_words(host: &Host, inputs: StageInputs<'_>) -> Option<Stri
     Some(if host.vote().is_none() { tr!("voted {vote}, forgot it") } else { tr!("voted {vote}") })
 }
 
-/// A value that it has lost, for beginners who see no logs.
+/// A value that was deleted from a server's log since the previous step, for beginners who don't see the logs.
 pub(crate) fn lost_value(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     if inputs.symbols.contents != Contents::Cells || inputs.player.shows_logs() {
         return None;
@@ -31,7 +31,7 @@ pub(crate) fn lost_value(host: &Host, inputs: StageInputs<'_>) -> Option<String>
     })
 }
 
-/// What else is worth saying.
+/// A remark on another recent event at a server: a refused configuration change, stepping down, a restart, or a redirected client.
 fn remark(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let marks = inputs.marks()?;
     let refusals = marks.refusals(host);
@@ -50,7 +50,7 @@ fn remark(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     }
 }
 
-/// Whether its messages get out, and none gets in.
+/// Whether a server can send messages but can't receive any.
 pub(crate) fn is_deaf(host: &Host, inputs: StageInputs<'_>) -> bool {
     let world = inputs.run.world();
     let others = || world.hosts().iter().map(Host::id).filter(|other| *other != host.id());
@@ -61,7 +61,7 @@ pub(crate) fn is_deaf(host: &Host, inputs: StageInputs<'_>) -> bool {
         && others().any(|other| !world.link(host.id(), other).cut)
 }
 
-/// All its news, for screen readers.
+/// Everything that has recently happened to a server, for screen readers.
 pub(crate) fn in_words(host: &Host, inputs: StageInputs<'_>) -> impl Iterator<Item = String> {
     let marks = inputs.marks();
     let refusal = marks

@@ -1,4 +1,4 @@
-//! The buttons in the picture, and *Restart*, which stands at a crashed server.
+//! Buttons that are drawn inside the picture, including the *Restart* button next to a crashed server.
 
 use crate::features::prelude::*;
 use crate::features::server;
@@ -6,18 +6,18 @@ use crate::features::stage::geometry::{Layout, Plate, Shape, Space, rectangle};
 use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::ui::point::{Rect, Vector, translate, vector};
 
-/// A button that has its place.
+/// A button with its position in the picture.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Offer {
     pub(crate) command: Command,
     pub(crate) class: &'static str,
-    /// Its name for screen readers, which may be longer than its words.
+    /// The button's name for screen readers, which may be longer than its visible text.
     pub(crate) label: String,
     pub(crate) plate: Plate,
     pub(crate) at: Vector,
 }
 
-/// The plate of a button. It is higher than that of a label, if there is room.
+/// The box and text of a button. The box is taller than a label's, if there is room.
 pub(crate) fn plate(words: &str, layout: Layout) -> Plate {
     const EXTRA_HEIGHT: f64 = 10.0;
     let mut plate = Plate::line(words, layout);
@@ -27,7 +27,7 @@ pub(crate) fn plate(words: &str, layout: Layout) -> Plate {
     plate
 }
 
-/// The buttons at servers that find room. A server's menu has the same actions.
+/// The *Restart* buttons that fit next to their crashed servers. A server's menu has the same action.
 pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
     let world = inputs.run.world();
     let offer = |host: &Host| {
@@ -48,15 +48,14 @@ pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
         .collect()
 }
 
-/// An area that is large enough for a finger.
+/// Enlarges an area so that it is easy to tap with a finger.
 pub(crate) fn target(Rect { center, size }: Rect, layout: Layout) -> Rect {
-    /// In em. With the smallest letters, this is 44 pixels.
+    /// The minimum size of a tap target, in em. At the smallest font size, this is 44 pixels.
     const TARGET: f64 = 3.7;
     let least = TARGET * layout.font_size;
     Rect::new(center, vector(size.x.max(least), size.y.max(least))).moved_into(layout.view)
 }
 
-/// A button.
 pub(crate) fn draw(
     Offer { command, class, label, plate, at }: &Offer,
     layout: Layout,
@@ -64,7 +63,7 @@ pub(crate) fn draw(
 ) -> Html {
     let (onclick, onkeydown) = press_handlers(on, command.clone(), false);
     let target = target(Rect::new(*at, plate.size), layout);
-    // It goes away when it is pressed.
+    // The button disappears when it is pressed, so name the element that takes over the keyboard focus.
     let heir = match command {
         Command::Server(server::Command::RestartOne(server)) => {
             Some(format!("[data-server='{}']", server.number()))

@@ -14,15 +14,16 @@ use crate::features::stage::inputs::StageInputs;
 /// A value in the log of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct StoredValue {
-    /// As in *x=7*.
+    /// The value with its key, as in *x=7*.
     pub(crate) text: String,
-    /// Without the key, if the value has a name.
+    /// A shorter text, which omits the key if the scenario names the key's values.
     pub(crate) short: String,
     pub(crate) index: LogIndex,
     pub(crate) term: Term,
-    /// How many servers have it.
+    /// The number of servers that have this entry in their logs.
     pub(crate) copies: u32,
-    /// Whether enough servers have stored it; `None` while a question asks about that, or if a count can't tell.
+    /// Whether a majority has stored the value. This is `None` while it would give away the answer to a question, or if counting copies
+    /// proves nothing (§5.4.2).
     pub(crate) safe: Option<bool>,
 }
 
@@ -32,7 +33,7 @@ impl StoredValue {
         let has = |host: &&Host| host.log().term_at(entry.index) == Some(entry.term);
         let copies = world.hosts().iter().filter(has).count() as u32;
         let has_majority = world.hosts().len() < 2 * copies as usize;
-        // The copies of an entry from an earlier term prove nothing (§5.4.2).
+        // An entry from an earlier term isn't committed merely because a majority stores it (§5.4.2).
         let is_proof = !has_majority
             || entry.term == world.highest_term()
             || Commits::of(run).has(entry.index, entry.term);
@@ -41,8 +42,8 @@ impl StoredValue {
     }
 }
 
-/// The values in the log of a server, oldest first, without those that were replaced for good. A write that was tried
-/// again is there once. A value is safe when more than half of the servers have stored it; crashed ones keep it.
+/// The values in a server's log, oldest first, except values that a later safe write has overwritten. A retried write appears only once. A
+/// value is safe when more than half of the servers have stored it, including servers that have crashed since.
 pub(crate) fn values(run: &Experiment, host: &Host, hides_commits: bool) -> Vec<StoredValue> {
     let mut values: Vec<(Key, StoredValue)> = Vec::new();
     for (entry, operation) in operations(host) {
@@ -63,8 +64,8 @@ pub(crate) fn values(run: &Experiment, host: &Host, hides_commits: bool) -> Vec<
     values.into_iter().map(|(_, value)| value).collect()
 }
 
-/// The latest committed write on a server's disk, for the start page. A commit is final, so this value never goes back to an earlier
-/// one, whereas an entry on a majority can still be replaced (Figure 8). A crashed server keeps the value that it had.
+/// The latest committed write on a server's disk, for the start page. A commit is final, so this value never reverts to an earlier one. An
+/// entry that is merely on a majority could still be replaced (Figure 8). A crashed server keeps the value that it had.
 pub(crate) fn saved_value(run: &Experiment, host: &Host) -> Option<(Key, i64)> {
     let disk = host.disk().held();
     let last = run.chronicle().committed_while_running(host.id());
@@ -82,7 +83,8 @@ fn operations(host: &Host) -> impl Iterator<Item = (&Entry, Operation)> {
     host.log().iter().filter_map(|entry| Some((entry, operation_in(&entry.command)?)))
 }
 
-/// What the picture shows on a server. If the scenario names the values of a key, that is the one value that its log leads to.
+/// The values that the picture shows for a server. If the scenario names the values of a key, there is only one: the value that results
+/// from applying the server's whole log.
 pub(crate) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
     let (run, names, hides_commits) = (inputs.run, inputs.player.names(), inputs.player.hides_commits());
     let Some(key) = names.key() else { return values(run, host, hides_commits) };
@@ -106,7 +108,7 @@ pub(crate) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
 /// A description of the server for screen readers.
 pub(super) fn label(host: &Host, inputs: StageInputs<'_>) -> String {
     let world = inputs.run.world();
-    // Beside the logs, the reader can tell an entry that is stored from one that has taken effect.
+    // If the logs are shown, sighted readers can tell a stored entry from an applied one, so the description must distinguish them, too.
     let has_logs = inputs.player.shows(Symbol::Logs) && !inputs.player.hides_commits();
     let describe = |value: &StoredValue| match value.safe {
         _ if has_logs && host.last_commit_index() < value.index => {
@@ -126,7 +128,7 @@ pub(super) fn label(host: &Host, inputs: StageInputs<'_>) -> String {
     }
 }
 
-/// What a question can depend on and only the picture shows, in words: the timers, and the values that aren't safe yet.
+/// A text version of what only the picture shows but a question may depend on: the timers, and the values that aren't on a majority yet.
 pub(crate) fn drawn(player: &Player) -> String {
     let mut sentences = Vec::new();
     if player.shows(Symbol::Timers) {
@@ -143,7 +145,8 @@ pub(crate) fn drawn(player: &Player) -> String {
     sentences.join(language::gap())
 }
 
-/// There is room for two values: the latest one, and the latest safe one before it.
+/// Chooses the two values that there is room for: the latest value, and the latest safe value before it. If no earlier value is safe, the
+/// second is the value just before the latest.
 pub(super) fn shown(values: &[StoredValue]) -> Option<(&StoredValue, Option<&StoredValue>)> {
     let (latest, earlier) = values.split_last()?;
     Some((latest, earlier.iter().rfind(|value| value.safe == Some(true)).or(earlier.last())))

@@ -16,7 +16,7 @@ use crate::features::stage::geometry::{BASELINE, Layout, Space, fitted_line, usu
 use crate::features::stage::inputs::{Contents, StageInputs, press_handlers};
 use crate::ui::point::{Vector, px, translate};
 
-/// A server, except what moves.
+/// Everything that is needed to draw a server, except its animated parts.
 #[derive(Clone, PartialEq)]
 pub(crate) struct ServerView {
     pub(crate) id: ServerId,
@@ -31,14 +31,14 @@ pub(crate) struct ServerView {
     drawing: Html,
 }
 
-/// Draws all servers. Their values and remarks get their places first, because they stay longer than tags.
+/// Draws all servers. Their values and remarks are positioned first, because those stay visible longer than role labels.
 pub(crate) fn views(space: &mut Space, named: ServerSet, inputs: StageInputs<'_>) -> Vec<ServerView> {
     let hosts = inputs.run.world().hosts();
     let labels: Vec<_> = hosts.iter().map(|host| labels::lasting(host, space, inputs)).collect();
     hosts.iter().zip(labels).map(|(host, label)| view(host, label, space, named, inputs)).collect()
 }
 
-/// Draws a server with its `lasting` label, if that has found room.
+/// Draws a server. `lasting` is the label with its values or remarks, if there was room for that label.
 pub(crate) fn view(
     host: &Host,
     lasting: Option<Html>,
@@ -83,7 +83,8 @@ pub(crate) fn view(
     let (standing, radii) = (Standing::of(host, world), layout.shape.radii());
     let mut words = Words::of(host, standing, lasting.is_some() || labels::has_disks(layout), layout, inputs);
     let is_spare = standing == Standing::NoMember && term == Term::ZERO;
-    // It is the leader's view. That would mislead during a question, or beside an author's label about another server's view.
+    // The label *not a member* reflects the leader's configuration. It would mislead during a question, or next to an author's label about
+    // what another server believes.
     let hides_removal = || {
         !named.contains(id) || inputs.player.waits_for_answer() || !inputs.player.named().callouts.is_empty()
     };
@@ -125,13 +126,13 @@ pub(crate) fn view(
     ServerView { id, status, term, is_selected, label, class, position, seat: layout.seat(id), drawing }
 }
 
-/// A server of which the reader knows only the name.
+/// Draws a server whose state is hidden from the reader, so that only its name is shown.
 fn unknown(id: ServerId, layout: Layout) -> ServerView {
     let words = Words { name: id.to_string(), role: None, fact: Some("?".to_owned()) };
     sketch(Peer { id, term: Term::ZERO, role: None }, words, tr!("{id}, state unknown to you"), layout)
 }
 
-/// A server as another one has last heard it.
+/// Draws a server with the term and role that `listener` last heard from it.
 fn heard(peer: Peer, listener: ServerId, layout: Layout) -> ServerView {
     let Peer { id, term, role } = peer;
     let name = if role == Some(Status::Leader) {
@@ -150,7 +151,7 @@ fn heard(peer: Peer, listener: ServerId, layout: Layout) -> ServerView {
     sketch(peer, words, label.join(translated(", ")), layout)
 }
 
-/// A server that is drawn without a look at its state.
+/// Draws a server from the given term, role and text, without reading its actual state.
 fn sketch(Peer { id, term, role }: Peer, words: Words, label: String, layout: Layout) -> ServerView {
     let status = role.unwrap_or(Status::Follower);
     let radii = layout.shape.radii();
@@ -167,11 +168,12 @@ fn sketch(Peer { id, term, role }: Peer, words: Words, label: String, layout: La
     }
 }
 
-/// What its tag says about its role. Most servers are followers, which need none, and a sign can stand for a leader or a crash.
+/// The text of the role label next to a server, if it needs one. Followers need none because they are the usual case, and leaders and
+/// crashed servers can be marked with a symbol instead.
 fn role_on_tag(standing: Standing, is_inside: bool, inputs: StageInputs<'_>) -> Option<String> {
     match standing {
         _ if is_inside => None,
-        // Its counter says the same.
+        // The vote counter already shows that the server is a candidate.
         Standing::Usual(Status::Candidate) | Standing::PreCandidate if inputs.symbols.has_counts => None,
         Standing::Usual(Status::Candidate) if inputs.is_plain() => Some(tr!("wants votes")),
         Standing::Usual(Status::Leader | Status::Follower | Status::Crashed)
@@ -181,11 +183,11 @@ fn role_on_tag(standing: Standing, is_inside: bool, inputs: StageInputs<'_>) -> 
     }
 }
 
-/// The lines inside a server.
+/// The lines of text inside a server's circle.
 struct Words {
     name: String,
     role: Option<String>,
-    /// Its term, or the value that beginners see.
+    /// The server's term, or the value that beginners see instead.
     fact: Option<String>,
 }
 
@@ -197,7 +199,7 @@ impl Words {
         layout: Layout,
         inputs: StageInputs<'_>,
     ) -> Words {
-        /// The width of the longest line, in radii.
+        /// The maximum width of a line, in server radii.
         const MAX_WIDTH: f64 = 1.95;
         let (id, status, term) = (host.id(), host.status(), host.term());
         let fits =
@@ -258,7 +260,7 @@ impl Words {
     }
 }
 
-/// A server that reacts to clicks.
+/// Draws a server as a button that reacts to clicks and keys.
 pub(crate) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html {
     let onclick = click(look::Command::Tap(view.id), on);
     let oncontextmenu = onclick.reform(|event: MouseEvent| {
@@ -276,9 +278,9 @@ pub(crate) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html 
     }
 }
 
-/// A voter is round and a learner is square. One that is paused, or unknown to the selected server, is hatched.
+/// Draws a voter as a circle and a learner as a square. A server that is paused, or unknown to the selected server, is hatched.
 fn body(radius: f64, is_learner: bool, is_hatched: bool) -> Html {
-    /// A square with this part of the diameter looks as large as the circle.
+    /// A square whose side is this fraction of the circle's diameter looks as large as the circle.
     const SQUARE: f64 = 0.86;
     let half = radius * SQUARE;
     let shape = |class: &'static str, fill: Option<&'static str>| match is_learner {

@@ -7,7 +7,8 @@ use crate::features::prelude::*;
 use crate::features::shared::timer_arc::{Remaining, timeout};
 use crate::features::stage::inputs::{StageInputs, Timers};
 
-/// Tasks lengthen timers so that no election spoils them. The reader must not wait for one.
+/// Whether a server's election timeout is very long. Tasks use such timeouts so that no election interferes, and the reader isn't meant to
+/// wait for them.
 pub(crate) fn is_long(world: &World, host: &Host) -> bool {
     Duration::from_millis(10_000) <= world.setup().of(host.id()).config.election_timeout_min
 }
@@ -23,12 +24,13 @@ pub(crate) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, R
     world.hosts().iter().filter(matters).filter_map(|host| Some((host, to_scale(world, host)?)))
 }
 
-/// A timer as a part of the longest timeout, so that a shorter wait is a shorter arc.
+/// A server's remaining time, scaled to the longest timeout in the cluster, so that a shorter wait is drawn as a shorter arc.
 pub(super) fn to_scale(world: &World, host: &Host) -> Option<Remaining> {
     const MAX_RATIO: u64 = 3;
     let own = timeout(world, host)?;
     let longest_of = |host: &Host| world.setup().of(host.id()).config.election_timeout_max;
-    // A scenario keeps a server out of the race with a much longer one, beside which the others would have no ring.
+    // Ignore much longer timeouts, which scenarios use to keep a server from campaigning. On their scale, the other arcs would be too short
+    // to see.
     let limit_us = MAX_RATIO * longest_of(host).as_micros();
     let longest = world
         .hosts()

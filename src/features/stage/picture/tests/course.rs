@@ -1,4 +1,4 @@
-//! The pictures of the course agree with its sentences, and show only what it has explained.
+//! Tests that the lessons' pictures agree with their sentences, and show only concepts that the course has already explained.
 
 use super::*;
 use crate::features::lesson::desk::desk;
@@ -7,7 +7,8 @@ use crate::features::tests::inventing::{read_until, tap};
 use crate::features::tests::last_seat::at_task;
 use crate::features::tests::texts;
 
-/// The words on the stage, on the desk and in the logs, with those for screen readers. So a tag that is drawn occurs twice.
+/// All text on the stage, and in the logs or the panel that replaces them (`desk`). Text for screen readers is included, so a visible label
+/// occurs twice.
 fn words(page: &Page) -> String {
     let logs = page
         .screen
@@ -65,7 +66,7 @@ fn a_rule_that_loses_answers_is_seen_before_any_is_lost() {
 
 #[test]
 fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one() {
-    // Whether or not the sentence asks for that counter.
+    // Count the labels directly, whether or not the step's sentence requests that counter.
     let tallies = |page: &Page| {
         focus::counters::copies(StageInputs::of(&page.view_context().for_feature())).iter().count()
     };
@@ -78,7 +79,7 @@ fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one()
     assert_eq!(tallies(&page), 0);
 }
 
-/// The [`words`] at the end of an author's statements, which `;` separates.
+/// The [`words`] at the end of a scenario whose statements are separated by `;`.
 pub(super) fn at_end(statements: &str) -> String {
     let mut page = Page::new(
         &Options { text: Some(statements.replace("; ", "\n")), ..Options::default() },

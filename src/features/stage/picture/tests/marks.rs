@@ -1,11 +1,12 @@
-//! A step without a focus shows what has happened, in any language, and the marks get their counts and signs from the run.
+//! Tests that a step without a `# focus` comment shows recent events in any language, and that marks take their counts and their ✓ or ✕
+//! from the run.
 
 use super::record::{drawn, rehearse};
 use super::*;
 use crate::features::logs;
 use crate::prerender::render;
 
-/// The picture of each step of some statements, which `;` separates.
+/// A one-line summary of the picture at each step of a scenario whose statements are separated by `;`.
 fn pictures(statements: &str) -> Vec<String> {
     let mut pictures = Vec::new();
     rehearse(&statements.replace("; ", "\n"), |_, cx| pictures.push(drawn(cx)));
@@ -16,7 +17,7 @@ fn last_picture(statements: &str) -> String {
     pictures(statements).pop().unwrap()
 }
 
-/// S3 sleeps through a write, and can't take over.
+/// The pictures of a scenario in which S3 is down during a write, and therefore can't win the next election.
 fn missed_write(
     [calm, down, copied, answered, back, question, refused, won, repaired]: [&str; 9],
 ) -> Vec<String> {

@@ -1,4 +1,4 @@
-//! What holds for the picture in every size. It is read from the SVG, so a label that bypasses the `Space` is noticed.
+//! Property tests for the picture at many sizes. They parse the rendered SVG, so they also catch a label that bypasses the `Space`.
 
 use super::*;
 use crate::ui::point::{ORIGIN, Rect};
@@ -19,12 +19,12 @@ const SIZES: [(u32, u32); 10] = [
 /// The shapes of a picture.
 #[derive(Default, Clone)]
 struct Drawn {
-    /// Each with the classes of its group.
+    /// The box of each label, with the CSS classes of its SVG group.
     plates: Vec<(Rect, String)>,
     /// The servers and the faces of the clients, each with its radius.
     discs: Vec<(Vector, f64)>,
     font_sizes: Vec<f64>,
-    /// The words of the labels, apart from those of groups.
+    /// The texts of the labels, except the labels of server groups.
     words: Vec<String>,
 }
 
@@ -49,7 +49,7 @@ fn drawn(page: &Page) -> Drawn {
                 ));
             }
             ("/g", _) => _ = groups.pop(),
-            // The parts of the shop are enlarged, and the layout check measures them in the browser.
+            // Skip the parts of the ticket shop, because they are scaled. The layout check measures them in the browser.
             _ if groups.iter().any(|(_, class)| class.starts_with("ticket") || *class == "disk") => {}
             ("rect", "box") => {
                 // Coordinates are rounded.
@@ -70,7 +70,7 @@ fn is_label(class: &str) -> bool {
     class.split(' ').any(|class| class == "tag")
 }
 
-/// What is wrong with the number of labels, or in free play with their distance from servers and from each other.
+/// Describes the first violation, if any: too many labels or, in free play, a label that is too close to a server or to another label.
 fn fault_of_labels(drawn: &Drawn, clearance: f64, is_phone: bool, is_free: bool) -> Option<String> {
     let labels: Vec<&(Rect, String)> = drawn.plates.iter().filter(|(_, class)| is_label(class)).collect();
     let different: std::collections::BTreeSet<&String> = drawn.words.iter().collect();
@@ -185,7 +185,7 @@ fn a_row_and_a_presented_ring_have_the_tear_and_restart() {
     }
 }
 
-/// Checks the picture after each of some random taps and waits. Returns the pictures of a laptop.
+/// Performs random actions and waits, and checks the picture after each. Returns the pictures at laptop size.
 fn check_random_run(seed: u64) -> Vec<Drawn> {
     let servers = seed % 9 + 1;
     let mut page = page(&format!("servers={servers}&seed={seed}&load=0&paused"));

@@ -1,5 +1,5 @@
-//! What every step of every lesson draws. `tests/lesson-pictures.txt` records that, so that no picture changes unnoticed. After a
-//! change, renew it with `RENEW=1 cargo test --lib -- --ignored what_is_recorded`, and read the difference.
+//! Snapshot tests of what every step of every lesson draws. The snapshot is `tests/lesson-pictures.txt`, so that no picture changes
+//! unnoticed. After a change, update it with `RENEW=1 cargo test --lib -- --ignored what_is_recorded`, and review the diff.
 
 use std::fmt::Write;
 
@@ -17,7 +17,7 @@ fn stage_of(cx: &ViewContext) -> String {
     render(picture(&(super::super::view(background(inputs), inputs), false, Callback::noop())))
 }
 
-/// The picture of a step in a line: its labels, the facts below the cluster, what stands out in the logs, and the marks.
+/// A one-line summary of a step's picture: its labels, the facts below the cluster, what is emphasized in the logs, and the marks.
 pub(super) fn drawn(cx: &ViewContext) -> String {
     let inputs = StageInputs::of(&cx.for_feature());
     let shown = stage_of(cx).replace("&#39;", "'");
@@ -35,7 +35,8 @@ pub(super) fn drawn(cx: &ViewContext) -> String {
     labels.chain(facts).chain(logs::emphasized(cx)).chain(marks).collect::<Vec<_>>().join(" | ")
 }
 
-/// Calls `visit` with the text of each step of a scenario, on a laptop. That includes its solution, its detours and its replay.
+/// Calls `visit` with the text of each step of a scenario, at laptop size. This includes the steps of the scenario's solution, detours and
+/// replay.
 pub(super) fn rehearse(text: &str, mut visit: impl FnMut(String, &ViewContext)) {
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     update(&mut page, Command::Stage(stage::Command::Resize(860, 380)));
@@ -122,7 +123,7 @@ fn assert_that_words_choose_no_picture(lessons: impl Iterator<Item = &'static le
             });
             pictures
         };
-        // With another line, the English text is no longer the lesson's, just like the reworded one.
+        // Append a line, so that the English text isn't recognized as a built-in lesson. The reworded text isn't recognized either.
         let (english, nonsense) =
             (pictures(&format!("{}\n# A copy\n", lesson.text())), pictures(&reworded(lesson.text())));
         assert_eq!(english.len(), nonsense.len(), "{}", lesson.name);
@@ -155,7 +156,7 @@ fn sweep_every_lesson_draws_the_same_pictures_when_all_its_other_words_are_repla
     assert_that_words_choose_no_picture(lessons::LESSONS.iter());
 }
 
-/// Whether servers are a majority of the voters that some server knows, or of one list of a joint configuration.
+/// For each set of voters that any server knows, whether `servers` are a majority of that set. A joint configuration counts as two sets.
 fn verdicts(servers: ServerSet, world: &World) -> Vec<bool> {
     let more_than_half = |voters: ServerSet| 2 * servers.intersection(voters).len() > voters.len();
     let lists = world.hosts().iter().flat_map(|host| [host.membership().voters, host.membership().outgoing]);

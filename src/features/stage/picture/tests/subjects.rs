@@ -1,4 +1,4 @@
-//! What a step asks for is in the picture, with its name, and the rest is quiet.
+//! Tests that the picture shows and labels what a step requests, and doesn't emphasize anything else.
 
 use player::Target;
 
@@ -79,7 +79,7 @@ fn each_focus_comment_of_a_lesson_follows_a_step() {
     }
 }
 
-/// The labels that the author of a step has written, and that its picture doesn't have on a laptop.
+/// The labels that a step's author wrote, but that are missing from the picture at laptop size.
 fn missing_labels(page: &mut Page) -> Vec<String> {
     update(page, Command::Stage(stage::Command::Resize(740, 380)));
     let shown = crate::features::tests::texts(picture(&(view(page), false, Callback::noop()))).join(" ");
