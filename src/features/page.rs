@@ -35,7 +35,7 @@ impl Page {
             (options.panels, options.panels.first_tab(), options.controls.clone());
         screen.shows_tools = options.names_panels;
         screen.motion.has_autoplay = options.autoplay.is_some();
-        // The author sees the errors.
+        // If the host page's scenario can't be opened, show it in the editor, so that its author sees the errors.
         if let Some(text) =
             options.text.as_ref().filter(|text| !is_open && screen.can_edit() && Scenario::is_meant(text))
         {
@@ -54,10 +54,11 @@ impl Page {
         page
     }
 
-    /// Opens a place of the site, and keeps what the other settings say.
+    /// Opens the page for `route`, without overriding the other settings.
     fn begin_at(&mut self, route: Route, options: &Options) {
         let is_free_play = matches!(route, Route::Playground | Route::Tool(_));
-        // The cluster of the start page has no load, and a moment of its own.
+        // The start page's cluster gets no automatic requests, and begins at its own moment. So it can't be used if the settings
+        // ask for requests or for a starting moment.
         let has_own_run = options.load.is_some() || options.start.is_some() || options.pin.is_some();
         if !has_own_run {
             self.welcome();
@@ -67,15 +68,15 @@ impl Page {
             self.player.set_playing(options.autoplay.unwrap_or(true));
         }
         match route {
-            // The commands of these two would begin to play.
+            // Don't use `route.command()` for these two routes, because it would start playback.
             Route::Playground => {}
             Route::Tool(tab) => self.screen.then(look::Command::OpenByKey(tab)),
             _ => self.screen.then(route.command()),
         }
     }
 
-    /// Carries out a command of the visitor and adds its side effects to `out`. If it is locked or not available, the
-    /// visitor is told why.
+    /// Runs a command from the visitor and adds its side effects to `out`. If the command is locked or unavailable, the visitor is
+    /// told why.
     pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let command = command.into();
         let (notice_count, is_idle) = (self.player.notices.count(), is_idle(&command));
@@ -127,7 +128,8 @@ impl Page {
                 self.settle();
             }
         }
-        // Another playground on the page may have got what has failed here.
+        // Retry the waiting commands when a download ends. Also retry if nothing is missing any more: another playground on the
+        // page may have loaded a part whose download failed here.
         if has_ended || self.is_holding() && self.features.loading.missing.is_empty() {
             self.release(out);
         }
@@ -135,13 +137,13 @@ impl Page {
             && self.player.scene == Scene::Frame
             && self.screen.effects.iter().all(|effect| !matches!(effect, SideEffect::Focus(_)))
         {
-            // All of the page is new, so a screen reader would read nothing of it.
+            // The whole page has been replaced, and a screen reader wouldn't read any of it unless the focus moves there.
             self.screen.focus(Focus::Lesson);
         }
         out.append(&mut self.screen.effects);
     }
 
-    /// Changes the player in a way that has no command.
+    /// Changes the player directly and then runs the hooks. Use this for changes that have no command.
     pub fn change<T>(&mut self, change: impl FnOnce(&mut Player) -> T) -> T {
         let result = change(&mut self.player);
         self.settle();
@@ -163,7 +165,7 @@ impl Page {
         self.screen.redraw = match () {
             // During a jump, the moments pass too fast to read, and drawing each one would slow the jump down.
             () if self.player.is_under_way() => Redraw::Played(0),
-            // There may be no later frame to show the result.
+            // A jump or other work has just ended, and there may be no later frame to show the result, so redraw everything.
             () if was_under_way || wanted_frames && !self.wants_frames() => Redraw::All,
             () => Redraw::Played(elapsed_us),
         };
@@ -178,7 +180,7 @@ impl Page {
             let events = player.take_events();
             for event in &events {
                 screen.on_event(event, player);
-                // The browser's *Back* must not replace a draft with an older one.
+                // Keep an existing draft, so that the browser's *Back* button doesn't replace it with an older one.
                 if let PlayerEvent::Reopened(source, view) = event
                     && source.is_restore()
                     && unclaimed_draft.is_empty()
@@ -216,7 +218,7 @@ impl Page {
         self.update_missing();
     }
 
-    /// Restores the preferences of an earlier visit. Unknown lines are kept, because they may belong to a part that hasn't arrived.
+    /// Restores the preferences from an earlier visit. Unknown lines are kept, because they may belong to a part that hasn't loaded yet.
     pub fn restore_preferences(&mut self, preferences: &str) {
         let Page { player, screen, features, .. } = self;
         for line in preferences.lines() {
@@ -232,7 +234,7 @@ impl Page {
         self.change(|player| player.welcome(&setup));
     }
 
-    /// Whether the page needs frames.
+    /// Whether the page needs animation frames, for the player or for a busy feature.
     pub fn wants_frames(&self) -> bool {
         self.player.wants_frames() || self.is_busy()
     }
@@ -251,21 +253,22 @@ impl Page {
         self.screen.session(&self.player)
     }
 
-    /// The session for a reload. Unlike a link, it has the captions that the visitor is still working on.
+    /// The session to restore after a reload. Unlike a shared link, it includes the figure captions that the visitor is still editing.
     pub(crate) fn own_session(&self) -> Result<String, SessionError> {
         let draft = self.features.each().find_map(Feature::draft).unwrap_or(&self.unclaimed_draft);
         self.screen.session_with_draft(draft, &self.player)
     }
 
-    /// The step whose question or task waits for the reader, if one does.
+    /// The index of the current step, if that step has a question to answer or a task to solve.
     pub fn open_turn(&self) -> Option<usize> {
         let player = &self.player;
         let is_task = self.screen.mode(player) == Mode::Lesson(Phase::Task) && !player.shows.to_class;
         (player.waits_for_answer() || is_task).then(|| player.sentence().unwrap_or_default())
     }
 
-    /// Where the focus goes if its element is gone: from a message that has arrived to its receiver, with tools to the
-    /// playground, and otherwise to what the visitor can do next.
+    /// Where to move the focus when the focused element disappears. If the element was a message that has arrived, the focus moves
+    /// to the receiver. Otherwise it moves to the playground itself if the tools are open, or to the visitor's next action if they
+    /// aren't.
     pub fn focus_after_loss(&self) -> Focus {
         match self.features.message.focus_next {
             Some(server) => Focus::On(Selected::Server(server)),
@@ -274,7 +277,7 @@ impl Page {
         }
     }
 
-    /// The notice that says which control is locked, if the visitor may not run a command.
+    /// If the visitor may not run `command`, returns the notice that says which control is locked.
     pub fn lock(&self, command: &Command) -> Option<String> {
         self.screen.allowed.missing(command.control()).or_else(|| command.missing(self)).map(locked)
     }
@@ -304,7 +307,7 @@ impl Page {
     }
 }
 
-/// Whether a command is sent without an action of the visitor, so that notices stay.
+/// Whether a command is sent automatically, rather than by an action of the visitor. Such a command doesn't dismiss notices.
 fn is_idle(command: &Command) -> bool {
     command.control().is_idle
         || matches!(command, Command::Files(files::Command::OpenChunk(part)) if 0 < part.from)

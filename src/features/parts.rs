@@ -1,30 +1,32 @@
 //! The parts of the program that are downloaded when they are first used, with a folder for each.
 //!
-//! The first wasm file has what both a lesson and free play need. Everything else is a *part*, and the text of each lesson is
-//! downloaded on demand, too. `features!` in `src/features.rs` declares the parts, and `docs/size.md` lists their sizes.
-//! The [views](super::shared::views) of lessons, of free play and of *Details* are parts, too, but have no features of their own.
+//! The main bundle (the first wasm file) contains the code that lessons and free play both need. Everything else is in a lazily
+//! loaded chunk, called a *part*. The text of each lesson is also downloaded on demand. `features!` in `src/features.rs` declares
+//! the parts, and `docs/size.md` lists their sizes. The [views](super::shared::views) of lessons, of free play and of *Details* are
+//! parts too, but they contain no features.
 //!
-//! The main bundle declares a part's commands and panels, but has no path to its code. It gets function pointers from the
-//! part's `entry!`, which waits for the download, so no call can reach a part that is missing. `cargo xtask dist` builds
-//! with the feature `split`, and `xtask/split` divides the wasm by its call graph. Without that feature, as in
-//! `cargo xtask serve` and the native tests, everything is in one file.
+//! The main bundle declares a part's commands and panels, but never calls the part's code directly. Instead, it gets function
+//! pointers from the part's `entry!`, which waits for the download, so no call can reach a part that hasn't loaded.
+//! `cargo xtask dist` builds with the Cargo feature `split`, and `xtask/split` divides the wasm by its call graph. Without `split`,
+//! as in `cargo xtask serve` and the native tests, everything is in one file.
 //!
-//! A command whose part or lesson is missing waits in `features::loading`, and a view shows a placeholder. The playground's
-//! own page prefetches likely parts when it is idle, and a question fetches the part for its answer.
+//! A command whose part or lesson hasn't loaded waits in `features::loading`, and a view shows a placeholder. When the playground's
+//! own page is idle, it prefetches the parts that the visitor is likely to need. When a lesson asks a question, the page prefetches
+//! the part that explains the answer.
 //!
 //! The player and the crates keep tools out of the main bundle in two ways:
 //!
-//! - A value brings its own code, as `sim::Trace` and the player's `BranchComparison`, `InProgress` and `Spotlight` do.
-//! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, homework, the reason
-//!   for an answer, the counts below the logs, and what the picture shows of a step, an episode or a selected server
-//!   (`player::linked!`). `scenario::replayed` links the sentences about the mistakes in a trace.
+//! - A value carries the code that works on it, as `sim::Trace` and the player's `BranchComparison`, `InProgress` and `Spotlight` do.
+//! - A part registers (“links”) the code when the part loads. This applies to the log reader in `Scenario::parse`, the texts of all
+//!   lessons, homework, the explanation of an answer, the counts below the logs, and what the picture shows of a step, an episode
+//!   or a selected server (`player::linked!`). `scenario::replayed` links the sentences about the mistakes in a trace.
 //!
 //! # Invariants
 //!
-//! - The main bundle names nothing of a part but its commands and entries (`tests/app/architecture.rs`), and has none of its code
+//! - The main bundle refers only to a part's commands and entries (`tests/app/architecture.rs`), and contains none of the part's code
 //!   (`tests/page/sizes.test.mjs`). So a new tool adds only its buttons to the download for a lesson.
-//! - The name of each file has the version in it, because a part fits only the main bundle that it was built with. A 404 then
-//!   shows that the site was updated.
+//! - Each file name contains the version, because a part works only with the main bundle that it was built with. So a 404 for a
+//!   part means that the site was updated.
 
 pub mod cards;
 pub mod catch;

@@ -1,4 +1,4 @@
-//! What most features use.
+//! The imports that most features need.
 
 pub(crate) use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! What all features are built from, and the views that several of them use. Nothing here imports a feature.
+//! The building blocks of all features, and the views that several features use. Nothing here imports a feature.
 //!
 //! Start with `feature`, [`command`] and `context`.
 //!
@@ -8,7 +8,7 @@
 //! | commands, their controls and keys | [`command`], [`availability`], [`controls`], [`keys`] |
 //! | the host page's options and locks | [`options`], [`panels`], [`allowed`], `lists`, `session` |
 //! | loading on first use | [`part`], [`need`], [`views`] |
-//! | the room that a lesson needs | `plan` |
+//! | the screen space that a lesson needs | `plan` |
 //! | when to redraw | `pane`, `pace` |
 //! | views and inputs | `draw`, `art`, `timer_arc`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
 //! | settings of the simulated world | [`dial`], [`quantity`], `typed` |

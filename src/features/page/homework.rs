@@ -1,13 +1,13 @@
-//! What a student can't do before a lesson's points are settled, because it would show an answer.
+//! Disables the commands that would reveal an answer to a student, until the points for the homework lesson are final.
 
 use crate::features::prelude::*;
 use crate::features::shared::pane::HOMEWORK_FIRST;
 use crate::features::{Page, cluster, console, embed, figure, look, scenarios, share, time};
 
 impl Page {
-    /// What a command's feature says about it, unless homework forbids it.
+    /// The availability that the command's feature reports, except that a command is disabled if it would reveal a homework answer.
     pub(super) fn availability_in_lesson(&self, command: &Command) -> Availability {
-        // In a presentation, Next shows the answer.
+        // Starting a presentation would reveal answers, because *Next* shows the answer there.
         let presents = matches!(command, Command::Look(look::Command::Present));
         let gives_away = self.player.has_open_homework() && (copies_lesson(command) || presents)
             || self.player.owes_answer() && looks_ahead(command, &self.player);
@@ -18,7 +18,7 @@ impl Page {
     }
 }
 
-/// Whether a command hands out the lesson's text, which has its replies and its solution, or runs it without points.
+/// Whether a command exposes the lesson's text, which contains the answers' feedback and the solution, or runs the lesson ungraded.
 fn copies_lesson(command: &Command) -> bool {
     matches!(
         command,
@@ -34,7 +34,7 @@ fn copies_lesson(command: &Command) -> bool {
 /// Whether a command can make the cluster go past a question without stopping there.
 fn looks_ahead(command: &Command, player: &Player) -> bool {
     match command {
-        // The question can be at the same moment as the step before it.
+        // A question can come at the same moment as the step before it, so even a single event could go past the question.
         Command::Time(time::Command::NextEvent) => player.run.is_at_end() && player.is_at_step(),
         Command::Time(time::Command::Scrub(time)) => player.run.end().at < *time,
         Command::Time(time::Command::To(time::Step::Next(_)) | time::Command::NextDecision)
@@ -71,7 +71,7 @@ mod tests {
             console::Command::SaveWhatIDid.into(),
             cluster::Command::NewSeed.into(),
         ];
-        // A wrong answer plays on in a run of its own.
+        // Give one wrong answer, because its consequences are played out in a separate run, which must be protected too.
         let mut wrong = Some(lesson::Command::Answer(QuizAnswer::Choice(0)));
         for _ in 0..100 {
             let is_open = page.player.completion_code().is_none();

@@ -5,13 +5,14 @@ use crate::features::shared::keys::{ActiveKeys, with_keys};
 use crate::features::{Page, figure, lesson, look, time};
 
 impl Page {
-    /// What a key does at the moment, if anything. If several commands share the key, it is the one that is available; if
-    /// none is, the visitor is told why. Capital letters count as small ones unless they have a meaning of their own.
+    /// The command that `key` triggers at the moment, if any. If several commands share the key, returns the first one that is
+    /// enabled. If none is enabled, returns a disabled one, so that running it tells the visitor why. A capital letter counts as
+    /// lowercase unless it has a shortcut of its own.
     pub fn key(&self, key: &str) -> Option<Command> {
         if !self.active_keys().admits(key) {
             return None;
         }
-        // The cluster waits behind the editor, where a key must not change it.
+        // The figure editor covers the cluster, so shortcuts must not change the cluster while the editor is open.
         if self.player.scene == Scene::Figure && !["Escape", "?", "s"].contains(&key) {
             return (key == "Ctrl+z").then(|| figure::Command::Undo.into());
         }
@@ -19,7 +20,9 @@ impl Page {
         if is_digit && player.shows.to_class && player.waits_for_answer() {
             return Some(lesson::Command::CountHands(key.to_owned()).into());
         }
-        // Some presentation remotes press the arrows. A host page may have told its readers that they go by events.
+        // In presentations, the arrow keys move by lesson steps, because some presentation remotes send arrow keys. They also move
+        // by steps in lessons on our own site, while the tools are closed. A host page may have told its readers that the arrow
+        // keys move by events, so they keep doing that there.
         let has_remote = player.shows.to_class && player.has_scenario();
         let is_our_lesson = self.screen.location.site.is_some()
             && self.screen.detail(player) != Detail::Tools
@@ -46,7 +49,7 @@ impl Page {
             match self.availability(&command) {
                 Availability::Enabled => {
                     return Some(match command {
-                        // Clicking a tab leaves the focus on the tab.
+                        // `Open` is for a click on a tab, which leaves the focus on the tab. A shortcut needs `OpenByKey` instead.
                         Command::Look(look::Command::Open(tab)) => look::Command::OpenByKey(tab).into(),
                         command => command,
                     });
@@ -55,7 +58,7 @@ impl Page {
                 Availability::Hidden => {}
             }
         }
-        // “Crash it first” doesn't help if the same key crashes the server, and is locked.
+        // Give no reason if another command for this key is locked. For example, “Crash it first” doesn't help if crashing is locked.
         refused.filter(|_| !is_locked)
     }
 

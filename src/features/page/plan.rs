@@ -1,4 +1,5 @@
-//! Makes the [`Plan`] of the open scenario. The stage, the logs and the text each say what they need at every step of a rehearsal.
+//! Computes the layout [`Plan`] of the open scenario. The stage, the logs and the text each report the space that they need at
+//! every step of a dry run.
 
 use crate::features::prelude::*;
 use crate::features::shared::plan::{LogsPlan, Plan, StagePlan};
@@ -7,11 +8,11 @@ use crate::features::{lesson, logs, stage};
 player::linked! {
     static PLANNER: fn(&Player) -> Option<Plan> = make;
     fn planner();
-    /// Lets the page plan the layout of a scenario.
+    /// Links the code that computes the layout plan of a scenario.
     pub(crate) fn link_planner();
 }
 
-/// Replaces the plan when another scenario has opened. While a beginner tries a question, the lesson's plan stays.
+/// Recomputes the plan when another scenario has opened. While a beginner experiments with a question's cluster, the lesson's plan is kept.
 pub(super) fn sync(player: &Player, screen: &mut Screen) {
     let is_current = |plan: &Rc<Plan>| {
         player.is_trying() || player.whole_scenario().is_some_and(|whole| Rc::ptr_eq(whole, &plan.scenario))

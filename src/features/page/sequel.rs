@@ -1,22 +1,22 @@
-//! What becomes of the open card and of time after an action of the visitor.
+//! Decides whether the open card closes, and whether playback resumes, after the visitor acts on the cluster.
 
 use crate::features::prelude::*;
 use crate::features::shared::card::ServerCard;
 use crate::features::{Page, inside, server};
 
-/// What follows an action on the cluster.
+/// What happens to the open card and to playback after an action on the cluster.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Sequel {
-    /// The card closes, so that the effect is seen.
+    /// The card closes, so that the visitor can see the effect of the action.
     Close,
-    /// Time goes on, and the server stays selected for the next key.
+    /// Playback resumes. The server stays selected, so that the next shortcut applies to it.
     GoOn,
-    /// The card stays, and time holds for more of the kind.
+    /// The card stays open and playback stays paused, so that the visitor can take more actions of the same kind.
     Stay,
 }
 
 impl Sequel {
-    /// `None` for a command that never acts on the cluster.
+    /// What should happen after `command`; `None` if the command never acts on the cluster.
     pub(super) fn of(command: &Command) -> Option<Sequel> {
         use server::Command::{CutOff, Do, HandOver, Read, Reconnect, Request};
         match command {
@@ -35,7 +35,7 @@ impl Sequel {
 }
 
 impl Page {
-    /// A card may cover the sentence, so it doesn't outlast its step or its run.
+    /// Closes the card in the inspector. This is done when the step or the run changes, because the card may cover the lesson's text.
     pub(super) fn close_inspector(&mut self) {
         if self.screen.has_inspector(&self.player) {
             self.change(|player| {
@@ -45,14 +45,15 @@ impl Page {
         }
     }
 
-    /// Gets the card out of the way, and lets time run if no lesson goes on.
+    /// Lets the visitor see the effect of an action. Closes the card if necessary, and starts playback during a task or after the
+    /// last step of a lesson.
     pub(super) fn show_consequences(&mut self, sequel: Sequel, out: &mut Vec<SideEffect>) {
         let player = &self.player;
         let has_tools = self.screen.detail(player) == Detail::Tools;
         let is_task = player.is_hands_on_task();
         let has_ended = !has_tools && player.has_scenario() && !player.has_next_step();
         let sequel = match self.screen.server_card(player) {
-            // A panel covers nothing.
+            // With the tools open, the card is a panel that doesn't cover the cluster, so it can stay open.
             _ if has_tools => Sequel::GoOn,
             Some(ServerCard::Inspector) if !is_task => sequel,
             _ => Sequel::Close,
@@ -67,7 +68,7 @@ impl Page {
             (_, None) => {}
         }
         if is_task || has_ended {
-            // Success pauses, also if the action itself has reached the goal.
+            // If the task pauses on success and the action itself has reached the goal, stay paused.
             self.change(|player| {
                 player.set_playing(!(player.pauses_on_success() && player.has_reached_goals()))
             });

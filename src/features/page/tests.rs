@@ -335,7 +335,7 @@ fn at_the_end_time_passes_only_if_it_did_before() {
     press(&mut page, "End");
     advance(&mut page);
     assert!(page.player.is_playing());
-    // The card of a message only holds playback.
+    // Opening a message's card only suspends playback, so the End key resumes it.
     press(&mut page, "m");
     assert!(!page.player.is_playing());
     press(&mut page, "End");

@@ -1,7 +1,7 @@
 //! Commands and views that wait for a download.
 //!
-//! Commands that change the view or depend on a part or a lesson keep their order, so that the last choice wins. All
-//! others never wait, so that the cluster can be used meanwhile.
+//! Commands that change the view, or that depend on a part or a lesson, are queued in order, so that the visitor's last choice
+//! wins. All other commands run at once, so that the cluster can be used during a download.
 
 use lessons::Stop;
 
@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 use crate::features::{Page, look};
 
 impl Page {
-    /// Whether something that the visitor or the host page has asked for is on its way.
+    /// Whether a download that the visitor or the host page is waiting for is in progress.
     pub fn is_loading(&self) -> bool {
         !self.features.loading.missing.is_empty() && !self.has_failed_to_load()
     }
@@ -25,23 +25,25 @@ impl Page {
         !self.features.loading.held.is_empty()
     }
 
-    /// Whether the views of the current screen are on their way.
+    /// Whether the views for the current screen are still being downloaded.
     pub(crate) fn awaits_views(&self) -> bool {
         self.is_loading() && !self.shown_views().into_iter().all(Views::have_arrived)
     }
 
-    /// The downloads to start now. Each one must end with [`loading::Command::Ended`](crate::features::loading::Command::Ended).
+    /// Returns the downloads to start now. The caller must report the end of each one with
+    /// [`loading::Command::Ended`](crate::features::loading::Command::Ended).
     pub fn start_downloads(&mut self) -> Vec<Need> {
-        // The reader of a question soon needs the reason for its answer, and one who works on a task that of its replay. Nothing waits
-        // for them yet.
+        // Prefetch the code for explanations. A reader who is at a question will soon need the explanation of the answer, and a
+        // reader who is working on a task will need the explanation of the replay. No command waits for this download yet.
         let soon = match self.player.waits_for_answer() {
             true => self.reason_need(),
             false => (self.player.can_undo() && self.player.tells_replay()).then_some(Need::REASONS),
         };
-        // A host page prefetches nothing, but a visitor who has begun to play will soon tap a server.
+        // An embedded playground doesn't prefetch when idle. But a visitor who has begun to play will soon tap a server, so fetch its card.
         let is_playing = self.player.can_undo() && self.screen.plays_by_hand(&self.player);
         let card = is_playing.then_some(Need::Part(Part::Inside));
-        // Print can't wait for a download. For a lesson, the element starts this one when the page is idle.
+        // Printing can't wait for a download, so prefetch the code for figures. For a lesson, the custom element starts this
+        // download when the page is idle.
         let print = self.player.is_figure().then_some(Need::Part(Part::Figure));
         let loading = &mut self.features.loading;
         let mut early: Vec<Need> = [soon, card, print].into_iter().flatten().collect();
@@ -58,7 +60,7 @@ impl Page {
         new
     }
 
-    /// What the visitor is likely to use next, most likely first. The playground's own page prefetches it when idle.
+    /// The downloads that the visitor is likely to need next, most likely first. The playground's own page prefetches them when it is idle.
     pub fn likely_needs(&self) -> impl Iterator<Item = Need> {
         let progress = &self.player.progress;
         let lesson =
@@ -66,7 +68,7 @@ impl Page {
                 Some(Stop::Lesson(next)) => Some(next),
                 _ => progress.next(),
             };
-        // The visitor may go offline before dropping confidential logs.
+        // Prefetch the log readers, because the visitor may go offline before dropping confidential log files onto the page.
         let readers: &[Part] = if self.player.scene == Scene::Incident {
             &[Part::Files, Part::Traces, Part::Texts]
         } else {
@@ -90,8 +92,8 @@ impl Page {
             .filter(Need::is_missing)
     }
 
-    /// Returns the command if it can run now, and otherwise keeps it for later. Commands that change the view keep their order.
-    /// All others never wait, so the cluster can be used meanwhile.
+    /// Returns the command if it can run now. Otherwise queues it until its downloads have finished. Commands that change the view
+    /// or need a download keep their order. All other commands run at once, so the cluster can be used during a download.
     pub(super) fn hold_if_needed(&mut self, command: Command, sender: Sender) -> Option<Command> {
         use look::Command::{Browse, Open, OpenByKey, Play, PlayWith, Show};
         self.instantiate_parts();
@@ -104,7 +106,7 @@ impl Page {
         let is_answer = matches!(command, Command::Loading(_) | Command::Look(look::Command::Close));
         if loading.failure.is_some() && !is_answer && !super::is_idle(&command) {
             match sender {
-                // The visitor has gone on to something else.
+                // The visitor has moved on to something else, so give up on the failed download.
                 Sender::Visitor if is_ordered || !loading.holds_data() => loading.cancel(&mut self.screen),
                 Sender::Host if is_ordered => loading.failure = None,
                 _ => {}
@@ -115,17 +117,17 @@ impl Page {
             return Some(command);
         }
         if sender == Sender::Visitor {
-            // A dialog would hide the wait. Whatever needs a download leaves the dialog anyway.
+            // An open dialog would hide the loading status. Every command that needs a download would close the dialog anyway.
             self.screen.close_dialog(&mut self.player);
         }
-        // An impatient second click must not close what the first one opens.
+        // Don't queue the same command twice in a row, or an impatient second click would close what the first click opens.
         if loading.held.last().is_none_or(|(last, _)| *last != command) {
             loading.held.push((command, sender));
         }
         None
     }
 
-    /// Runs the commands that have got what they waited for.
+    /// Runs the queued commands whose downloads have finished. The others are queued again.
     pub(super) fn release(&mut self, out: &mut Vec<SideEffect>) {
         let failure = self.features.loading.failure.take();
         for (command, sender) in std::mem::take(&mut self.features.loading.held) {
@@ -137,7 +139,7 @@ impl Page {
         self.features.loading.failure = failure.filter(|_| self.is_loading());
     }
 
-    /// Creates the features whose parts have arrived, also through another playground on the page.
+    /// Creates the state of each feature whose part has loaded, even if another playground on the page downloaded that part.
     pub(super) fn instantiate_parts(&mut self) {
         let Page { player, screen, features, .. } = self;
         for (feature, slot) in
@@ -151,7 +153,8 @@ impl Page {
         }
     }
 
-    /// What the reason for an answer needs, if it matters. Beginners don't read it, but auto-play gives them its time.
+    /// The download that is needed to explain an answer, if the explanation will be used. Beginners don't see the explanation, but
+    /// auto-play still uses it to decide how long to pause.
     fn reason_need(&self) -> Option<Need> {
         let is_read = self.screen.detail(&self.player) != Detail::Values;
         let matters = self.player.shows.steps && (is_read || self.player.reading().is_auto_playing());
@@ -198,7 +201,7 @@ impl Page {
         let mut needs: Vec<Need> =
             self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
         needs.extend(self.shown_views().into_iter().map(Need::Views));
-        // A reader who has changed the run gets the narrator.
+        // Once the reader has changed the run, the narrator describes what happens. The narrator's code is in the views of free play.
         needs.extend(
             (self.player.has_changed_run() && !self.player.names().are_given())
                 .then_some(Need::Views(Views::Playing)),

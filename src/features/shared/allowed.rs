@@ -1,4 +1,4 @@
-//! What the host page has locked.
+//! Which controls the host page has locked, so that visitors can't use them.
 
 use super::lists;
 use language::{tr, translated};
@@ -12,7 +12,7 @@ use crate::features::shared::controls::ids;
 pub struct Allowed {
     /// The ids of the locked controls. Usually empty.
     locked: Vec<&'static str>,
-    /// The ids that the host page has listed one by one.
+    /// The ids that the host page has allowed individually, rather than through a group or `all`.
     named: Vec<&'static str>,
 }
 
@@ -20,11 +20,12 @@ pub struct Allowed {
 pub const STEP: &str = "step";
 
 impl Allowed {
-    /// Parses `all`, `none`, the ids and groups that are allowed, or those that are locked, each with a `-`.
+    /// Parses the `controls` setting: `all`, `none`, or a list of ids and groups. A plain name is allowed, and a name with a `-`
+    /// prefix is locked.
     ///
     /// # Errors
     ///
-    /// The first unknown name. The others are used.
+    /// Reports the first unknown name. The known names in the list still take effect.
     pub(crate) fn read(text: &str) -> (Allowed, Result<(), Option<String>>) {
         let mut groups = ids();
         let all: Vec<&str> = groups.iter().flat_map(|(_, ids)| ids).copied().collect();
@@ -56,17 +57,17 @@ impl Allowed {
         !self.locked.contains(&id)
     }
 
-    /// Whether the host page has asked for a control by its own id. Its text may then refer to that button.
+    /// Whether the host page has allowed this control by its own id. If so, the text of the host page may refer to the control's button.
     pub fn names(&self, id: &str) -> bool {
         self.named.contains(&id)
     }
 
-    /// Whether the host page has asked for any control by its own id.
+    /// Whether the host page has allowed any control by its own id, rather than through a group.
     pub fn names_any(&self) -> bool {
         !self.named.is_empty()
     }
 
-    /// The id that visitors would need for a control, if they may not use it.
+    /// If `control` is locked, returns an id that the host page would have to allow to unlock it. Otherwise returns `None`.
     pub fn missing(&self, control: &Control) -> Option<&'static str> {
         let alternatives = if control.allowed_by.is_empty() {
             std::slice::from_ref(&control.id)

@@ -4,10 +4,10 @@ use lessons::Chapter;
 use player::Audience;
 use yew::prelude::*;
 
-/// A shape in a picture of 128 by 72 units. Positions are centers, and the first number of a server or an entry is its term.
+/// A shape in a picture of 128 by 72 units. A position is the x and y of a center. If a shape has a term, the term comes first.
 #[derive(Clone, Copy)]
 enum Shape {
-    /// A server with a sign on it. One with a star leads.
+    /// A server: its term, its position, and the symbol drawn on it. A star marks the leader.
     Server(u8, u8, u8, &'static str),
     Crashed(u8, u8),
     /// Entries side by side, with the term of each.
@@ -24,7 +24,7 @@ use Shape::{Crashed, Group, Lines, Log, Note, Server};
 
 const STAR: &str = "★";
 
-/// In the order of the chapters. They have no words, so they need no translation.
+/// The picture for each chapter, in chapter order. The pictures contain no words that need translation.
 #[rustfmt::skip]
 static PICTURES: [&[Shape]; 12] = [
     &[Lines("M30 50 64 22 98 50"), Server(1, 64, 22, STAR), Note(2, 30, 51, 40, "Ana"), Note(0, 98, 51, 40, "Ben")],
@@ -84,7 +84,7 @@ fn draw(shape: &Shape) -> Html {
     }
 }
 
-/// The mark of the site, which shows where the reader is. `www/site/mark.js` has the same paths.
+/// The site's logo, which also marks the reader's current position. `www/site/mark.js` contains the same SVG paths.
 pub(crate) fn raft() -> Html {
     html! {
         <svg viewBox="0 0 32 26" aria-hidden="true">

@@ -11,7 +11,7 @@ pub enum Availability {
     Enabled,
     /// The command is shown but can't run, for this reason.
     Disabled(Unavailable),
-    /// The command is not on the page, and its key is left to the host page.
+    /// The command is not shown. The playground ignores its key, so the host page can handle that key.
     Hidden,
 }
 

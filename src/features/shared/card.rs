@@ -1,4 +1,4 @@
-//! The cards of servers, messages and entries, and which kind the visitor gets.
+//! The cards that show the details of a server, a message or a log entry, and the choice of which kind of card to show.
 
 use raft::Term;
 
@@ -10,16 +10,16 @@ use crate::ui::{CardFact, facts};
 /// What a tap on a server opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ServerCard {
-    /// Only a button or two, for beginners and in the tasks of the story. Time runs on.
+    /// A menu with only one or two buttons, for beginners and for the tasks in the story lessons. Playback continues.
     Menu,
-    /// What it knows, in the one place of all cards.
+    /// A card with what the server knows. It opens in the inspector, the area that all cards share.
     Inspector,
-    /// All its state and all its actions, with the tools.
+    /// A panel with all of the server's state and actions, used while the tools are open.
     Panel,
 }
 
 impl Screen {
-    /// What a tap on a server opens, unless the host page hides the card.
+    /// The kind of card that a tap on a server opens; `None` if cards are hidden.
     pub(crate) fn server_card(&self, player: &Player) -> Option<ServerCard> {
         let kind = match self.detail(player) {
             Detail::Tools => ServerCard::Panel,
@@ -30,7 +30,7 @@ impl Screen {
         self.visible(player).shows(Panel::Card).then_some(kind)
     }
 
-    /// Whether the card of a server shows what it knows, which needs the part `inside`.
+    /// Whether a server's card shows what the server knows. That view needs the part `inside` to be loaded.
     pub(crate) fn looks_inside(&self, player: &Player) -> bool {
         match self.server_card(player) {
             Some(ServerCard::Inspector) => true,
@@ -52,12 +52,12 @@ impl Screen {
     }
 }
 
-/// A card for the inspector. On a phone, its face and its actions are far apart (`www/styles/panels/inspector.css`).
+/// A card for the inspector. On a phone, the card's content and its actions are placed far apart (`www/styles/panels/inspector.css`).
 pub(crate) struct InspectorCard {
     pub(crate) class: Classes,
-    /// Its name for screen readers.
+    /// The card's name for screen readers.
     pub(crate) label: String,
-    /// Its heading, and the buttons beside that.
+    /// The card's heading, and the buttons beside the heading.
     pub(crate) top: Html,
     pub(crate) body: Html,
     pub(crate) actions: Option<Html>,
@@ -74,7 +74,8 @@ impl InspectorCard {
     }
 }
 
-/// A card with a heading in the color of a term, the most common actions beside it, others below, and the details.
+/// Renders a card whose heading has the color of `term`. The most common `actions` go beside the heading, `more` actions go below
+/// it, and the `details` come last.
 pub(crate) fn card(
     name: &str,
     subtitle: &str,

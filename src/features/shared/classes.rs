@@ -7,11 +7,11 @@ pub(crate) use crate::words::term_class;
 pub(crate) enum Extent {
     /// Everything.
     Whole,
-    /// Only the visible part, because each frame shows another moment while the timeline is dragged.
+    /// Only the visible rows. This is used while the visitor drags the timeline, because the list then changes in every frame.
     Visible,
 }
 
-/// The class for an entry that is committed, or not, or `None` if the page must not show it.
+/// The CSS class for a committed or uncommitted entry. Pass `None` if the page must not reveal whether the entry is committed.
 pub(crate) fn committed_class(committed: Option<bool>) -> &'static str {
     match committed {
         Some(true) => "done",

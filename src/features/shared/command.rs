@@ -17,7 +17,7 @@ pub(crate) trait CommandHandler<S> {
         Availability::Enabled
     }
 
-    /// The id of a locked control that the command requires besides its own, if any.
+    /// If the command requires another control besides its own, and that control is locked, returns the locked control's id.
     fn missing(&self, cx: &FeatureContext<S>) -> Option<&'static str> {
         None
     }
@@ -53,12 +53,12 @@ pub(crate) trait CommandHandler<S> {
 /// | variant | control |
 /// | --- | --- |
 /// | `Name = CONTROL;` | a constant expression, with `crate::control::*` in scope: `button(…)`, `one_of(…)`, `IDLE` |
-/// | `Name(A, B) = CONTROL;` | one control for all values. It can't have a shortcut, because a key carries no value |
+/// | `Name(A, B) = CONTROL;` | one control for all values. The control can't have a shortcut, because a key carries no value |
 /// | `Name(A) => TABLE;` | one control for each value, from a `&[(A, Control)]`. Other values can't be locked |
 /// | `Name;` or `Name(A, B);` | none, so no host page can lock the command |
 ///
-/// A shortcut works only if the section is one of `SECTIONS` in `shared/keys.rs`. The feature implements
-/// [`CommandHandler`] for the enum. `commands! {}` declares an empty enum and its handler, for a feature without commands.
+/// A shortcut works only if the section's title is listed in `SECTIONS` in `shared/keys.rs`. The feature must implement
+/// [`CommandHandler`] for the enum. For a feature without commands, `commands! {}` declares an empty enum and its handler.
 macro_rules! commands {
     () => {
         /// This feature has no commands.
@@ -97,7 +97,8 @@ macro_rules! commands {
                 }
             }
 
-            /// The controls of this feature, each with its command if that is fixed.
+            /// The controls of this feature. Each is paired with its command, unless the command needs a value that the control
+            /// doesn't determine.
             #[allow(unused_mut, reason = "a command adds any number of controls")]
             pub(in crate::features) fn group() -> $crate::features::shared::controls::Group {
                 use $crate::features::shared::command::add;

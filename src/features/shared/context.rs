@@ -15,15 +15,15 @@ pub(crate) struct ViewContext<'a> {
     pub(crate) screen: &'a Screen,
     /// How much of a list is drawn.
     pub(crate) extent: Extent,
-    /// It comes with the views of free play, so only the guide has it.
+    /// The narrator's code is loaded with the views of free play, so this is `Some` only in the context that is passed to the guide view.
     pub(crate) narrator: Option<Narrator>,
     pub(super) page: &'a Page,
 }
 
-/// Tells what happens in a run that the visitor has changed.
+/// The functions that describe what happens in a run that the visitor has changed.
 #[derive(Clone, Copy)]
 pub(crate) struct Narrator {
-    /// The headline and the gray line.
+    /// Returns the headline, and the line of gray text that goes with it.
     pub(crate) words: fn(&ViewContext) -> (String, String),
     /// The announcements of the visitor's action and of its outcome.
     pub(crate) announcements: fn(&ViewContext) -> Html,
@@ -42,7 +42,8 @@ pub(crate) trait FeatureState {
     fn of(page: &Page) -> &Self;
 }
 
-/// A view of one feature that another one embeds without importing it. Only parts do, so the main bundle has none of these.
+/// A view that belongs to one feature, and that another feature can embed without importing it. Only features in parts use slots,
+/// so the main bundle doesn't contain the code for them.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
     Branches,
@@ -67,12 +68,12 @@ impl Page {
 }
 
 impl<'a> ViewContext<'a> {
-    /// This context with the state `S`. A feature can only name its own state.
+    /// Combines this context with the feature state `S`. A feature may only ask for its own state.
     pub(crate) fn for_feature<S: FeatureState>(&self) -> FeatureContext<'a, S> {
         FeatureContext { state: S::of(self.page), player: self.player, screen: self.screen, view: *self }
     }
 
-    /// The things to try that are ticked off.
+    /// The items on the “things to try” checklist that the visitor has completed.
     pub(crate) fn ticks(&self) -> experiment::Feats {
         self.page.ticks.all(self.player, self.screen)
     }
@@ -83,17 +84,17 @@ impl<'a> ViewContext<'a> {
         slot.draw(self.page, on)
     }
 
-    /// The loading status in place of a view whose part hasn't arrived.
+    /// Renders the loading status, as a placeholder for a view whose part hasn't loaded.
     pub(crate) fn placeholder(&self, on: &Callback<Command>) -> Html {
         self.page.placeholder(on)
     }
 
-    /// The view of a feature in a part, or a placeholder until that has arrived.
+    /// Renders the view of a lazily loaded feature, or a placeholder until the feature has loaded.
     pub(crate) fn feature_view(&self, feature: LazyFeature, on: &Callback<Command>) -> Html {
         self.feature_view_if_loaded(feature, on).unwrap_or_else(|| self.placeholder(on))
     }
 
-    /// The view of a feature in a part; `None` until that has arrived.
+    /// Renders the view of a lazily loaded feature; `None` until the feature has loaded.
     pub(crate) fn feature_view_if_loaded(
         &self,
         feature: LazyFeature,

@@ -7,15 +7,15 @@ use crate::features::{Command, all};
 /// The commands of a feature.
 #[derive(Default)]
 pub(crate) struct Group {
-    /// Its name for host pages. Several features can be in one group.
+    /// The name that host pages use to lock or allow the group. Several features can share one group name.
     pub(crate) name: &'static str,
-    /// Its title in the help.
+    /// The group's title in the help.
     pub(crate) title: &'static str,
     /// The controls, each with its command. The command is `None` if it takes a value, such as a server or a line.
     pub(crate) commands: Vec<(Option<Command>, &'static Control)>,
 }
 
-// Each command calls one of these, so inlining would repeat them a few hundred times.
+// One of these methods is called for every command, so inlining would duplicate their code a few hundred times.
 impl Group {
     #[inline(never)]
     pub(in crate::features) fn add(&mut self, command: Command) {
@@ -29,7 +29,7 @@ impl Group {
     }
 }
 
-/// All controls that a host page can lock, in its groups. Each id appears once in a group.
+/// All controls that a host page can lock, by group. Each id appears only once in a group.
 pub fn groups() -> Vec<(&'static str, Vec<&'static Control>)> {
     let mut groups: Vec<(_, Vec<&Control>)> = Vec::new();
     for (name, control) in

@@ -43,12 +43,12 @@ pub enum LinkSelection {
     One(ServerId, ServerId),
 }
 
-/// The value that is shown of a setting.
+/// The current value of a setting, as the panel displays it.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct SettingValue {
-    /// The value; `None` if it is switched off. If servers or links differ, it spans all their values.
+    /// The value; `None` if the setting is switched off. If servers or links have different values, this is the range that covers them all.
     pub value: Option<Value>,
-    /// Whether servers or links differ.
+    /// Whether the servers or links have different values for the setting.
     pub differs: bool,
 }
 
@@ -68,7 +68,7 @@ impl WorldSetting {
         }
     }
 
-    /// The word for no value, if that is possible.
+    /// The word for this setting when it is switched off (“off” or “never”); `None` if it can't be switched off.
     fn off(self) -> Option<&'static str> {
         let can_be = matches!(self, WorldSetting::Of(kind) if kind.description().can_be_off);
         can_be.then_some(translatable(if self.unit() == SettingUnit::Count { "never" } else { "off" }))
@@ -143,7 +143,7 @@ impl WorldSetting {
         }
     }
 
-    /// A value as people write it.
+    /// Formats a value for display, with its unit. `None` becomes *off* or *never*.
     pub fn write(self, value: Option<Value>) -> String {
         value.map_or_else(
             || translated(self.off().unwrap_or_default()).to_owned(),
@@ -155,7 +155,7 @@ impl WorldSetting {
     ///
     /// # Errors
     ///
-    /// What to enter instead.
+    /// If the text is invalid, returns a message that says what to enter instead.
     pub fn parse(self, text: &str) -> Result<Option<Value>, &'static str> {
         if self
             .off()
@@ -166,7 +166,8 @@ impl WorldSetting {
         read(self.unit(), text).map(Some).ok_or(self.expected())
     }
 
-    /// The stops of its slider. *Off* comes first, and *never* comes last because it is the maximum.
+    /// The values at which this setting's slider can stop. `None` is the first stop if it means *off*. It is the last stop if it
+    /// means *never*, which is the maximum.
     pub fn stops(self) -> Vec<Option<u64>> {
         let stops = match self {
             WorldSetting::Latency(_) => [vec![0], decades(1_000, 2_000_000)].concat(),
@@ -184,7 +185,7 @@ impl WorldSetting {
         stops
     }
 
-    /// The stop closest to the current value.
+    /// The index of the slider stop that is closest to the current value.
     pub fn stop(self, reading: SettingValue) -> usize {
         let stops = self.stops();
         let distance = |stop: &Option<u64>| match (*stop, reading.value) {
@@ -195,7 +196,7 @@ impl WorldSetting {
         (0..stops.len()).min_by_key(|&index| distance(&stops[index])).unwrap_or(0)
     }
 
-    /// The value at a stop. The stop is the maximum of the range, and the minimum keeps its proportion.
+    /// The value at the slider stop `index`. If the value is a range, the stop sets the maximum, and the minimum is scaled in proportion.
     pub fn at_stop(self, index: usize, reading: SettingValue) -> Option<Value> {
         let max = self.stops().get(index).copied().flatten()?;
         if self.unit() != SettingUnit::Span {
@@ -222,7 +223,7 @@ pub fn faults(link: &Link, usual: Span) -> String {
 }
 
 impl SettingValue {
-    /// The range of several values.
+    /// Combines several values into one range that covers them all.
     pub(crate) fn of(values: impl IntoIterator<Item = Value>) -> SettingValue {
         values.into_iter().fold(SettingValue::default(), |all, next| {
             let known = all.value.unwrap_or(next);
@@ -250,7 +251,7 @@ impl LinkSelection {
         some.contains(from) && others.contains(to)
     }
 
-    /// The name: *all links*, *S1 → S3*.
+    /// The label for this selection, such as *all links* or *S1 → S3*.
     pub fn name(self) -> String {
         match self {
             LinkSelection::All => tr!("all links"),
@@ -264,7 +265,7 @@ impl LinkSelection {
         let all = all_servers(world);
         let existing = Links { from: all, to: all, both_ways: false };
         let mut included = existing.iter().filter(|&(from, to)| self.has(from, to));
-        // A single server has no links yet.
+        // A cluster of one server has no links, so read the settings that the link from S1 to S2 would have.
         let first = included.next().unwrap_or((ServerId::new(1), ServerId::new(2)));
         SettingValue::of([first].into_iter().chain(included).map(|(from, to)| read(world.link(from, to))))
     }

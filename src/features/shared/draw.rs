@@ -10,7 +10,8 @@ use crate::features::shared::route::page_href;
 use crate::ui::{Select, input_value};
 
 impl ViewContext<'_> {
-    /// Says who made the translation. The single file, the npm package's page and a bundled playground have no manual to link to.
+    /// Renders the note that says who made the translation. The note links to the manual, except in the builds that don't include
+    /// one: the single file, the npm package's page and a bundled playground.
     pub(crate) fn translation(&self) -> Html {
         let (root, location) = (self.screen.root(), &self.screen.location);
         let has_manual = root.is_some() || location.site.is_some() == location.address.is_empty();
@@ -43,8 +44,9 @@ impl ViewContext<'_> {
         })
     }
 
-    /// Whether a control stands outside its menu, because the host page has named it, and its text may refer to the button. Write
-    /// Raft names all controls that it allows, and a presentation has no room for them.
+    /// Whether a control gets its own button instead of a menu item. It does if the host page has allowed the control by its id,
+    /// because the host page's text may refer to the button. *Write Raft* is an exception, because it uses ids for all the controls
+    /// that it allows. A presentation is an exception too, because it has no room for the buttons.
     pub(crate) fn keeps_button(&self, id: &str) -> bool {
         self.screen.allowed.names(id) && !self.player.shows.to_class && !self.player.has_guests()
     }
@@ -78,7 +80,7 @@ pub(crate) fn button(
     any_button(command.into(), refusal, on)
 }
 
-/// The body of [`button`]. It isn't generic, so that it is compiled only once.
+/// The body of [`button`]. This function isn't generic, so it is compiled only once.
 fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Command>) -> Html {
     if refusal == Some(Unavailable::Locked) {
         return Html::default();
@@ -92,11 +94,12 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
     // A symbol needs an accessible name; a word does not.
     let is_word = control.label.is_ascii() && 1 < control.label.len();
     let label = (!is_word).then_some(translated(control.name));
-    // The description doesn't follow the title, because a screen reader would say the refusal right after a click has succeeded.
-    // The attribute `disabled` would take the focus away from a button that was just pressed.
+    // The `aria-description` below stays fixed, while the title changes to the reason why the button is unavailable. Otherwise a
+    // screen reader would announce that reason right after a successful click. The button uses `aria-disabled`, because the
+    // `disabled` attribute would take the focus away from a button that was just pressed.
     let disabled = refusal.map(|_| "true");
-    // The focus returns to a lesson's main button after every answer, and its description would delay the verdict each time. A space
-    // keeps the title from becoming the description.
+    // The focus returns to a lesson's main button after every answer. If that button had a description, a screen reader would read
+    // it before the verdict each time. The description is a space, because otherwise the title would be read in its place.
     let is_main_button = matches!(control.id, "next-sentence" | "show-answer");
     let description = if is_main_button { " " } else { translated(control.about()) };
     html! {
@@ -107,7 +110,7 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
     }
 }
 
-/// The menu ⋯ of a tool. It is left out if all its items are locked.
+/// Renders a tool's overflow menu (⋯), or nothing if all of its items are locked.
 pub(crate) fn overflow_menu(items: impl IntoIterator<Item = Option<Html>>) -> Html {
     let items: Vec<Html> = items.into_iter().flatten().collect();
     let name = html! { <><span class="unseen">{ translated("More actions") }</span>{ icon(crate::control::icon::DOTS) }</> };
@@ -127,7 +130,7 @@ pub(crate) fn icon(path: &'static str) -> Html {
     }
 }
 
-/// A button for a command, with a label other than its control's.
+/// A button for a command, with a custom label instead of the label of the command's control.
 pub(crate) fn labeled_button(
     command: impl Into<Command>,
     label: &'static str,
@@ -139,7 +142,7 @@ pub(crate) fn labeled_button(
     }
 }
 
-/// An item of a list of `flags`: a named line for a terminal, with a button that copies it.
+/// Renders an item of a `flags` list: a name, a line to paste into a terminal, and a button that copies the line.
 pub(crate) fn line_to_copy(name: &str, line: &str, copy: impl Into<Command>, on: &Callback<Command>) -> Html {
     html! {
         <li>
@@ -149,7 +152,7 @@ pub(crate) fn line_to_copy(name: &str, line: &str, copy: impl Into<Command>, on:
     }
 }
 
-/// A menu with a command for each item. Unless one of them is chosen, it shows the first.
+/// A drop-down menu with a command for each item. It shows the item whose command is `chosen`, or the first item if none matches.
 pub(crate) fn menu(
     id: &'static str,
     label: &'static str,
@@ -230,7 +233,7 @@ pub(crate) fn switch(
     let command = command.into();
     let (press, is_refused) = (click(command.clone(), on), refusal.is_some());
     let onclick = Callback::from(move |event: MouseEvent| {
-        // The checkbox keeps its state, whatever the browser does on a click.
+        // If the command is unavailable, stop the browser from toggling the checkbox.
         if is_refused {
             event.prevent_default();
         }
@@ -249,7 +252,8 @@ pub(crate) fn switch(
 /// The page of the manual that says how to correct a translation.
 const TRANSLATING: &str = "manual/translating/";
 
-/// Says who made the translation, unless the page is English. `root` is the way to the top folder in its language.
+/// Renders the note that says who made the translation, unless the page is in English. `root` is the path to the site's top folder
+/// for the current language.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn translation(root: &str) -> Html {
     note(Some(page_href(TRANSLATING, root, "")))
@@ -268,7 +272,7 @@ fn note(manual: Option<String>) -> Html {
     }
 }
 
-/// The attribute `lang` for a part that may stay English in a translated page.
+/// The `lang` attribute for an element in a translated page: `en` if the element's text `stays` in English, and otherwise `None`.
 pub(crate) fn english(stays: bool) -> Option<&'static str> {
     (stays && language::tag() != "en").then_some("en")
 }

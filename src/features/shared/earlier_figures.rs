@@ -8,18 +8,18 @@ use crate::ui::menu;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// The id of the figure that is open.
+    /// The id of the figure that is open, which the menu leaves out.
     pub(crate) except: Option<u32>,
-    /// Gets the session of the chosen figure.
+    /// Called with the session of the figure that the visitor chooses.
     pub(crate) on_open: Callback<String>,
 }
 
-/// It is empty if there is no such figure.
+/// A menu of the stored figures, other than the open one. Renders nothing if there are none.
 #[component]
 pub(crate) fn EarlierFigures(Props { except, on_open }: &Props) -> Html {
     let stored = use_state(Vec::new);
     let setter = stored.setter();
-    // A page that is rendered without a browser runs no effects.
+    // Read the browser's storage in an effect, because effects don't run when the page is rendered without a browser.
     use_effect_with(*except, move |_| setter.set(figures::all()));
     let item = |figure: &StoredFigure| {
         let session = figure.session.clone();

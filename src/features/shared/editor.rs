@@ -1,4 +1,4 @@
-//! A text in the scenario language, with its errors and its current line.
+//! An editor for the scenario language, which highlights errors and the current line.
 
 use scenario::ScenarioError;
 use web_sys::HtmlTextAreaElement;
@@ -6,7 +6,7 @@ use web_sys::HtmlTextAreaElement;
 use crate::features::prelude::*;
 use crate::platform::focus;
 
-/// An error: its line, the column where it starts, from 1, and the message. The column of a warning is 0.
+/// An error: its line, the 1-based column where it starts, and the message. For a warning, the column is 0.
 pub(crate) type TextError = (u32, u32, String);
 
 /// The errors that the parser has found.
@@ -26,7 +26,7 @@ pub(crate) struct EditorProps {
     pub(crate) on_input: Callback<String>,
 }
 
-/// A text area. Behind it the same text is drawn again, with highlights that a text area cannot have.
+/// A text area with highlights. A `<textarea>` can't style parts of its text, so a highlighted copy of the text is drawn behind it.
 #[component]
 pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &EditorProps) -> Html {
     let node = use_node_ref();
@@ -69,7 +69,8 @@ fn draw(line: &str, error: Option<&TextError>, is_current: bool) -> Html {
     html! { <div {class}>{ before }<u>{ marked }</u>{ after }</div> }
 }
 
-/// Splits a line in three. The second part is the word at a column, or the whole line if there is none.
+/// Splits a line into the text before the word at `column`, the word itself, and the text after it. If the line has no such column,
+/// the whole line counts as the word.
 fn word_at(line: &str, column: u32) -> (&str, &str, &str) {
     let at =
         column.checked_sub(1).and_then(|before| line.char_indices().nth(before as usize)).map(|(at, _)| at);

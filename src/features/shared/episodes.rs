@@ -1,6 +1,6 @@
-//! *What happened*: the episodes of a run, from the oldest to the newest. The one in the headline is open.
+//! The *What happened* list: the episodes of a run, from oldest to newest. The episode that the headline describes is expanded.
 //!
-//! Free play has this list beside the cluster, and *Details* has it with more facts.
+//! Free play shows a brief version of this list beside the cluster, and *Details* shows the full version.
 
 use player::account::words::Voice;
 use player::account::words::rows::{self, When};
@@ -14,22 +14,23 @@ use crate::platform::scroll;
 use crate::ui::keyed;
 use crate::ui::with_spoken_forms;
 
-/// How many key moments an open episode has in the brief list.
+/// The maximum number of key moments that the brief list shows for an expanded episode.
 const MAX_BRIEF: usize = 4;
 
 pub(crate) struct EpisodeList<'a> {
     pub(crate) cx: &'a ViewContext<'a>,
-    /// Whether it leaves out the reasons, which the headline has, and the earlier key moments.
+    /// Whether this is the brief list. It omits the explanations, which the headline already shows, and the earlier key moments.
     pub(crate) is_brief: bool,
-    /// The commands that go to an episode, and to one of its key moments.
+    /// `visit` builds the command that jumps to an episode, and `visit_key_moment` the command that jumps to one of its key moments.
     pub(crate) visit: fn(u64, Moment) -> Command,
     pub(crate) visit_key_moment: fn(u64, Moment) -> Command,
-    /// What an open episode has below its key moments.
+    /// Renders the content below the key moments of an expanded episode.
     pub(crate) footer: &'a dyn Fn(&Episode, &Account) -> Html,
     pub(crate) on: &'a Callback<Command>,
 }
 
-/// The classes for the look of an episode, here and on the timeline: solid if it has succeeded, and otherwise an outline.
+/// The CSS classes for an episode's marker, in this list and on the timeline. The marker is solid if the episode has succeeded, and
+/// otherwise an outline.
 pub(crate) fn look_of(episode: &Episode) -> Classes {
     let shape = match episode.kind {
         Kind::Action { .. } | Kind::Message(_) => "acted",
@@ -40,19 +41,19 @@ pub(crate) fn look_of(episode: &Episode) -> Classes {
     classes!(shape, term_class(episode.term().unwrap_or_default()))
 }
 
-/// An episode in words. Most rows stay as they are, and so aren't drawn again.
+/// The content of one row of the list. A row is redrawn only when this value changes, which is rare for most rows.
 #[derive(PartialEq)]
 struct Row {
     look: Classes,
-    /// `None` for what is going on now.
+    /// The time shown in the row; `None` for an episode that is in progress now.
     time: Option<Time>,
     headline: String,
     detail: String,
     numbers: String,
     is_later: bool,
-    /// `None` if the host page has locked moving through time.
+    /// The command that jumps to the episode; `None` if the host page has locked moving through time.
     visit: Option<Command>,
-    /// `None` unless it is open.
+    /// The key moments and the footer; `None` unless the row is expanded.
     inside: Option<Html>,
     on: Callback<Command>,
 }
@@ -100,7 +101,7 @@ impl EpisodeList<'_> {
     fn inside(&self, row: &rows::Row, account: &Account) -> Html {
         let episode = row.episode;
         let run = &self.cx.player.run;
-        // An action has a row of its own, and the outcome is the headline of this one.
+        // The brief list shows only decisions and ties. An action already has its own row, and the outcome is this row's headline.
         let is_listed = |key: &&KeyMoment| {
             !self.is_brief || matches!(key.milestone, Milestone::Decided { .. } | Milestone::Tie { .. })
         };
@@ -125,7 +126,7 @@ impl EpisodeList<'_> {
     }
 }
 
-/// The list grows upward, so a row that opens can push itself out of sight.
+/// Scrolls the clicked row into view. The list grows upward, so expanding a row can push that row out of view.
 fn keep_choice_in_sight(event: MouseEvent) {
     let row = event
         .target_dyn_into::<Element>()
@@ -165,7 +166,7 @@ fn line(words: Html, visit: Option<Command>, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The button that leads back from an earlier episode.
+/// The button that returns to the present after the visitor has jumped to an earlier episode.
 pub(crate) fn back_to_present(cx: &ViewContext, command: Command, on: &Callback<Command>) -> Html {
     let run = &cx.player.run;
     html! {

@@ -36,7 +36,7 @@ pub(crate) trait Feature {
     /// Adds the visitor's preferences, one per line. Defaults are left out.
     fn preferences(&self, player: &Player, screen: &Screen, lines: &mut Vec<String>) {}
 
-    /// Restores a preference of an earlier visit. False if the line is not one of its own.
+    /// Restores a preference from an earlier visit. Returns false if `line` doesn't belong to this feature.
     fn restore_preference(&mut self, line: &str, player: &mut Player, screen: &mut Screen) -> bool {
         false
     }
@@ -46,20 +46,20 @@ pub(crate) trait Feature {
         None
     }
 
-    /// Takes the lines of its draft from a restored session.
+    /// Lets the feature take its draft out of `lines`, which come from a restored session.
     fn claim_draft(&mut self, lines: &mut Vec<String>) {}
 
-    /// What a feature in a part wants to have drawn outside its own view.
+    /// What a lazily loaded feature asks the layout to draw outside the feature's own view.
     fn frame_request(&self, cx: &ViewContext) -> Option<FrameRequest<'_>> {
         None
     }
 
-    /// The view of a feature in a part. The page calls the views of the other features by name.
+    /// Renders the view of a lazily loaded feature. Features in the main bundle don't need this hook: the page calls their views directly.
     fn view(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
         Html::default()
     }
 
-    /// The view of a feature in a part as a panel. Override it if something on it moves in every frame.
+    /// Renders a lazily loaded feature as a panel. Override this method if something in the panel moves in every frame.
     fn drawing(&self, cx: &ViewContext, on: &Callback<Command>) -> Drawing {
         self.view(cx, on).into()
     }

@@ -8,9 +8,9 @@ use sim::Moment;
 /// A filter for the list of events.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Filter {
-    /// Whether single events are listed, and not episodes.
+    /// Whether the list shows individual events instead of episodes.
     pub lists_events: bool,
-    /// Only events from the first of these moments to the second.
+    /// Only events between these two moments, inclusive.
     pub span: Option<(Moment, Moment)>,
     /// Only events of this server.
     pub server: Option<ServerId>,

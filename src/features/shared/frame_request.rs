@@ -1,4 +1,4 @@
-//! What a feature in a part wants to have drawn outside its own view.
+//! Requests from lazily loaded features for the layout to draw something outside their own views.
 
 use experiment::Feat;
 use raft::Time;
@@ -7,22 +7,23 @@ use trials::Chance;
 use super::context::ViewContext;
 use crate::features::LazyFeature;
 
-/// Something that the frame draws for a feature. Only the layout reads these, so a feature can't learn another's state from them.
+/// Something that a feature asks the layout to draw. Only the layout reads these requests, so one feature can't use them to read
+/// another feature's state.
 #[derive(Clone, Copy)]
 pub(crate) enum FrameRequest<'a> {
     /// Marks on the timeline for the chances at earlier moments.
     Chances(&'a [Chance]),
     /// A mark on the timeline for the time that a panel shows.
     TimeWindow([Time; 2]),
-    /// More room, for a second run.
+    /// More space, to show a second run.
     Room,
-    /// Room for the list of things to try while it is open, and a suggestion of the thing that the visitor has chosen.
+    /// Space for the “things to try” checklist while it is open, and a suggestion to try the item that the visitor has `chosen`.
     Tries { is_list_open: bool, chosen: Option<Feat> },
     /// A link back to the feature's own page.
     LinkBack,
 }
 
-/// The request of a feature, once its part has arrived.
+/// The current request of `feature`; `None` if it has no request or hasn't loaded.
 pub(crate) fn frame_request<'a>(feature: LazyFeature, cx: &ViewContext<'a>) -> Option<FrameRequest<'a>> {
     cx.page.features.loaded(feature)?.frame_request(cx)
 }

@@ -8,16 +8,17 @@ use crate::features::shared::allowed::Allowed;
 /// Which keys are active at the moment.
 #[derive(Clone, Copy, Debug)]
 pub struct ActiveKeys {
-    /// While a dialog is open, only the keys that close it are active.
+    /// Whether a dialog is open. If so, only the keys that close the dialog are active.
     pub(in crate::features) behind_dialog: bool,
-    /// Single characters, which a visitor can switch off because they collide with screen readers and speech input.
+    /// Whether single-character shortcuts are active. A visitor can turn them off, because they conflict with screen readers and
+    /// speech input.
     pub(in crate::features) characters: bool,
-    /// Page Up and Page Down, which scroll the page when no lesson is open.
+    /// Whether Page Up and Page Down are shortcuts. When no lesson is open, they scroll the page instead.
     pub(in crate::features) pages: bool,
 }
 
 impl ActiveKeys {
-    /// Whether an active key belongs to a command, available or not.
+    /// Whether `key` is active and is the shortcut for some command, even if that command is currently unavailable.
     pub fn knows(self, key: &str) -> bool {
         let is_key = |control: &Control| control.keys.iter().any(|known| known.eq_ignore_ascii_case(key));
         self.admits(key) && with_keys().iter().any(|(_, control)| is_key(control))
@@ -44,11 +45,11 @@ pub(crate) fn with_keys() -> Vec<(Command, &'static Control)> {
 pub struct HelpLine {
     /// The first key.
     pub first: &'static str,
-    /// The last key of a range, if several keys in a row do the same.
+    /// The last key of the range, if several consecutive keys have the same description.
     pub last: Option<&'static str>,
     /// What the keys do.
     pub text: String,
-    /// The parts of that text, in English.
+    /// The untranslated names of the actions that `text` lists.
     names: Vec<&'static str>,
 }
 
@@ -71,7 +72,8 @@ pub fn shortcuts(allowed: &Allowed) -> Vec<(&'static str, Vec<HelpLine>)> {
     sections
 }
 
-/// Adds a key and what it does. Further keys for the same are left out, unless they also do something else.
+/// Adds `key` to the help, with the action `name`. If the key already has a line, the action is added to that line. Otherwise, only
+/// a control's first key (`is_first`) is listed, and its alternative keys are left out.
 fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first: bool, name: &'static str) {
     let mut known = sections.iter_mut().flat_map(|(_, lines)| lines);
     if let Some(line) = known.find(|line| line.first == key) {
@@ -97,7 +99,7 @@ fn help_text(control: &Control) -> &'static str {
     if control.id == "close" { translatable("Close, cancel, or leave a text field") } else { control.name }
 }
 
-/// The text with a small first letter, for the middle of a sentence.
+/// Converts the first letter to lowercase, so that the text fits in the middle of a sentence.
 fn lowercase_first(text: &str) -> String {
     let mut chars = text.chars();
     chars
@@ -105,7 +107,7 @@ fn lowercase_first(text: &str) -> String {
         .map_or_else(String::new, |first| std::iter::once(first.to_ascii_lowercase()).chain(chars).collect())
 }
 
-/// The sections of the help. If several commands share a key, the first section comes first.
+/// The sections of the help, in order. If several commands share a key, the command in the earlier section takes priority.
 const SECTIONS: [&str; 10] = translatable([
     "Time",
     "View",

@@ -3,13 +3,13 @@
 use language::{tr, translatable, translated};
 use lessons::Chapter;
 
-/// What the library shows while nothing is searched for.
+/// The page that the library shows while the search field is empty.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum LibraryPage {
     /// All chapters.
     #[default]
     Map,
-    /// The opening and the lessons of a chapter.
+    /// A chapter's introduction and its lessons.
     Chapter(Chapter),
     /// The rules of a chapter.
     Recap(Chapter),
@@ -17,7 +17,7 @@ pub enum LibraryPage {
     Recaps,
     /// The introduction to the paper.
     Paper,
-    /// The end of a path.
+    /// The last page of a learning path.
     End,
     /// The kinds of practice questions.
     Practice,
@@ -30,7 +30,7 @@ pub enum LibraryPage {
 }
 
 impl LibraryPage {
-    /// Its heading.
+    /// The page's heading.
     pub(crate) fn title(self) -> String {
         let title = match self {
             LibraryPage::Recap(chapter) => return tr!("Recap: {}", translated(chapter.title())),
@@ -47,7 +47,7 @@ impl LibraryPage {
         translated(title).to_owned()
     }
 
-    /// The sentence below its heading, which may be empty.
+    /// The sentence below the page's heading. It is empty for some pages.
     pub(crate) fn about(self) -> &'static str {
         translated(match self {
             LibraryPage::Map

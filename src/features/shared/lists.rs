@@ -1,10 +1,14 @@
-//! Lists of names that include or exclude: `-crash -restart`, or `all`, or `none`.
+//! Parses the lists that include or exclude things by name, such as `-crash -restart`, `all` or `none`.
 
 use crate::text::unknown;
 
-/// Parses a list of names. Calls `set` first for all names, depending on how the list begins, and then for each
-/// name in order: with its index, or `None` for all of them. Unknown names are ignored, and the first one is returned
-/// as the error. A list with only unknown names has no effect.
+/// Parses a list of names, and calls `set(index, is_included)` for each one in order. `index` is the position in `names`, or `None`
+/// to mean all names.
+///
+/// An extra first call to `set` gives the starting state: everything is excluded if the list begins with an inclusion, and
+/// everything is included if it begins with an exclusion.
+///
+/// Unknown names are skipped, and the first one is reported in the error. A list with only unknown names has no effect.
 pub(super) fn read(
     text: &str,
     names: &[&'static str],

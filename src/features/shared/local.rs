@@ -1,4 +1,4 @@
-//! Addresses that only work on this computer.
+//! Detects URLs that only work on this computer, and warns about them.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ pub(crate) fn local_only_warning(what_works: &str, address: &str) -> Html {
     html! { <p>{ format!("{what_works} only on this computer, because the playground is running locally.") }</p> }
 }
 
-/// Whether an address only works on this computer.
+/// Whether a URL only works on this computer.
 pub(crate) fn is_local(link: &str) -> bool {
     let host = link.split('/').nth(2).unwrap_or_default();
     link.starts_with("file:")

@@ -1,4 +1,4 @@
-//! Where the visitor is. This is decided here, once: the frame's text, buttons and style follow from it.
+//! The current mode of the UI. It is computed only here, and determines the text, buttons and style of the playground's frame.
 
 use player::{Player, Scene};
 
@@ -7,33 +7,34 @@ use super::plan::Plan;
 use super::screen::{Detail, Screen};
 use crate::features::Tab;
 
-/// Where the visitor is.
+/// What the visitor is currently doing in the playground.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Mode {
     /// On the start page.
     Welcome,
     /// In free play, with its four actions.
     Playing,
-    /// At a run without steps or actions: a learner's servers, a log, or the few panels that a host page has chosen.
+    /// Watching a run that has no steps or action buttons. It may be a run of the servers that a learner wrote, an opened log file,
+    /// or a run on a host page that shows only a few panels.
     Watching,
-    /// Playing with the cluster of a question, while its lesson waits.
+    /// Experimenting with the cluster from a lesson's question, while the lesson is paused.
     Trying,
     /// In a lesson, or in any other scenario with something to read.
     Lesson(Phase),
 }
 
-/// Where the reader of a lesson is.
+/// The state that the reader has reached in a lesson.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Phase {
-    /// At a sentence, or on the way to the next one.
+    /// The reader is at a step, or the run is playing on to the next step.
     Reading,
-    /// Time waits for the answer to a question.
+    /// Playback is paused until the reader answers a question.
     Asked,
     /// The run shows, or has shown, whether the answer is right.
     Answered,
-    /// A wrong answer plays on.
+    /// The run is playing out the consequences of a wrong answer.
     Detour,
-    /// The wrong answer has played to its end.
+    /// The run has finished playing out the consequences of a wrong answer.
     Refuted,
     /// The reader has changed the cluster so that the lesson can't go on.
     OffCourse,
@@ -41,16 +42,16 @@ pub enum Phase {
     Task,
     /// The reader has broken a rule of the task.
     Failed,
-    /// The task is solved, and its moves can be replayed with the missing rule.
+    /// The task is solved. The reader can turn on the missing Raft rule and replay the same moves.
     Solved,
-    /// The moves play again.
+    /// The reader's moves are being replayed.
     Replaying,
     /// There is nothing left to do.
     Finished,
 }
 
 impl Mode {
-    /// Its name in the frame's `data-mode`.
+    /// The value of the frame's `data-mode` attribute in this mode.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Mode::Welcome => "welcome",
@@ -97,13 +98,14 @@ impl Phase {
 }
 
 impl Screen {
-    /// The plan of a lesson that has the frame to itself. The tools have a layout of their own.
+    /// The layout plan of the open lesson. Returns `None` outside a lesson, and while the tools are open, because the tools have
+    /// their own layout.
     pub(crate) fn plan_of_frame(&self, player: &Player) -> Option<&Plan> {
         let is_led = matches!(self.mode(player), Mode::Lesson(_) | Mode::Trying);
         self.plan.as_deref().filter(|_| is_led && self.detail(player) != Detail::Tools)
     }
 
-    /// Where the visitor is.
+    /// Determines the current mode from the player's state and the visible panels.
     pub fn mode(&self, player: &Player) -> Mode {
         if player.scene == Scene::Welcome {
             Mode::Welcome
@@ -120,7 +122,7 @@ impl Screen {
         }
     }
 
-    /// Whether the frame has the menu *More*.
+    /// Whether the frame shows the *More* menu.
     pub(crate) fn has_more(&self, player: &Player) -> bool {
         let has_items = || {
             self.panels.shows(Panel::Header)
@@ -130,7 +132,7 @@ impl Screen {
         self.plays_by_hand(player) || self.detail(player) == Detail::Tools && has_items()
     }
 
-    /// Whether the buttons for requests and the network stand in a row of their own, because the frame has no other actions.
+    /// Whether the buttons for requests and for the network get a separate toolbar. They do when the frame has no other action buttons.
     pub(crate) fn has_toolbar(&self, player: &Player) -> bool {
         self.mode(player) == Mode::Watching && !player.has_guests()
     }

@@ -1,4 +1,4 @@
-//! What has to be downloaded.
+//! The downloads that a command or a view can depend on.
 
 use lessons::Lesson;
 use scenario::Scenario;
@@ -9,7 +9,7 @@ use crate::features::Part;
 /// Something to download before a command can run or a view can be drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Need {
-    /// A part of the program.
+    /// A lazily loaded chunk of code.
     Part(Part),
     /// The views of a kind of screen.
     Views(Views),
@@ -18,15 +18,15 @@ pub enum Need {
 }
 
 impl Need {
-    /// What finding the reason for an answer needs.
+    /// The download that is needed to work out the explanation for an answer.
     pub(crate) const REASONS: Need = Need::Part(Part::Cards);
 
-    /// What parsing a scenario or a session needs.
+    /// The download, if any, that is needed to parse this scenario or session.
     pub(crate) fn of_text(text: &str) -> Option<Need> {
         Scenario::has_log(text).then_some(Need::Part(Part::Traces))
     }
 
-    /// What opening a host page's scenario needs: the name of a lesson, or a text.
+    /// The download, if any, that is needed to open a host page's scenario. `given` is the name of a lesson or the text of a scenario.
     pub(crate) fn of_scenario(given: &str) -> Option<Need> {
         Lesson::named(given.trim()).map(Need::Lesson).or_else(|| Need::of_text(given))
     }

@@ -1,4 +1,4 @@
-//! The texts between the lessons as HTML, for the library and for the pages that are only text.
+//! Renders the texts between the lessons as HTML, for the library and for the site's text-only pages.
 
 use language::translated;
 use lessons::{ANSWERED, Chapter, PAPER, Stop};
@@ -23,7 +23,7 @@ pub(crate) fn recap(chapter: Chapter) -> Html {
     }
 }
 
-/// The rules of all chapters. `heading` is the tag of their titles.
+/// Renders the rules of all chapters. `heading` is the HTML tag for the chapter titles.
 pub(crate) fn recaps(heading: &'static str) -> Html {
     let chapters = Stop::all()
         .into_iter()
@@ -55,7 +55,7 @@ pub(crate) fn paper() -> Html {
     }
 }
 
-/// The questions that have a paragraph instead of a lesson.
+/// Renders the common questions that are answered by a paragraph instead of a lesson.
 pub(crate) fn answered() -> Html {
     pairs(&ANSWERED)
 }
@@ -70,7 +70,7 @@ fn pairs(pairs: &[[&'static str; 2]]) -> Html {
     }
 }
 
-/// A translated text with its bold words and its names from the paper.
+/// Translates a text and renders its markup: double asterisks make text bold, and backticks mark identifiers from the Raft paper.
 fn styled(text: &'static str) -> Html {
     fn alternate(
         text: &'static str,

@@ -1,4 +1,4 @@
-//! The settings from outside: the query of the page, or the attributes of the element.
+//! The playground's settings, which come from the URL's query string or from the attributes of the custom element.
 //!
 //! Parsing, error messages and the reference in `docs/embedding.md` all use the table [`ATTRIBUTES`].
 
@@ -21,25 +21,25 @@ use crate::text::{only_in_docs, short, unknown};
 pub struct Options {
     /// The lesson to open.
     pub scenario: Option<&'static Lesson>,
-    /// The place of the site to open.
+    /// The page of the site to open.
     pub route: Option<Route>,
     /// The number of the student who does lessons as homework.
     pub student: Option<Number>,
-    /// The student's first answers in this lesson so far, as in the event `answer`.
+    /// The student's first answer to each question so far in this lesson, in the format of the `answer` event.
     pub answers: Option<String>,
-    /// The text of a scenario to open instead. It comes from the host page, never from a query.
+    /// The text of a scenario to open instead of a lesson. Only the host page can set it; it never comes from a query string.
     pub text: Option<String>,
-    /// The plan to show instead, as in a link. The planner checks it when it has arrived.
+    /// A cluster plan to show instead of a run, encoded as in a link. The planner validates the plan once the planner has loaded.
     pub plan: Option<String>,
-    /// The logs to show instead, as in a link.
+    /// Logs to show in *Draw your own logs* instead of a run, encoded as in a link.
     pub logs: Option<String>,
-    /// The fragment of a link with a session to open instead.
+    /// The URL fragment of a shared link, whose session is opened instead of a lesson.
     pub link: Option<String>,
     /// The starting moment.
     pub start: Option<Place>,
-    /// A fingerprint of the starting moment, from when the host page was written.
+    /// A fingerprint of the starting moment, taken when the host page was written. It reveals whether an update has changed the run.
     pub pin: Option<Pin>,
-    /// Whether playback starts automatically; by default only without a scenario.
+    /// Whether playback starts automatically. By default, it does so only if no scenario is open.
     pub autoplay: Option<bool>,
     /// Whether the playground starts as a presentation.
     pub present: bool,
@@ -53,11 +53,11 @@ pub struct Options {
     pub load: Option<Duration>,
     /// The visible panels.
     pub panels: Panels,
-    /// Whether the host page has named them, so that the tools are there from the start.
+    /// Whether the host page has listed the panels explicitly. If so, the tools are visible from the start.
     pub names_panels: bool,
     /// The controls that visitors may use.
     pub controls: Allowed,
-    /// The theme.
+    /// Whether the playground is light, is dark, or follows the host page.
     pub theme: Theme,
 }
 
@@ -94,28 +94,28 @@ pub enum Theme {
     /// The theme of the host page.
     #[default]
     Auto,
-    /// Light.
+    /// Always light, whatever the theme of the host page.
     Light,
-    /// Dark.
+    /// Always dark, whatever the theme of the host page.
     Dark,
 }
 
 /// A setting: its name, its values and its effect.
 pub struct Attribute {
-    /// Its name, as an attribute and in a query.
+    /// The setting's name, both as an attribute and in a query string.
     pub name: &'static str,
-    /// The type of its value.
+    /// The type of the setting's value.
     pub kind: &'static str,
-    /// The value if it is not set or invalid.
+    /// The value that is used if the setting is missing or invalid.
     pub default: &'static str,
     /// The valid values.
     pub allowed: &'static str,
-    /// A description of one line.
+    /// A one-line description for the reference.
     pub help: &'static str,
     set: fn(&mut Options, &str) -> Result<(), ValueError>,
 }
 
-/// A setting with its name, its type and its default.
+/// Starts the definition of a setting, given its name, its type and its default.
 const fn attribute(name: &'static str, kind: &'static str, default: &'static str) -> Attribute {
     Attribute { name, kind: only_in_docs(kind), default, allowed: "", help: "", set: |_, _| Err(None) }
 }
@@ -167,7 +167,7 @@ pub const ATTRIBUTES: [Attribute; 21] = [
     attribute("write", "text", "none")
         .allowed("the number of an exercise, all, all-python, store, or empty for the next one")
         .describe("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
-        // www/element/controller.js reads it to choose the kind of run.
+        // www/element/controller.js reads this attribute to choose the kind of run, so there is nothing to store here.
         .read(|_, _| Ok(())),
     attribute("plan", "text", "none")
         .allowed("a plan from Copy link, or empty for the example")
@@ -253,20 +253,21 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .allowed("en or zh")
         .describe("The interface language: English or Simplified Chinese. The tools for operators are always in English.")
         .read(|_, value| {
-            // The element chooses the instance of the program by it (www/language/languages.js).
+            // The element uses this attribute to choose the instance of the program (www/language/languages.js), so it is only
+            // validated here.
             let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();
             if matches!(&*language, "en" | "zh") { Ok(()) } else { Err(None) }
         }),
 ];
 
 const SWITCH: &str = "true or false";
-/// An address can be long, but the list of its errors should not be.
+/// The maximum number of invalid settings to report individually. A long URL can contain any number of them.
 const MAX_NOTICES: usize = 5;
-/// With a shorter interval a client could not keep up, because it waits for each answer.
+/// The shortest interval between automatic requests. A client waits for each answer, so it couldn't keep up with a shorter interval.
 const MIN_LOAD_MS: u64 = 100;
 const MAX_LOAD_MS: u64 = 60_000;
 
-/// A page that stays open overnight must not grow, so logs and checks are compacted.
+/// The threshold for compacting the logs and the data of the checks, so that memory doesn't keep growing if a page stays open overnight.
 const COMPACT_AFTER: Option<u32> = Some(250);
 
 impl Options {
@@ -282,7 +283,8 @@ impl Options {
         [scenario, students, self.route.and_then(Route::need)].into_iter().flatten().collect()
     }
 
-    /// A player with the run that these settings open, and a notice for each error. False if `text` can't be opened.
+    /// Creates a player with the run that these settings open, and with a notice for each of the `errors`. The returned flag is
+    /// false if the scenario in `text` can't be opened.
     pub(crate) fn player(&self, seed: u64, errors: Vec<String>) -> (Player, bool) {
         let (servers, load_interval) = (self.servers, self.load);
         let mut player = Player::new(Setup {
@@ -306,7 +308,7 @@ impl Options {
         }
         errors.into_iter().for_each(|notice| player.warn(notice));
         let start = StartPosition { place: self.start, pin: self.pin, plays: self.autoplay == Some(true) };
-        // A link still has to be unpacked.
+        // The session in a link hasn't been unpacked yet, so the start position must apply to that session once it opens.
         if self.link.is_some() {
             player.start_session_at(start)
         } else {
@@ -319,7 +321,7 @@ impl Options {
         (player, is_open)
     }
 
-    /// Adapts a player to the panels.
+    /// Tells the player whether a lesson's steps are visible, and whether the host page has listed the panels.
     pub(crate) fn adapt(&self, player: &mut Player) {
         player.shows.steps = self.panels.shows(Panel::Caption);
         player.shows.host_panels = self.names_panels;
@@ -327,8 +329,8 @@ impl Options {
 
     /// Parses a query such as `seed=42&servers=5&speed=1/50&load=250ms&paused`.
     ///
-    /// It never fails: invalid settings keep their defaults, and the second part of the result has a message for the
-    /// visitor about each of them. Parameters that aren't ours are ignored: platforms append `fbclid` and many others.
+    /// Parsing never fails. An invalid setting keeps its default, and the returned list contains a message about it for the
+    /// visitor. Unrelated parameters are ignored, because social media and other platforms append `fbclid` and many others.
     pub fn parse(query: &str) -> (Options, Vec<String>) {
         let mut options = Options::default();
         let mut notices = Vec::new();
@@ -348,7 +350,7 @@ impl Options {
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some(setting) = ATTRIBUTES.iter().find(|setting| setting.name == name) else {
-            // www/embed/frame.js reads `origin`. If it is misspelled, any page can send messages.
+            // `origin` is read by www/embed/frame.js. Report typos in that name too, because without it any page can send messages.
             let names = [&Options::names()[..], &["origin"]].concat();
             let is_ours = names.iter().any(|known| is_typo(name, known));
             return if is_ours { Err(unknown(name, "not a setting", &names, "")) } else { Ok(()) };
@@ -365,7 +367,7 @@ impl Theme {
     /// All themes.
     pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
-    /// Its name; `None` for the theme of the host page.
+    /// The theme's name; `None` for `Auto`, which follows the host page.
     pub fn name(self) -> Option<&'static str> {
         match self {
             Theme::Auto => None,
@@ -379,8 +381,8 @@ impl Theme {
     }
 }
 
-/// Whether a parameter is a name with capitals, or with one slip after its first letter. Short names resemble many
-/// parameters (`pid`, `form`, `line`), so their only slip is two swapped letters.
+/// Whether `parameter` looks like a misspelling of `name`: it has capital letters, or one typo after the first letter. Short names
+/// resemble many unrelated parameters (`pid`, `form`, `line`), so for them only two swapped letters count as a typo.
 fn is_typo(parameter: &str, name: &str) -> bool {
     let lowercase = parameter.to_ascii_lowercase();
     let (mut found, mut wanted) = (lowercase.as_bytes(), name.as_bytes());
@@ -403,7 +405,7 @@ fn set<T>(target: &mut T, value: Result<T, ValueError>) -> Result<(), ValueError
     Ok(())
 }
 
-/// Uses the valid part of a list, whatever else is in it.
+/// Stores a parsed list and passes on its error. The valid names take effect even if the list also contained invalid ones.
 fn set_list<T>(target: &mut T, (list, result): (T, Result<(), ValueError>)) -> Result<(), ValueError> {
     *target = list;
     result
@@ -424,7 +426,7 @@ fn read_link(value: &str) -> Result<String, ValueError> {
     }
 }
 
-/// In HTML, the name of an attribute alone, or repeated as its value, means true.
+/// Parses a boolean attribute. As in HTML, the attribute is true if its value is empty or is the attribute's own name.
 fn read_switch(value: &str, name: &str) -> Result<bool, ValueError> {
     match value {
         "" | "1" | "true" | "yes" => Ok(true),

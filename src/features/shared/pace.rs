@@ -1,15 +1,16 @@
 //! How virtual time maps to wall-clock time during steady playback.
 //!
-//! While single messages are visible, the browser animates them and the timers by itself (`ui::moving`), and the program
-//! sleeps until the next event. So work is done for each event, not for each frame. A click or a key first brings the page
-//! to the time on the screen.
+//! While individual messages are visible, the browser animates the messages and the timers by itself (`ui::moving`), and the
+//! program sleeps until the next event. So the program does work once per event, not once per frame. Before a click or a key press
+//! is handled, the simulation catches up with the time that the animation shows.
 
 use player::{Player, Speed};
 
-/// The longest sleep, so that the clock and the timeline keep moving. The player takes a much longer frame for a stall.
+/// The longest sleep. It is short enough to keep the clock and the timeline moving. Also, the player would treat a much longer
+/// frame as a stall.
 const MAX_REST_US: u64 = 200_000;
-/// Events that are closer together in virtual time share a frame. A message's words wait at both ends of its way for longer
-/// than this, so the gap can't be seen.
+/// Events that are closer together than this, in virtual time, are handled in the same frame. The delay isn't visible, because a
+/// message's label rests for longer than this at both ends of its path.
 const SHARED_US: u64 = 3_500;
 /// The shortest sleep.
 const MIN_REST_US: u64 = 25_000;
@@ -17,7 +18,7 @@ const MIN_REST_US: u64 = 25_000;
 /// Steady playback: a linear map from virtual time to the document timeline, the clock of the browser's animations.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct SteadyPace {
-    /// When virtual time 0 was, or would have been, in milliseconds of the document timeline.
+    /// The point on the document timeline, in milliseconds, that corresponds to virtual time 0 at this speed.
     zero_ms: f64,
     speed: Speed,
 }
@@ -28,13 +29,15 @@ impl SteadyPace {
         self.zero_ms + self.speed.wall_us(virtual_us) as f64 / 1_000.0
     }
 
-    /// The pace, if playback is steady. `now_ms` is the document time of the current state; `None` without frames.
+    /// Returns the pace if playback is steady. `now_ms` is the time of the current state on the document timeline, or `None` if no
+    /// frames are running.
     pub(crate) fn of(
         player: &Player,
         now_ms: Option<f64>,
         previous: Option<SteadyPace>,
     ) -> Option<SteadyPace> {
-        /// A smaller difference is a rounding error. It is invisible, but would restart all animations.
+        /// A change of `zero_ms` below this is a rounding error, and is ignored. Applying it would be invisible, but would restart
+        /// all animations.
         const TOLERANCE_MS: f64 = 2.0;
         let speed = player.current_speed();
         let now_ms = now_ms.filter(|_| player.is_steady() && player.time_passes() == Some(true));
@@ -46,9 +49,10 @@ impl SteadyPace {
         })
     }
 
-    /// How long the program can sleep, in wall-clock time: until the next event. `None` if the next frame may differ.
+    /// How long the program can sleep until the next event, in wall-clock time. `None` if it can't sleep, because the next frame
+    /// may look different.
     pub(crate) fn rest_us(player: &Player, pace: Option<SteadyPace>) -> Option<u64> {
-        // Until the pace is known, the browser moves nothing.
+        // The browser can't animate anything until the pace is known, so don't sleep before then if time is passing.
         let is_known = |passes: &bool| pace.is_some() || !passes;
         let passes = player.time_passes().filter(is_known).filter(|_| player.is_steady())?;
         let next = player.run.next_at().filter(|_| passes);

@@ -1,8 +1,8 @@
 //! Panes: regions of the page whose rendering is cached.
 //!
-//! What changes in every frame is redrawn when its values differ (`PartialEq`, `ui::memo`). Everything else is a [`Pane`],
-//! which declares what it depends on. `page::drawings` redraws it a few times a second if that has changed. So there are
-//! no dirty flags or counters to forget.
+//! Views that change in every frame are redrawn when their values differ (`PartialEq`, `ui::memo`). Every other view is a [`Pane`],
+//! which declares what it depends on. `page::drawings` redraws a pane a few times a second if that dependency has changed. So there
+//! are no dirty flags or counters that someone could forget to update.
 
 use language::{tr, translatable, translated};
 use player::{ANSWER_FIRST, Player};
@@ -14,16 +14,16 @@ use crate::control::Control;
 use crate::features::{Command, LazyFeature};
 use crate::ui::Drawn;
 
-/// Why a student can't have something yet.
+/// The message for something that is unavailable to a student until the homework lesson is finished.
 pub(crate) const HOMEWORK_FIRST: &str =
     translatable("This could give away an answer. Finish this homework lesson first");
 
 /// A region of the page that is too expensive to draw in every frame.
 #[derive(Clone, Copy)]
 pub(crate) struct Pane {
-    /// What changes it during playback.
+    /// What the pane depends on during playback.
     pub(crate) follows: Follows,
-    /// Whether it would give away the answer to the open question.
+    /// Whether showing the pane would reveal the answer to the open question.
     gives_away: fn(&Player) -> bool,
     source: PaneSource,
 }
@@ -42,7 +42,7 @@ pub(crate) enum Follows {
     Time,
     /// Each event.
     Events,
-    /// Actions, the lines of the scenario, and whether there is an entry, which some settings depend on.
+    /// Actions, the lines of the scenario, and whether any log entry exists. Some settings depend on whether an entry exists.
     Actions,
 }
 
@@ -54,9 +54,9 @@ pub(crate) enum Drawing {
     Moving(Box<dyn Backdrop>),
 }
 
-/// The expensive part of a drawing on which something moves in every frame.
+/// The cached background of a drawing whose foreground moves in every frame. The background is the expensive part to draw.
 pub(crate) trait Backdrop {
-    /// Whether the backdrop is still valid for the current moment. Otherwise it is redrawn at once.
+    /// Whether the backdrop is still valid for the current moment. If not, it is redrawn at once.
     fn fits(&self, cx: &ViewContext) -> bool;
 
     /// Renders the current moment on the backdrop.
@@ -64,12 +64,12 @@ pub(crate) trait Backdrop {
 }
 
 impl Pane {
-    /// A pane that gives nothing away.
+    /// Creates a pane that `draw` renders. The pane stays visible during questions.
     pub(crate) const fn new(follows: Follows, draw: fn(&ViewContext, &Callback<Command>) -> Drawing) -> Pane {
         Pane { follows, gives_away: |_| false, source: PaneSource::Function(draw) }
     }
 
-    /// The panel of a feature in a part.
+    /// Creates the pane for the panel of a lazily loaded feature.
     pub(crate) const fn lazy(follows: Follows, feature: LazyFeature) -> Pane {
         Pane { follows, gives_away: |_| false, source: PaneSource::Lazy(feature) }
     }
@@ -87,7 +87,7 @@ impl Pane {
         }
     }
 
-    /// The part that draws this pane, unless that is the main bundle.
+    /// The download that is needed to draw this pane; `None` if the pane's code is in the main bundle.
     pub(crate) fn need(self) -> Option<Need> {
         if let PaneSource::Lazy(feature) = self.source { Some(feature.need()) } else { None }
     }
@@ -120,16 +120,16 @@ fn withheld(why: &'static str) -> Html {
 
 /// The description of a panel beside the stage: the type of a feature's `PANEL` constant.
 pub(crate) struct PanelEntry {
-    /// Its name in settings and in a session.
+    /// The panel's name in settings and in a session.
     pub(crate) name: &'static str,
-    /// What it shows, for the reference and the Embed dialog.
+    /// A description of what the panel shows, for the reference and the Embed dialog.
     pub(crate) shows: &'static str,
-    /// Its button.
+    /// The button that opens the panel.
     pub(crate) control: Control,
     pub(crate) pane: Pane,
 }
 
-/// What the frame has drawn for the drawer of *Details*.
+/// The rendered content that the frame passes to the *Details* drawer.
 pub(crate) struct DrawerContents {
     pub(crate) cards: Html,
     pub(crate) panel: Html,

@@ -8,9 +8,9 @@ use crate::features::Tab;
 pub enum Panel {
     /// Title, guarantees, sharing and help.
     Header,
-    /// The card with the step of a lesson, or with what has happened.
+    /// The card that shows the current step of a lesson, or describes what has happened.
     Caption,
-    /// The card of the selection.
+    /// The card for the selected server or message.
     Card,
     /// The logs, or a panel in the drawer.
     Tab(Tab),
@@ -23,7 +23,7 @@ pub enum Panel {
 /// The tabs of the Scenario panel.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum ScenarioTab {
-    /// The text.
+    /// The scenario's text.
     #[default]
     Text,
     /// Tests that a broken Raft fails.
@@ -31,7 +31,7 @@ pub enum ScenarioTab {
 }
 
 impl Tab {
-    /// Its name in settings and in a session.
+    /// The panel's name in settings and in a session.
     pub fn name(self) -> &'static str {
         self.entry().name
     }
@@ -47,14 +47,14 @@ impl Default for Tab {
 /// The visible panels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Panels {
-    /// A bit for each, in the order of [`Panels::ALL`].
+    /// One bit per panel, in the order of [`Panels::ALL`]. The bit is set if the panel is visible.
     shown: u32,
-    /// The panel beside the stage that is open first.
+    /// The first tab in the host page's list of panels. `first_tab` uses it to choose the panel that is initially open.
     first: Option<Tab>,
 }
 
 impl Default for Panels {
-    /// All of them.
+    /// All panels are visible by default.
     fn default() -> Panels {
         Panels { shown: u32::MAX, first: None }
     }
@@ -77,14 +77,14 @@ impl Panels {
         all
     };
 
-    /// Parses `all`, `none`, the names of visible panels, or the names of hidden ones, each with a `-`.
+    /// Parses the `panels` setting: `all`, `none`, or a list of names. A plain name shows a panel, and a name with a `-` prefix hides it.
     ///
     /// # Errors
     ///
-    /// The first unknown name. The others are used.
+    /// Reports the first unknown name. The known names in the list still take effect.
     pub(super) fn read(text: &str) -> (Panels, Result<(), Option<String>>) {
         let names = Panels::ALL.map(|(name, ..)| name);
-        // The stage can be the only visible part, so it has a name, too.
+        // The stage isn't a panel, but `stage` is a valid name, so that a host page can ask for the stage alone.
         let known: Vec<&str> = names.into_iter().chain(["stage"]).collect();
         let mut panels = Panels::default();
         let suggestion = format!(": choose from all, none, stage, {}", names.join(", "));
@@ -120,14 +120,14 @@ impl Panels {
         Panels::ALL.iter().position(matches).is_some_and(|index| self.shown & 1 << index != 0)
     }
 
-    /// The panel beside the stage that is open first: the first one in the list, or the default one if it
-    /// is visible. There is nothing to compare at the start.
+    /// The panel beside the stage that is initially open: the first one that the host page has listed, or else the default panel if
+    /// it is visible. The Compare panel is never chosen, because there is nothing to compare at the start.
     pub fn first_tab(self) -> Tab {
         let first = self.first.filter(|tab| *tab != Tab::Compare && self.shows(Panel::Tab(*tab)));
         first.unwrap_or_else(|| self.default_tab(|tab| tab != Tab::Compare))
     }
 
-    /// The panel in the drawer until the visitor opens another one; the logs if there is none.
+    /// The panel that the drawer shows until the visitor opens another one. Returns the logs if no suitable panel is visible.
     pub fn first_in_drawer(self) -> Tab {
         self.default_tab(|tab| tab != Tab::Logs && tab != Tab::Compare)
     }

@@ -12,7 +12,8 @@ use super::need::Need;
 use super::screen::Screen;
 use crate::features::{Command, LazyFeature};
 
-/// A large value in a command, cloned and compared by pointer. So the main bundle needs no code of the value's part.
+/// Wraps a large value in a command, so that it is cloned and compared by pointer. The main bundle then doesn't need the value's
+/// own `Clone` and `PartialEq` code, which stays in the value's part.
 #[derive(Debug)]
 pub struct SharedValue<T>(pub Rc<T>);
 
@@ -48,7 +49,7 @@ impl From<wasm_split_helpers::SplitLoaderError> for DownloadError {
 /// Creates the state of each feature of one part.
 pub(crate) type Constructor = fn(LazyFeature) -> Option<Box<dyn Loaded>>;
 
-/// The state of a loaded lazy feature, with a type-erased `CommandHandler`. Other features' commands are ignored.
+/// The state of a lazy feature that has loaded, with a type-erased `CommandHandler`. The methods ignore other features' commands.
 pub(crate) trait Loaded: Feature + Any {
     fn availability(&self, command: &Command, cx: &ViewContext) -> Availability;
     fn missing(&self, command: &Command, cx: &ViewContext) -> Option<&'static str>;
@@ -56,14 +57,14 @@ pub(crate) trait Loaded: Feature + Any {
     fn run(&mut self, command: Command, player: &mut Player, screen: &mut Screen);
 }
 
-/// Defines an async function that downloads a part, and then returns a value from there. Code that only this value reaches
-/// is in that part's files.
+/// Defines an async function that downloads a part, and then runs `body` from that part. Code that is reachable only through the
+/// returned value is placed in the part's files.
 ///
 /// ```text
 /// entry! { pub fn name() -> Type, in chunk { body } }
 /// ```
 ///
-/// This defines `async fn name() -> Result<Type, DownloadError>`. Without the feature `split`, it returns at once.
+/// This defines `async fn name() -> Result<Type, DownloadError>`. Without the Cargo feature `split`, the function returns at once.
 macro_rules! entry {
     ($(#[$doc:meta])* $vis:vis fn $name:ident() -> $type:ty, in $part:ident { $($body:tt)* }) => {
         $(#[$doc])*

@@ -1,16 +1,16 @@
-//! The plan of a lesson: what any of its steps needs room for. With that, nothing moves from the first step to the last.
+//! The layout plan of a lesson. It reserves space for everything that any step shows, so the layout doesn't shift between steps.
 //!
-//! `page/plan.rs` makes the plan by rehearsing the scenario, so authors write nothing for it.
+//! `page/plan.rs` computes the plan from a dry run of the scenario, so authors don't have to specify it.
 
 use std::rc::Rc;
 
 use raft::{ClientId, ServerSet};
 use scenario::Scenario;
 
-/// The room for the picture and the text of one scenario.
+/// The space that one scenario needs for its picture and its text.
 #[derive(Debug)]
 pub(crate) struct Plan {
-    /// The scenario that was rehearsed.
+    /// The scenario that this plan was computed for.
     pub(crate) scenario: Rc<Scenario>,
     pub(crate) stage: StagePlan,
     pub(crate) logs: LogsPlan,
@@ -18,48 +18,48 @@ pub(crate) struct Plan {
     pub(crate) text: TextPlan,
 }
 
-/// What the cluster needs room for.
+/// What the picture of the cluster must reserve space for.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct StagePlan {
     pub(crate) servers: ServerSet,
-    /// The clients that some step is about.
+    /// The clients that are involved in at least one step.
     pub(crate) clients: Vec<ClientId>,
-    /// The sides of each different split.
+    /// Each distinct network partition in the scenario, as the sets of servers on its sides.
     pub(crate) splits: Vec<Vec<ServerSet>>,
-    /// Whether beginners see values at the servers.
+    /// Whether the servers show their stored values, as they do for beginners.
     pub(crate) has_values: bool,
     pub(crate) has_shop: bool,
-    /// In rows, the height of the table's foot, in pixels.
+    /// The height of the log table's footer in pixels, when the servers are laid out in rows.
     pub(crate) below_logs_px: u32,
-    /// The most rows in the panel of facts.
+    /// The largest number of rows that the facts panel has at any step.
     pub(crate) facts: usize,
 }
 
-/// What the logs need room for.
+/// What the table of logs must reserve space for.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct LogsPlan {
-    /// The last index with a column. It is 0 if the logs stay empty, or aren't shown.
+    /// The highest log index that gets a column. It is 0 if the logs stay empty or aren't shown.
     pub(crate) last: u64,
-    /// The width of each column, in narrow ones. It is empty if the logs are so long that they fold.
+    /// The width of each column, as a multiple of a narrow column's width. Empty if the logs are so long that they are collapsed.
     pub(crate) widths: Vec<u64>,
-    /// The indexes whose commands are worth a wide column, each with the letters of its longest command.
+    /// The log indexes whose commands should get a wide column, each with the length of its longest command in characters.
     pub(crate) commands: Vec<(u64, usize)>,
-    /// The indexes that some step names.
+    /// The log indexes that at least one step mentions.
     pub(crate) named: Vec<u64>,
     /// The servers that have a line of pointers below their log.
     pub(crate) pointed: ServerSet,
-    /// The lines below the logs: for a table that `show` asks for, and for the marks.
+    /// The number of lines below the logs: `foot_lines` for a table that `show` requests, and `mark_lines` for the marks.
     pub(crate) foot_lines: usize,
     pub(crate) mark_lines: usize,
     /// Whether some step has a ghost row, whose heading needs a wide first column.
     pub(crate) has_ghost: bool,
-    /// The letters of the longest state machine.
+    /// The length of the longest state machine text, in characters.
     pub(crate) state_letters: usize,
-    /// Whether some step has values as its mark. Then the state machines show nothing else.
+    /// Whether any step uses values as its mark. If so, the state machines show only those values.
     pub(crate) has_values: bool,
 }
 
-/// The desk at which the reader decides as a server.
+/// The kind of “desk”, the view in which the reader plays a server and makes its decisions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Desk {
     /// Only the term, the vote and the message.
@@ -70,26 +70,27 @@ pub(crate) enum Desk {
 /// The height of the text area on a phone, in lines of text.
 #[derive(Clone, Copy, Default, Debug)]
 pub(crate) struct TextPlan {
-    /// With fewer lines, the reader would have to scroll to a sentence, an answer, a verdict or a hint.
+    /// The minimum height. With fewer lines, the reader would have to scroll to see a step, an answer, a verdict or a hint.
     pub(crate) needed: usize,
-    /// This also has room for the step before.
+    /// The preferred height, which also leaves room for the previous step.
     pub(crate) wanted: usize,
 }
 
 impl Plan {
-    /// Whether a small frame shows each server at the head of its own log.
+    /// Whether the scenario shows any log entries. If so, a small frame draws each server at the start of its own log.
     pub(crate) fn has_logs(&self) -> bool {
         self.logs.last > 0
     }
 }
 
 impl StagePlan {
-    /// In rows, the height of what is below the servers, in pixels. The style sheet needs it to align the logs with the servers.
+    /// The height in pixels of everything below the servers, when they are laid out in rows. The style sheet needs this height to
+    /// align the logs with the servers.
     pub(crate) fn below_rows_px(&self) -> u32 {
         self.below_logs_px + self.clients_px() + self.facts_px()
     }
 
-    /// In rows, the height of the strip with the clients.
+    /// The height in pixels of the strip with the clients, when the servers are laid out in rows.
     pub(crate) fn clients_px(&self) -> u32 {
         match (self.has_shop, self.clients.is_empty()) {
             (true, _) => 58,
@@ -98,7 +99,7 @@ impl StagePlan {
         }
     }
 
-    /// In rows, the height of the panel of facts.
+    /// The height in pixels of the facts panel, when the servers are laid out in rows.
     pub(crate) fn facts_px(&self) -> u32 {
         if self.facts == 0 { 0 } else { 19 * self.facts as u32 + 16 }
     }

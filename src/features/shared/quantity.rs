@@ -1,4 +1,4 @@
-//! Values as people write them: *20 ms*, *10–20 ms*, *2.5 %*, *64*.
+//! Formats and parses values with units, such as *20 ms*, *10–20 ms*, *2.5 %* and *64*.
 
 use sim::SettingUnit::{self, Count, Duration, Percent, Span, Switch};
 pub(crate) use sim::SettingValue as Value;
@@ -17,8 +17,8 @@ pub(crate) fn write(unit: SettingUnit, Value { min, max }: Value) -> String {
     both + name
 }
 
-/// Parses a value or a range. The default unit applies if none is written. A unit after the second end
-/// applies to both.
+/// Parses a value or a range. If the text has no unit, the default unit applies. If only the second number of a range has a unit,
+/// that unit applies to both numbers.
 pub(crate) fn read(unit: SettingUnit, text: &str) -> Option<Value> {
     let (first, second) = split_range(text).unwrap_or((text, text));
     let ((min, first_name), (max, name)) = (split_unit(first), split_unit(second));
@@ -42,9 +42,9 @@ fn divide_exactly(value: u64, divisor: u64) -> Option<u64> {
     value.is_multiple_of(divisor).then_some(value / divisor)
 }
 
-/// The ends of a range: *10–20*, *10-20* or, as in scenarios, *10..20*.
+/// Splits a range into its two ends. The range can be written as *10–20*, as *10-20* or, as in scenarios, as *10..20*.
 fn split_range(text: &str) -> Option<(&str, &str)> {
-    // Without the string search of the standard library, which would make the page larger.
+    // Search by hand, because the standard library's substring search would make the download larger.
     let dots = text.as_bytes().windows(2).position(|two| two == b"..").map(|at| (at, 2));
     let dash = || {
         let found = text.char_indices().find(|(_, character)| matches!(character, '-' | '–'));

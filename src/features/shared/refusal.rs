@@ -1,11 +1,12 @@
-//! Why a server has said No, in a few words.
+//! Short labels that say why a server has rejected a request.
 
 use raft::{Body, Message, Reason, Refusal};
 use sim::Packet;
 
 use crate::features::prelude::*;
 
-/// The reason for a refusal, if the reader knows its words.
+/// A short label for the reason why a request was rejected. `None` if the reason has no label, or if the label uses a concept that
+/// the reader hasn't been taught yet.
 pub(crate) fn because(reason: Reason, player: &Player) -> Option<String> {
     match reason {
         Reason::RefusedVote { because: Refusal::AlreadyVoted { candidate: vote }, .. } => {
@@ -26,7 +27,8 @@ pub(crate) fn because(reason: Reason, player: &Player) -> Option<String> {
     }
 }
 
-/// The decision behind a vote that says No. The message itself has no reason.
+/// Finds the reason why a `RequestVote` reply denies the vote. The reply itself carries no reason, so this looks up the sender's most
+/// recent refusal in the run.
 pub(crate) fn behind(packet: &Packet, sent: Time, run: &Experiment) -> Option<Reason> {
     let Packet::Raft(Message { from, to, body: Body::RequestVoteReply(reply), .. }) = packet else {
         return None;

@@ -1,11 +1,11 @@
-//! The input for a request.
+//! The text field in which the visitor types a client request.
 
 use sim::OperationError;
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 
-/// The input, and the button that sends it.
+/// Renders the text field, and the button that sends the request.
 pub(crate) fn form(
     cx: &ViewContext,
     command: impl Into<Command>,
@@ -17,7 +17,7 @@ pub(crate) fn form(
     field("Request", &cx.player.request.text, error.as_deref(), command, refusal, typed, on)
 }
 
-/// The error as `sim` words it, but in the reader's language, which `sim` doesn't know.
+/// The error's message in the visitor's language. The English wording duplicates that of `sim`, which doesn't know the visitor's language.
 pub(crate) fn error_text(error: OperationError) -> String {
     match error {
         OperationError::NotAnOperation(text) => {

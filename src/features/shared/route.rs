@@ -1,10 +1,10 @@
-//! The places of the site, each with its address and its title.
+//! The routes of the site, each with its URL path and its title.
 //!
-//! `www/site/routes.txt` lists them for `cargo xtask`, which writes a page for each, so that they work on any static host.
+//! `www/site/routes.txt` lists the routes for `cargo xtask`, which writes a page for each route, so that the URLs work on any static host.
 //!
 //! # Invariants
 //!
-//! - People bookmark these addresses, so none may change or disappear.
+//! - People bookmark these URLs, so none may change or disappear.
 
 use language::{lesson_line, translatable, translated};
 use lessons::{Lesson, Practice, Stop};
@@ -13,12 +13,12 @@ use player::{Audience, Scene};
 use super::library_page::LibraryPage;
 use crate::features::Tab;
 
-/// A place of the site.
+/// A page of the site that has its own URL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Route {
-    /// The start page, or a page without our cluster other than the library.
+    /// The start page, or another page that doesn't show the simulated cluster. The library's pages use `Library` instead.
     Scene(Scene),
-    /// The map of the lessons, or one of their lists.
+    /// A page of the library, such as the map of the lessons or a list of lessons.
     Library(LibraryPage),
     /// A lesson.
     Lesson(&'static Lesson),
@@ -30,11 +30,12 @@ pub enum Route {
     Tool(Tab),
     /// The playground with *Catch the bug* open.
     Catch,
-    /// The start page with the help open, for pages that have no help of their own.
+    /// The start page with the help open. Pages that have no help of their own link here.
     Help,
 }
 
-/// The places that have a name of their own, with their addresses. The library has its own titles.
+/// The routes that have a fixed path, each with its path and its title. The titles of the library's pages are empty here, because
+/// `LibraryPage::title` provides them.
 const NAMED: [(Route, &str, &str); 18] = [
     (Route::Scene(Scene::Welcome), "", ""),
     (Route::Library(LibraryPage::Map), "learn/", ""),
@@ -56,16 +57,18 @@ const NAMED: [(Route, &str, &str); 18] = [
     (Route::Help, "help/", translatable("Help")),
 ];
 
-/// The pages that are only text (`xtask/site/manual.mjs`), with their addresses, titles and descriptions. The single file and
-/// the npm package don't have them.
+/// The text-only pages (`xtask/site/manual.mjs`), each with its path, title and description. The single-file build and the npm
+/// package don't include these pages.
 pub(crate) const PAGES: [(&str, &str, &str); 3] = [
     ("glossary/", translatable("Glossary"), translatable("Raft's vocabulary in plain language.")),
     ("paxos/", translatable("Raft and Paxos"), translatable("Similarities and differences.")),
     ("manual/", translatable("Manual"), translatable("Guides for teachers, developers and operators.")),
 ];
 
-/// The link to a page of text. `root` is the folder of the site in this language, and `address` that of the playground,
-/// which is unknown while the site is built. A translation is a folder below the top, and has no manual.
+/// The URL of a text-only page. `root` is the site's folder for the current language. `address` is the playground's URL, which is
+/// unknown while the site is being built.
+///
+/// A translation lives in a subfolder of the site and has no manual, so its links to the manual go up to the top folder.
 pub(crate) fn page_href(path: &str, root: &str, address: &str) -> String {
     let (folder, up) = match address.rsplit_once('/') {
         _ if language::tag() == "en" || matches!(path, "glossary/" | "paxos/") => (root, ""),
@@ -88,7 +91,7 @@ impl From<Stop> for Route {
 }
 
 impl Route {
-    /// All places.
+    /// All routes of the site.
     pub fn all() -> Vec<Route> {
         let mut all = Vec::from(NAMED.map(|(route, ..)| route));
         all.extend(
@@ -99,14 +102,14 @@ impl Route {
         all
     }
 
-    /// The place with this address. The last `/` may be missing.
+    /// Finds the route with this path. The trailing `/` is optional.
     pub fn parse(path: &str) -> Option<Route> {
         Route::all()
             .into_iter()
             .find(|route| route.path().trim_end_matches('/') == path.trim_end_matches('/'))
     }
 
-    /// Its address, from the top folder of the site.
+    /// The route's URL path, relative to the top folder of the site.
     pub fn path(self) -> String {
         let (folder, name) = match self {
             Route::Library(LibraryPage::Chapter(chapter)) => ("chapter", chapter.name()),
@@ -119,7 +122,7 @@ impl Route {
         format!("{folder}/{name}/")
     }
 
-    /// What a link to it says.
+    /// The text of a link to this route.
     pub(crate) fn name(self) -> String {
         match self {
             Route::Library(page) => page.title(),
@@ -130,7 +133,7 @@ impl Route {
         }
     }
 
-    /// The title of its tab in the browser.
+    /// The title of the browser tab for this route.
     pub fn title(self) -> String {
         let title = self.name();
         format!("{title}{}Raft Playground", if title.is_empty() { "" } else { " · " })

@@ -1,36 +1,37 @@
-//! The lines of Figure 2 and of the figures that extend it, in short words of our own.
+//! The rules from Figure 2 of the Raft paper and from the figures that extend it, paraphrased briefly.
 //!
-//! Each stands beside its source. If you change a line, read the quotation again.
+//! Each paraphrase is stored next to a quotation of the original. If you change a paraphrase, check it against the quotation.
 
 use language::translatable;
 use raft::{Config, Rule};
 
-/// A box of the panel.
+/// One box of rules in the Figure 2 panel.
 pub(crate) struct FigureBox {
     pub(crate) name: &'static str,
-    /// Where its lines come from, unless that is Figure 2.
+    /// Where the box's rules come from; empty for Figure 2.
     pub(crate) source: &'static str,
     pub(crate) shown: Visibility,
     lines: &'static [RuleLine],
 }
 
-/// When lines are shown.
+/// When the lines of a box are shown, and how they are labeled.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Visibility {
-    /// Always, with the numbers of the paper.
+    /// The box is always shown, and its lines are numbered as in the paper.
     Always,
-    /// As soon as this rule or one of the lines matters, with the numbers of the paper.
+    /// The box is shown as soon as this rule or one of the box's lines becomes relevant. The lines are numbered as in the paper.
     With(Rule),
-    /// Each line as soon as it matters, with the name of its rule.
+    /// Each line is shown as soon as it becomes relevant, and is labeled with the name of its rule.
     OneByOne,
 }
 
-/// A line, or the heading of those that follow. Some lines of the paper decide nothing, so they never fire.
+/// One line of a box: a rule, or a heading for the lines that follow. Some lines of the paper involve no decision, so they have no
+/// `rule` and never fire.
 #[derive(PartialEq, Debug)]
 pub(crate) struct RuleLine {
     pub(crate) rule: Option<Rule>,
     pub(crate) words: &'static str,
-    /// The rule as the paper or the thesis states it, if they do. A translated page shows it below the words.
+    /// The original wording from the paper or the thesis, or empty if there is none. A translated page shows it below `words`.
     pub(crate) quotation: &'static str,
     is_heading: bool,
 }
@@ -48,7 +49,7 @@ const fn heading(words: &'static str) -> RuleLine {
 }
 
 impl FigureBox {
-    /// Each heading with its lines. It is empty if the name of the box says enough.
+    /// The lines of the box, grouped by heading. The heading is empty if the box needs none besides its name.
     pub(crate) fn groups(&self) -> impl Iterator<Item = (&'static str, &'static [RuleLine])> {
         self.lines.chunk_by(|_, next| !next.is_heading).map(|lines| match lines {
             [first, lines @ ..] if first.is_heading => (first.words, lines),
@@ -202,7 +203,7 @@ pub(crate) const RIGHT: &[FigureBox] = &[
     },
 ];
 
-/// The boxes for options and extensions, which appear when they matter.
+/// The boxes for options and extensions, which appear when they become relevant.
 pub(crate) const MORE: &[FigureBox] = &[
     FigureBox {
         name: "InstallSnapshot",
@@ -380,7 +381,7 @@ pub(crate) const MORE: &[FigureBox] = &[
                 translatable("Before removing a server, commit the previous change."),
                 "Wait until previous configuration in log is committed. (thesis, Figure 4.1)",
             ),
-            // A rule of this program: the thesis leaves it to the reader.
+            // This rule is specific to the playground. The thesis doesn't state it, so there is no quotation.
             line(Rule::MembershipChange, translatable("Refuse changes that make no sense."), ""),
             line(
                 Rule::MayCampaign,
@@ -404,7 +405,7 @@ pub(crate) const MORE: &[FigureBox] = &[
     },
 ];
 
-/// A rule in our words, and whether it is in Figure 2.
+/// Returns the paraphrase of a rule, and whether the rule is in Figure 2.
 pub(crate) fn words_of(rule: Rule) -> (&'static str, bool) {
     let find = |boxes: &'static [FigureBox]| {
         boxes.iter().flat_map(|part| part.lines).find(|line| line.rule == Some(rule))

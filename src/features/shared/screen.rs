@@ -20,7 +20,7 @@ use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, Part, Tab};
 use crate::text::short;
 
-/// The UI state that several features share. The player doesn't have it, because it knows no panels and no browser.
+/// The UI state that several features share. It is separate from the player, because the player knows nothing about panels or the browser.
 #[derive(Default)]
 pub struct Screen {
     /// The panels that the host page shows.
@@ -33,24 +33,24 @@ pub struct Screen {
     pub(crate) scenario_tab: ScenarioTab,
     /// The controls that are not locked.
     pub allowed: Allowed,
-    /// Where the playground is.
+    /// The playground's URL and its position in the site.
     pub location: Location,
     /// How the picture moves between two frames.
     pub(crate) motion: Motion,
-    /// Whether full screen was requested, which needs a key or a click.
+    /// Whether full-screen mode has been requested. Browsers allow that request only after a key press or a click.
     pub(crate) has_tried_full_screen: bool,
     /// Whether the browser is unpacking a link.
     pub(crate) is_unpacking: bool,
     /// Which events are listed.
     pub(crate) filter: Filter,
 
-    /// The plan of the open scenario.
+    /// The layout plan of the open scenario.
     pub(crate) plan: Option<Rc<Plan>>,
-    /// The name of the open dialog, and the number of notices before it.
+    /// The name of the open dialog, and the number of notices that had been posted when the dialog opened.
     dialog: Option<(&'static str, u64)>,
     /// The side effects that the app is to carry out.
     pub(crate) effects: Vec<SideEffect>,
-    /// What the latest command may have changed.
+    /// What must be redrawn after the latest command.
     pub(crate) redraw: Redraw,
     /// The preferences that belong to no feature.
     pub(crate) preferences: Preferences,
@@ -63,20 +63,21 @@ pub struct Screen {
 pub(crate) struct Motion {
     /// Whether messages jump instead of moving smoothly.
     pub(crate) is_reduced: bool,
-    /// Whether the setting `autoplay` is given. It then decides whether free play begins paused.
+    /// Whether the `autoplay` setting was given explicitly. If so, that setting decides whether free play begins paused.
     pub(crate) has_autoplay: bool,
-    /// Steady playback, which the browser can continue by itself.
+    /// The pace of playback while it is steady, which lets the browser continue the animations by itself.
     pub(crate) pace: Option<SteadyPace>,
 }
 
-/// Where the playground is, for links.
+/// The playground's URL and its position in the site, which are needed to build links.
 #[derive(Default)]
 pub struct Location {
-    /// The address of the page that links lead to.
+    /// The URL of the page that the playground's links point to.
     pub address: String,
-    /// Whether the playground may change the address of its page.
+    /// Whether the playground may change the URL in the address bar.
     pub has_address: bool,
-    /// What comes before the path of a [`Route`] in a link, if the playground is the site itself, below the site's header.
+    /// The prefix for the path of a [`Route`] in a link. It is `Some` only if the playground is the site itself, shown below the
+    /// site's header.
     pub site: Option<String>,
     /// The page of the library that is open, or was open last.
     pub(crate) library_page: LibraryPage,
@@ -93,10 +94,10 @@ pub enum Detail {
     Tools,
 }
 
-/// The line of a session whose drawer is closed. Other scenes have no drawer, and lines of their own.
+/// The line in a saved session that says that the drawer is closed. Scenes other than `Frame` have no drawer, and write their own lines.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
-/// Begins each line of a figure's draft in a session.
+/// The prefix of each line of a figure's draft in a saved session.
 pub(crate) const FIGURE_LINE: &str = "figure ";
 
 /// The visitor's preferences, apart from those that a feature keeps.
@@ -104,29 +105,30 @@ pub(crate) const FIGURE_LINE: &str = "figure ";
 pub(crate) struct Preferences {
     /// Whether the visitor has switched single-character shortcuts off.
     pub(crate) ignores_characters: bool,
-    /// The stored lines that no feature has read yet. They are written back, because they may belong to a part that this
-    /// visit doesn't load.
+    /// The stored preferences that no feature has claimed yet. They are saved again unchanged, because they may belong to a part
+    /// that isn't loaded during this visit.
     pub(crate) unclaimed: Vec<String>,
     /// Whether any preference has changed.
     pub(crate) has_changed: bool,
 }
 
-/// What a command may have changed.
+/// What must be redrawn after a command.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(crate) enum Redraw {
-    /// Anything. The result of an action must be visible at once.
+    /// Everything, because the result of an action must be visible at once.
     #[default]
     All,
     /// Only the open panel.
     Panel,
-    /// Only what playback changes in this much wall-clock time.
+    /// Only what playback has changed in this many microseconds of wall-clock time.
     Played(u64),
     /// Nothing before the next frame.
     Nothing,
 }
 
 impl Screen {
-    /// Pauses free play that has just begun on our own site, if the visitor prefers reduced motion. Host pages decide for themselves.
+    /// Pauses free play as it begins, if the visitor prefers reduced motion. This applies only on the playground's own site; host
+    /// pages decide for themselves.
     pub(crate) fn pause_for_reduced_motion(&self, player: &mut Player) {
         if self.motion.is_reduced
             && !self.motion.has_autoplay
@@ -151,12 +153,12 @@ impl Screen {
         match event {
             PlayerEvent::RunBegan => {
                 (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false);
-                // A log has no steps, so only the timeline moves through it.
+                // An opened log file has no steps, so the visitor needs the timeline, which is one of the tools, to move through it.
                 self.shows_tools |= player.shows_trace();
             }
             PlayerEvent::Reopened(source, view) => {
                 self.restore_view(view, source.is_restore(), player);
-                // A host page that names panels gets them.
+                // If the host page has listed panels, show them even if the session was saved with the tools closed.
                 self.shows_tools |= player.shows.host_panels && !source.is_restore();
             }
             PlayerEvent::Answered(request, answer) => {
@@ -174,23 +176,25 @@ impl Screen {
         self.effects.push(SideEffect::SaveProgress);
     }
 
-    /// Whether the visitor plays freely with the picture and its four buttons, and without the tools.
+    /// Whether the visitor is in the basic view of free play: the picture and its four buttons, without the tools.
     pub(crate) fn plays_by_hand(&self, player: &Player) -> bool {
         player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
     }
 
-    /// Whether *Details* is open and has a tool. A host page may show only the logs or the playback.
+    /// Whether *Details* is open and has at least one tool for its drawer. It has none if the host page shows only the logs or the
+    /// playback controls.
     pub(crate) fn has_drawer(&self, player: &Player) -> bool {
         let is_shown_tool = |tab: &Tab| *tab != Tab::Logs && self.panels.shows(Panel::Tab(*tab));
         self.detail(player) == Detail::Tools && Tab::ALL.iter().any(is_shown_tool)
     }
 
-    /// Whether the logs have the place of the tool, if *Details* is a sheet.
+    /// Whether the logs take the place of the open tool when *Details* is shown as a sheet (see `has_sheet`).
     pub(crate) fn has_logs_as_tool(&self, player: &Player) -> bool {
         self.tab == Tab::Logs && self.has_sheet(player)
     }
 
-    /// Whether *Details* is a sheet over the rest of the frame, if that is narrow. The panels that a host page names stay in sight.
+    /// Whether *Details* opens as a sheet that covers the rest of the frame when the frame is narrow. It doesn't if the host page
+    /// has listed panels, because those must stay visible.
     pub(crate) fn has_sheet(&self, player: &Player) -> bool {
         self.detail(player) == Detail::Tools
             && !player.shows.host_panels
@@ -203,13 +207,15 @@ impl Screen {
         self.can_be_figure(player) && self.allowed.allows("make-figure")
     }
 
-    /// A figure would give away the answers of homework, and can't replay other servers than ours.
+    /// Whether the run can be turned into a figure. This isn't allowed in homework, because a figure would reveal the answers. It
+    /// isn't possible for other Raft implementations, because a figure can only replay the built-in servers.
     pub(crate) fn can_be_figure(&self, player: &Player) -> bool {
         let is_test = player.student().is_some() || !player.shows.flaws;
         !is_test && !player.has_guests() && player.world().setup().trace.is_none()
     }
 
-    /// Whether a student has finished a lesson on a page that collects the codes, and opens the next lesson itself.
+    /// Whether a student has finished a lesson, and the host page takes over from here: it collects the completion code and opens
+    /// the next lesson itself.
     pub(crate) fn hands_over(&self, player: &Player) -> bool {
         let is_led = !self.allowed.allows("play-lesson") && !self.allowed.allows("copy-code");
         is_led
@@ -220,7 +226,7 @@ impl Screen {
 
     // ── Panels ──
 
-    /// How much the frame shows. A class sees no tools.
+    /// How much the frame shows. The tools are never shown in a presentation to a class.
     pub fn detail(&self, player: &Player) -> Detail {
         if self.shows_tools && player.scene == Scene::Frame && !player.shows.to_class {
             Detail::Tools
@@ -236,7 +242,7 @@ impl Screen {
         self.detail(player) != Detail::Tools && !player.has_taught_terms()
     }
 
-    /// Whether the picture draws a symbol. A lesson says when it has explained one.
+    /// Whether the picture draws `symbol`. A lesson turns each symbol on once it has explained that symbol.
     pub(crate) fn draws(&self, symbol: Symbol, player: &Player) -> bool {
         let has_tools = self.detail(player) == Detail::Tools;
         player.shows(symbol)
@@ -271,7 +277,7 @@ impl Screen {
         })
     }
 
-    /// Where the visitor is.
+    /// The route that corresponds to what the visitor currently sees.
     pub fn route(&self, player: &Player) -> Route {
         let tool = (self.detail(player) == Detail::Tools).then(|| self.open_panel());
         match (player.scene, player.practice(), player.current_lesson(), tool) {
@@ -285,12 +291,12 @@ impl Screen {
         }
     }
 
-    /// The address of a place, for a link.
+    /// The URL for a link to `route`.
     pub(crate) fn href(&self, route: Route) -> String {
         self.location.site.clone().unwrap_or_else(|| format!("{}?at=", self.location.address)) + &route.path()
     }
 
-    /// The top folder, if this is the whole site with its pages of text.
+    /// The site's top folder, if the playground is running as the complete site, which includes the text-only pages.
     pub(crate) fn root(&self) -> Option<&str> {
         self.location.site.as_deref().filter(|site| site.ends_with('/'))
     }
@@ -300,7 +306,7 @@ impl Screen {
         if self.tab == Tab::Logs { self.panels.first_in_drawer() } else { self.tab }
     }
 
-    /// The parts that draw a panel, and the drawer around it.
+    /// The downloads that are needed to draw a panel and the drawer around it.
     pub(crate) fn needs_for(&self, tab: Tab) -> Vec<Need> {
         let is_catching = tab == Tab::Scenario && self.scenario_tab == ScenarioTab::Catch;
         let own = tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch)));
@@ -313,24 +319,26 @@ impl Screen {
         self.open_panel() == tab
     }
 
-    /// Whether the visitor reads the latest event in the list, so that the caption doesn't repeat it.
+    /// Whether the event list is visible. If so, it shows the latest event, and the caption doesn't need to repeat that event.
     pub(crate) fn lists_events(&self, player: &Player) -> bool {
         self.is_open(Tab::Why) && self.visible(player).shows(Panel::Tab(Tab::Why))
     }
 
-    /// Whether *What happened* can list episodes. Their outlook would give away the answers of homework, and a learner's servers give no reasons.
+    /// Whether *What happened* can list episodes. It can't during homework, because an episode's forecast would reveal the answers.
+    /// It also can't for servers that a learner wrote, because they don't report the reasons for their decisions.
     pub(crate) fn offers_episodes(&self, player: &Player) -> bool {
         player.account().is_some() && !player.hides_forecasts() && !player.has_guests()
     }
 
-    /// Opens the drawer with a panel, unless that is hidden.
+    /// Opens the drawer with a panel, unless the host page hides that panel.
     pub(crate) fn open_tab(&mut self, tab: Tab) {
         if self.panels.shows(Panel::Tab(tab)) {
             (self.tab, self.shows_tools) = (tab, true);
         }
     }
 
-    /// Opens a panel from elsewhere than its tab, and focuses it so that a screen reader announces it.
+    /// Opens a panel and moves the focus to it, so that a screen reader announces it. Use this when the visitor hasn't clicked the
+    /// panel's tab.
     pub(crate) fn enter_tab(&mut self, tab: Tab) {
         let before = (self.open_panel(), self.shows_tools);
         self.open_tab(tab);
@@ -339,7 +347,7 @@ impl Screen {
         }
     }
 
-    /// Whether the visitor can see a text and the errors in it.
+    /// Whether the visitor can open the scenario editor, which shows a scenario's text and its errors.
     pub(crate) fn can_edit(&self) -> bool {
         self.panels.shows(Panel::Tab(Tab::Scenario)) && self.allowed.allows("show-text")
     }
@@ -355,13 +363,13 @@ impl Screen {
         self.dialog.is_some_and(|(open, _)| open == name)
     }
 
-    /// Opens a dialog instead of any other.
+    /// Opens a dialog, replacing any dialog that is already open.
     pub(crate) fn open_dialog(&mut self, name: &'static str, player: &Player) {
         self.dialog = Some((name, player.notices.count()));
         self.focus(Focus::Dialog);
     }
 
-    /// Closes the open dialog with its notices, and returns the focus to where it was before.
+    /// Closes the open dialog, removes the notices that were posted while it was open, and returns the focus to where it was before.
     pub(crate) fn close_dialog(&mut self, player: &mut Player) {
         if let Some((_, notice_count)) = self.dialog.take() {
             player.notices.drop_since(notice_count);
@@ -396,7 +404,7 @@ impl Screen {
         self.session_with(view, player)
     }
 
-    /// The lines of a session for the drawer, the library, the speed and the regions of a plan.
+    /// The lines of a saved session that describe the view: the drawer, the library page, the speed, and the regions of a planned cluster.
     pub(crate) fn view(&self, player: &Player) -> Vec<String> {
         let mut view = vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())];
         match self.route(player) {
@@ -421,7 +429,8 @@ impl Screen {
     fn restore_view(&mut self, view: &[String], is_restore: bool, player: &mut Player) {
         self.filter.routine = view.iter().any(|line| line.split(' ').next() == Some("routine"));
         for name in view.iter().filter_map(|line| line.strip_prefix("tab ")) {
-            // A shared moment opens with its explanation, not with its text.
+            // A shared session doesn't reopen the Scenario panel, so that the recipient sees the explanation instead of the
+            // scenario's text.
             let is_for_all = |tab: &Tab| *tab != Tab::Compare && (is_restore || *tab != Tab::Scenario);
             let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
             self.open_tab(tab.unwrap_or(self.panels.first_tab()));

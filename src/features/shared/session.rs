@@ -6,7 +6,7 @@ use player::{Player, SessionSource};
 use super::allowed::{Allowed, locked_content};
 use super::screen::Screen;
 
-/// Whether a session from this source may use locked controls, as the host page's own may.
+/// Whether a session from this source may use locked controls. For example, the host page's own sessions may.
 pub(crate) fn is_trusted(source: SessionSource) -> bool {
     matches!(source, SessionSource::HostPage | SessionSource::Return)
 }

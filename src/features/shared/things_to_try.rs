@@ -1,25 +1,26 @@
-//! Which things to try the visitor has ticked off. The narrator suggests the next one, and the part `tries` lists them.
+//! Tracks the visitor's progress on the “things to try” checklist. The narrator suggests the next item, and the part `tries` shows
+//! the list.
 
 use experiment::{Feat, Feats};
 
 use crate::features::prelude::*;
 
-/// Remembers the things to try that have succeeded, because a new run forgets them.
+/// The checklist items that the visitor has completed. They are stored outside the run, so that they survive starting a new run.
 #[derive(Default)]
 pub(crate) struct Ticks {
-    /// What has succeeded in an embedded playground. The site keeps that in the stored progress instead.
+    /// The items completed in an embedded playground. On the site, they are saved with the learning progress instead.
     in_embed: Feats,
-    /// What had succeeded in the run at the previous update.
+    /// The items that the current run had completed at the previous `update`.
     seen: Feats,
 }
 
 impl Ticks {
-    /// The things to try that are ticked off.
+    /// All checklist items that the visitor has completed.
     pub(crate) fn all(&self, player: &Player, screen: &Screen) -> Feats {
         if screen.location.site.is_some() { player.progress.tried } else { self.in_embed }
     }
 
-    /// Ticks off what has just succeeded in the visitor's own run.
+    /// Checks off the items that the visitor has just completed in free play.
     pub(in crate::features) fn update(&mut self, player: &mut Player, screen: &mut Screen) {
         let feats = player.feats();
         let is_own_run = player.is_free_play() && !player.is_demonstrating();
@@ -52,7 +53,7 @@ pub(crate) fn title(feat: Feat) -> &'static str {
     })
 }
 
-/// The first thing to try that isn't ticked off. The `chosen` one, whose hint the visitor has opened, comes before the others.
+/// The first checklist item that isn't completed. The `chosen` item, whose hint the visitor has opened, takes priority.
 pub(crate) fn next_try(chosen: Option<Feat>, cx: &ViewContext) -> Option<Feat> {
     chosen.into_iter().chain(Feat::ALL.iter().copied()).find(|feat| !cx.ticks().contains(*feat))
 }

@@ -1,4 +1,4 @@
-//! The remaining part of a time, as an arc around a server.
+//! Draws the time left on a timer or a lease as an arc around a server.
 
 use raft::Timer;
 
@@ -7,16 +7,16 @@ use crate::features::shared::pace::SteadyPace;
 use crate::ui::point::{Vector, px, translate};
 use crate::ui::{Movement, moving};
 
-/// The remaining part of a time.
+/// How much of the arc is left.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Left {
-    /// The arc stands still.
+    /// The arc isn't animated, and covers this many thousandths of the circle.
     Thousandths(u64),
-    /// The browser animates the whole arc, between these two times of the document timeline.
+    /// The browser animates the arc from full to empty, between these two times on the document timeline.
     Runs([f64; 2]),
 }
 
-/// A time that runs out on the clock of a server: what is left of it, and all of it.
+/// A countdown on a server's own clock: the time that is left, and the total duration.
 #[derive(Clone, Copy)]
 pub(crate) struct Remaining {
     pub(crate) left: Duration,
@@ -24,14 +24,14 @@ pub(crate) struct Remaining {
 }
 
 impl Remaining {
-    /// The remaining part, in thousandths.
+    /// The fraction of the time that is left, in thousandths.
     pub(crate) fn part(self) -> u64 {
-        /// About a pixel of the arc.
+        /// The result is rounded down to a multiple of this, which is about one pixel of the arc.
         const STEP: u64 = 4;
         self.left.as_micros() * (1_000 / STEP) / self.all.as_micros().max(1) * STEP
     }
 
-    /// The remaining part for the arc: an animation during steady playback, otherwise a fixed value.
+    /// Converts the countdown to an arc: an animation during steady playback, and otherwise a fixed length.
     pub(crate) fn on(self, host: &Host, now: Time, pace: Option<SteadyPace>) -> Left {
         let Some(pace) = pace else {
             return Left::Thousandths(self.part());
@@ -42,7 +42,7 @@ impl Remaining {
     }
 }
 
-/// What is left of the election timeout, by the server's own clock. For a paused server this does not count.
+/// What is left of the election timeout, by the server's own clock. Returns `None` for a paused server.
 pub(crate) fn timeout(world: &World, host: &Host) -> Option<Remaining> {
     // A trace doesn't tell when timers expire.
     if host.is_paused() || world.is_replaying() {
@@ -61,15 +61,16 @@ pub(crate) fn lease(world: &World, host: &Host) -> Option<Remaining> {
     let (state, leader) = host.leading()?;
     let now = host.local_time(world.now());
     let (until, all) = (leader.lease(state, now)?, state.config().lease());
-    // More than all of it is left after the clock was set back.
+    // Cap the time that is left, because it can exceed the lease's duration after the clock was set back.
     Some(Remaining { left: until.since(now).min(all), all })
 }
 
-/// The remaining part of a time, as an arc around a server that starts at the top. A browser can't shorten a line by itself,
-/// but it can turn one. So both halves of the arc turn, each until it has disappeared behind the edge of its own side.
+/// Draws the remaining time as an arc around a server, starting at the top. A browser can't animate the length of a line by itself,
+/// but it can animate a rotation. So the arc consists of two half circles, each clipped to its own side. Each half rotates until it
+/// has left that side and is hidden.
 pub(crate) fn arc(class: Classes, at: Vector, r: f64, left: Left, key: u8) -> Html {
-    // Each half starts a little before its side and ends before the other one. So no gap is seen between them, and nothing
-    // of a half that has disappeared.
+    // Each half circle starts slightly before its own side, so no gap shows between the halves. It ends slightly short of the other
+    // side, so nothing remains visible once it has rotated away.
     let way = format!("M-.6 -{r}A{r} {r} 0 0 1 .6 {r}", r = px(r));
     let half = |degrees: f64, turned: [&'static str; 3]| {
         let movement = match left {

@@ -6,7 +6,7 @@ use super::quantity::Value;
 use crate::features::prelude::*;
 use crate::features::shared::dial::WorldSetting;
 
-/// The text that is being typed for a setting, and the error of the latest value.
+/// The text that the visitor is typing for a setting, and the error for the most recently entered value.
 #[derive(Default)]
 pub(crate) struct Typed {
     typed: Option<(WorldSetting, String)>,
@@ -24,14 +24,14 @@ impl Typed {
         self.wrong.as_ref().filter(|(known, _)| *known == setting).map(|(_, why)| &**why)
     }
 
-    /// The value of a setting, as it is or as it was typed.
+    /// The text for a setting's input: what the visitor is typing, or else the current value.
     pub(crate) fn value_of(&self, setting: WorldSetting, player: &Player) -> String {
         self.typed(setting).map_or_else(|| setting.write(setting.read(player.world()).value), str::to_owned)
     }
 
     /// Stores the text that is being typed for a setting.
     pub(crate) fn type_in(&mut self, setting: WorldSetting, text: String, player: &Player) {
-        // An error stays until it is corrected.
+        // Typing doesn't bring up an error, but an error that is already shown stays until the text is valid.
         let check = |action: &Action| player.world().check(action).map_err(refusal);
         let checked =
             || actions_for(setting, setting.parse(&text), &text, player)?.iter().try_for_each(check);
@@ -51,7 +51,7 @@ impl Typed {
             return;
         };
         self.set(setting, setting.parse(&text), &text, player);
-        // An invalid value stays, so that it can be corrected.
+        // Invalid text stays in the input, so that the visitor can correct it.
         if self.wrong.is_none() {
             self.typed = None;
         }
@@ -68,10 +68,10 @@ impl Typed {
     }
 }
 
-/// A value, or what to enter instead.
+/// A parsed value, or an error message that says what to enter instead.
 type TypedValue = Result<Option<Value>, &'static str>;
 
-/// The actions that set a value, or what is wrong with it and what to do.
+/// The actions that set a value, or an error message that says what is wrong with the value and what to enter instead.
 fn actions_for(
     setting: WorldSetting,
     value: TypedValue,

@@ -1,7 +1,8 @@
-//! The kinds of screens whose views are in parts of their own, so that a visit downloads only those that it shows.
+//! The views for each kind of screen are in a separate lazily loaded part, so that a visit downloads only the views that it shows.
 //!
-//! Their commands and their state are in the main bundle, so a run never depends on what has arrived. `src/layout/screens.rs`
-//! says what each part draws, and `www/element/views.js` requests those of the first screen beside the main bundle.
+//! The commands and the state behind these views are in the main bundle, so a run never depends on which views have loaded.
+//! `src/layout/screens.rs` defines what each part draws. `www/element/views.js` requests the views for the first screen in parallel
+//! with the main bundle.
 
 use std::cell::Cell;
 
@@ -12,19 +13,19 @@ pub enum Views {
     Lesson,
     /// The narrator and the actions of free play, the playback, and the verdict.
     Playing,
-    /// What *Details* adds to those of free play, except its drawer.
+    /// The views that *Details* needs in addition to `Playing`, except for its drawer.
     Details,
     /// The tabs and the drawer around a tool. *Write Raft* and a host page without tools don't need them.
     Drawer,
 }
 
 thread_local! {
-    /// For all playgrounds on the page.
+    /// Whether each variant of `Views` has loaded. All playgrounds on the page share these flags.
     static ARRIVED: [Cell<bool>; 4] = const { [const { Cell::new(!cfg!(feature = "split")) }; 4] };
 }
 
 impl Views {
-    /// What a screen with the tools needs.
+    /// The views that a screen needs when the tools are open.
     pub(crate) const OF_TOOLS: [Views; 2] = [Views::Playing, Views::Details];
 
     /// The views in the part with this name.

@@ -6,7 +6,7 @@ use crate::features::{Page, time};
 
 const S1: ServerId = ServerId::new(1);
 
-/// Why a change of the members isn't possible after these actions on a cluster of three.
+/// Applies `actions` to a cluster of three servers, and returns the message that explains why a membership change is then impossible.
 fn why(actions: &[Action], with_leader: bool) -> String {
     let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
     while with_leader && page.player.world().leader().is_none() {

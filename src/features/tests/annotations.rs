@@ -1,4 +1,4 @@
-//! What `show`, `label` and `reply` lines do in the player, and what they must leave as it was.
+//! Tests what `show`, `label` and `reply` lines do in the player, and what they must not change.
 
 use lessons::{LESSONS, Lesson};
 use player::{LearningProgress, Place, Player, SessionSource, TaskState};

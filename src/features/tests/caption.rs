@@ -6,7 +6,7 @@ use crate::features::{Command, look, server, time};
 
 const S1: raft::ServerId = raft::ServerId::new(1);
 
-/// A page whose caption is of the highest weight: the visitor has just crashed S1.
+/// A page on which the visitor has just crashed S1, so that the caption has the highest priority.
 fn crashed() -> Page {
     let mut page = Page::new(
         &Options { autoplay: Some(false), names_panels: true, ..Options::default() },
@@ -26,7 +26,7 @@ fn update(page: &mut Page, action: impl Into<Command>) -> Option<&str> {
     page.player.caption.shown().map(|sentence| &*sentence.headline)
 }
 
-/// The announcements in this many seconds of playback.
+/// Plays for `seconds`, and returns the screen reader announcements made in that time.
 fn announcements(page: &mut Page, seconds: u64) -> Vec<String> {
     let mut heard = Vec::new();
     for _ in 0..seconds * 60 {

@@ -1,4 +1,4 @@
-//! The way through the course, as a reader of the site sees it.
+//! Tests the navigation through the course, as a reader of the site sees it.
 
 use lessons::{LESSONS, Path, Stop};
 
@@ -8,7 +8,7 @@ use crate::features::shared::classes::Extent;
 use crate::features::{Page, scenarios};
 use crate::layout::{Drawings, layout};
 
-/// The site at a place, for a reader with this progress.
+/// Opens the site at `path`, for a reader with this saved progress.
 fn reader(progress: &str, path: &str) -> Page {
     let mut page = visit("");
     page.screen.location.site = Some("/".to_owned());

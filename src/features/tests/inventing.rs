@@ -1,4 +1,5 @@
-//! The reader breaks a rule or decides as a server: detours, replays, and the property tests of the path's lessons.
+//! Tests for the lessons in which the reader breaks a rule or plays a server. They cover wrong answers that play out, replays, and
+//! properties that every lesson on the core path must have.
 
 mod fair_tasks;
 
@@ -109,7 +110,7 @@ fn a_failed_try_says_what_happened_and_one_tap_starts_again() {
     assert!(page.player.is_at_task() && !page.player.has_diverged());
 }
 
-/// Presses the buttons that a reader picks, until the task is solved or has failed.
+/// Opens a lesson's task, and runs the command that `pick` chooses for each turn. Stops early if the task is solved or has failed.
 pub(super) fn play(lesson: &Lesson, turns: usize, pick: impl Fn(usize, &Page) -> Option<Command>) -> Page {
     let mut page = at_task(lesson.name);
     for turn in 0..turns {

@@ -1,4 +1,4 @@
-//! The story as a reader plays it: with its buttons, and with the clients and values that it names.
+//! Tests the story lessons as a reader plays them: with their buttons, and with their named clients and values.
 
 use lessons::{LESSONS, Lesson};
 use scenario::{Instruction, Statement, Who};
@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 use crate::features::{Page, lesson, look, server, stage, time};
 use crate::layout::{Drawings, layout};
 
-/// A lesson at its task.
+/// Opens a lesson and advances to its task.
 pub(crate) fn at_task(query: &str) -> Page {
     let mut page = visit(&format!("scenario={query}"));
     while !page.player.is_hands_on_task() {
@@ -33,7 +33,7 @@ fn instruction(page: &Page, label: &str) -> Vec<Statement> {
     page.player.task_buttons().into_iter().find(|(_, words)| words == label).expect(label).0
 }
 
-/// Presses buttons, and watches after each.
+/// Presses the buttons with these labels, and plays for 10 seconds after each one.
 pub(super) fn press(page: &mut Page, labels: &[&str]) {
     for label in labels {
         let command = offer(instruction(page, label));
@@ -52,7 +52,7 @@ pub(super) fn people(page: &Page) -> String {
     texts(stage::people(&page.player)).join(" ")
 }
 
-/// All that is seen or heard.
+/// All text on the page, including the text for screen readers.
 pub(crate) fn shown(page: &Page) -> String {
     let on = Callback::noop();
     texts(layout(page, &Drawings::new(page, page.view_context().extent, &on), &on)).join("\n")
@@ -62,7 +62,7 @@ fn story() -> impl Iterator<Item = &'static Lesson> {
     LESSONS.iter().filter(|lesson| lesson.is_story())
 }
 
-/// Whether the page shows a whole sentence. Links to the glossary divide it into several texts.
+/// Whether the page shows `sentence`. Whitespace is ignored, because links to the glossary split a sentence into several text nodes.
 pub(super) fn has_sentence(page: &Page, sentence: &str) -> bool {
     let letters = |text: &str| text.replace(char::is_whitespace, "");
     letters(&shown(page)).contains(&letters(sentence))

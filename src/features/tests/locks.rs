@@ -13,8 +13,7 @@ use crate::features::*;
 
 const S2: ServerId = ServerId::new(2);
 
-/// Statements, each with the controls that have the same effect. If all of these are locked, so is the
-/// statement.
+/// Statements, each with the ids of the controls that have the same effect. A statement is locked if all of its controls are locked.
 const STATEMENTS: &[(&str, &[&str])] = &[
     ("crash S1", &["crash"]),
     ("crash leader", &["crash"]),
@@ -96,7 +95,7 @@ const STATEMENTS: &[(&str, &[&str])] = &[
     ("at 100s", &["play"]),
 ];
 
-/// Controls with the same effect. One that is allowed is enough.
+/// Sets of controls that have the same effect. The effect is available as long as one control in the set is allowed.
 const EQUIVALENTS: &[&[&str]] = &[
     &["request", "send", "ask"],
     &["hand-over", "lead"],
@@ -107,7 +106,7 @@ const EQUIVALENTS: &[&[&str]] = &[
     &["pick-file", "drop-file"],
 ];
 
-/// Three servers, of which the first leads; playback is paused, and the second is selected.
+/// A paused cluster of three servers, with S1 as the leader and S2 selected.
 pub(super) fn with_leader(controls: &str) -> Page {
     let (options, notices) = Options::parse(&format!("servers=3&paused&controls={controls}"));
     assert_eq!(notices, [""; 0], "{controls}");
@@ -144,7 +143,7 @@ fn frames(page: &mut Page, out: &mut Vec<SideEffect>) {
     }
 }
 
-/// The session, to compare two states.
+/// The session as text, for comparing two states.
 fn snapshot(page: &Page) -> String {
     page.session().expect("it can be told")
 }
@@ -221,7 +220,7 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
             "{statement}: the text of the panel"
         );
 
-        // The same for a session that contains the action, if the action is possible there.
+        // A session that contains the action must be rejected too. This is skipped if the action isn't possible in this cluster.
         let mut free = with_leader("all");
         carry_out(&mut free, "wait 40ms", true).expect("time goes on");
         let before = free.player.world().events();
@@ -256,7 +255,7 @@ pub(super) fn one_of_each() -> Vec<(&'static str, Command)> {
     let (s1, moment) = (ServerId::new(1), Moment { events: 0, at: Time::ZERO });
     let (name, bytes) = ("a.raft".to_owned(), b"servers 3\n".to_vec());
     let (option, any) = (Setting::PreVote(true), MessagePattern { from: None, to: None, kind: None });
-    // Those that exist once per server, client, branch or line are represented by one of them.
+    // For a command that takes a value, such as a server, client, branch or line, one example stands for all values.
     let more: Vec<Command> = vec![
         time::Command::SetSpeed(Speed::default()).into(),
         time::Command::Scrub(Time::ZERO).into(),
@@ -408,7 +407,7 @@ fn a_scenario_of_the_visitor_cannot_set_up_what_is_locked() {
 
 #[test]
 fn every_control_that_changes_the_world_has_a_tested_statement() {
-    // No statement does the same: these controls use the selection, start another run, or apply a preset.
+    // These controls have no equivalent statement, because they use the selection, start another run, or apply a preset.
     const WITHOUT: [&str; 18] = [
         "choose",
         "turn-forth",
@@ -450,11 +449,11 @@ fn where_a_crash_is_locked_its_key_does_not_advise_one() {
     assert_eq!(key(&locked(&["crash"])), None);
 }
 
-/// Locks that leave the four buttons of free play, and nothing that those use behind the scenes.
+/// Values for `controls` that allow the four buttons of free play, but lock actions that those buttons use internally.
 const ONLY_TAPS: [&str; 4] =
     ["-crash-synced", "-drop", "-deliver", "send+read+crash+restart+time-out+play+pause+undo"];
 
-/// Free play after random taps, many of them during a pause.
+/// Returns free play after 40 random taps, many of them made while playback is paused.
 fn after_taps(controls: &str, seed: u64) -> Page {
     let mut page = visit(&format!("at=playground/&seed={seed}&controls={controls}"));
     let mut dice = raft::Dice::new(seed);

@@ -1,4 +1,4 @@
-//! Where the visitor is, and which keys and buttons follow from that.
+//! Tests which `Mode` the page is in, and the keys and buttons that depend on the mode.
 
 use super::{texts, update};
 use crate::features::prelude::*;
@@ -15,7 +15,8 @@ fn mode(page: &Page) -> Mode {
     page.screen.mode(&page.player)
 }
 
-/// The phases of a lesson in which the reader gives the first answer once, and has all else shown.
+/// The phases that a lesson goes through. If it opens with a question, the reader picks the first choice once. For all other
+/// questions and tasks, the reader asks to be shown the answer.
 fn phases(name: &str) -> Vec<Phase> {
     let (mut page, mut all) = (page(&format!("scenario={name}")), Vec::new());
     while all.last() != Some(&Phase::Finished) {

@@ -81,8 +81,7 @@ fn sentence(page: &Page) -> &str {
     page.player.sentences().nth(index).expect("it is there").1.as_str()
 }
 
-/// The steps of a lesson if the reader presses *Next* whenever it pauses, or *Show answer* at a question, with their
-/// times.
+/// Reads a lesson by pressing *Next* whenever it pauses, or *Show answer* at a question. Returns the index and the moment of each step.
 fn read_through(page: &mut Page) -> Vec<(usize, Moment)> {
     let mut read = Vec::new();
     read.extend(page.player.sentence().map(|index| (index, page.player.run.moment())));
@@ -120,7 +119,7 @@ fn every_lesson_can_be_read_step_by_step_and_back() {
         );
         assert_eq!(page.player.run.failures(), [], "{}", lesson.name);
         for (index, moment) in read.iter().rev() {
-            // The answer to a question comes before the question.
+            // *Back* may be needed twice, because it stops at a question's answer before it reaches the question.
             for _ in 0..2 {
                 if (page.player.sentence(), page.player.run.moment()) != (Some(*index), *moment) {
                     act(&mut page, lesson::Command::Back);
@@ -170,7 +169,7 @@ fn pressing_next_twice_skips_to_the_next_step() {
     assert_eq!(page.player.run.moment(), there, "back to before things happened");
 }
 
-/// A scenario that only tells something.
+/// A scenario with narration only, and no questions or tasks.
 const NARRATION: &str = "\
 servers 5
 seed 7
@@ -334,7 +333,7 @@ fn answer(page: &mut Page, action: impl Into<crate::features::Command>) {
     act(page, action);
 }
 
-/// Presses *Next* until the question is there.
+/// Presses *Next* until the lesson asks a question.
 fn come_to_question(page: &mut Page) {
     for _ in 0..10 {
         if page.player.waits_for_answer() {
@@ -511,14 +510,14 @@ fn auto_play_goes_on_after_an_answer() {
     assert_eq!((sentence(&page), page.player.is_over()), ("That was it.", true));
 }
 
-/// The result of a student's completion code.
+/// Checks the student's completion code, and returns the result.
 fn checked(page: &Page) -> homework::Checked {
     let (number, code) = page.player.completion_code().expect("the lesson is over");
     assert_eq!(number.to_string(), "4711");
     homework::check(&code.parse().expect(code)).expect(code)
 }
 
-/// Checks that the student's code is valid for a lecturer, and says the same about the task as the page.
+/// Checks that the lecturer's checker accepts the student's code, and that the code and the page agree on the outcome of the task.
 #[track_caller]
 fn check_accepted(page: &Page, way: &str) {
     let (_, code) =
@@ -527,8 +526,8 @@ fn check_accepted(page: &Page, way: &str) {
     assert_eq!(checked(page).task, page.player.completed_task(), "{way}: {code}");
 }
 
-/// Reads to the end or to the task, and gives one of the offered answers to each question. One that returns after a
-/// wrong answer gets *Show answer*.
+/// Reads to the end of the lesson or to its task, and gives one of the offered answers to each question. If a question is asked
+/// again after a wrong answer, presses *Show answer*.
 fn answer_through(page: &mut Page, which: usize) {
     let mut last = None;
     for _ in 0..200 {
@@ -560,7 +559,7 @@ fn sweep_every_way_through_every_lesson_ends_with_a_code_that_the_checker_accept
     check_every_way(1);
 }
 
-/// Takes the first of every `stride` lessons, and of the tasks.
+/// Checks every `stride`th lesson without a task, and every `stride`th lesson with a task.
 fn check_every_way(stride: usize) {
     let kind =
         |is_task: bool| LESSONS.iter().filter(move |lesson| lesson.is_task() == is_task).step_by(stride);
@@ -660,7 +659,7 @@ fn another_seed_is_not_homework() {
     assert_eq!(page.player.completion_code(), None);
 }
 
-/// A lesson for beginners, as it opens for them.
+/// Opens a lesson for beginners, and checks that it shows the beginners' view.
 fn lesson(name: &str) -> Page {
     let page = page(&format!("scenario={name}&speed=1"));
     assert_eq!(page.screen.detail(&page.player), Detail::Values);
@@ -746,7 +745,7 @@ fn beginners_try_a_question_with_a_cluster_of_their_own() {
     let there = (page.player.run.moment(), page.player.sentence());
     answer(&mut page, lesson::Command::TryIt);
     assert_eq!((page.player.run.moment(), page.player.is_moving()), (asked, false));
-    // The answer stays, and time only passes when the visitor wants.
+    // The reader's answer is kept, and playback stays paused until the reader starts it.
     for server in [1, 2, 3] {
         crash(&mut page, server);
         frames(&mut page, 1);

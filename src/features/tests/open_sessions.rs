@@ -78,7 +78,7 @@ fn a_reload_continues_playback_without_a_notice() {
     assert!(other.player.is_playing() && other.player.notices.list().is_empty());
 }
 
-/// A changed session with a valid checksum.
+/// Replaces `from` with `to` in a session, and updates the checksum so that the session is still valid.
 fn changed(text: &str, from: &str, to: &str) -> String {
     let (_, body) = text.split_once("sum ").and_then(|(_, rest)| rest.split_once('\n')).expect("a sum");
     assert!(body.contains(from), "{from} is not in {body}");
@@ -172,7 +172,7 @@ fn a_hundred_damaged_links_and_files_are_rejected_with_a_short_message() {
     let (before, text) = (position(&page), page.session().expect("it can be told"));
     let (mut dice, mut messages) = (Dice::new(11), BTreeSet::new());
     for number in 0..120 {
-        // After the first line, or a file would be of no known kind.
+        // Put the damage after the first line. Otherwise the file wouldn't be recognized as a session.
         let at = text.floor_char_boundary(20 + dice.below(text.len() as u64 - 30) as usize);
         let (head, tail) = text.split_at(at);
         let mut letter = || char::from_u32(128 + dice.below(50_000) as u32).expect("no surrogate");
@@ -329,10 +329,10 @@ fn playback_pauses_while_the_dialog_is_open() {
     assert!(page.player.is_moving(), "and goes on when it is closed");
 }
 
-/// More events than opening replays in one frame.
+/// A number of events that takes more than one frame to replay when a session is opened.
 const MORE_THAN_A_FRAME: u64 = 37_500;
 
-/// What the reader of a link from the Share dialog gets.
+/// Shares `sent` through the Share dialog, and returns the page that the recipient sees.
 fn shared(sent: &mut Page, note: &str, source: SessionSource) -> Page {
     update(sent, share::Command::Open);
     update(sent, share::Command::Note(note.to_owned()));

@@ -11,7 +11,7 @@ fn update(page: &mut Page, action: impl Into<Command>) {
     page.update(action, &mut Vec::new());
 }
 
-/// Opens a file that arrives in parts of this size.
+/// Opens a file that is read in chunks of `bytes` bytes.
 fn open(text: &str, bytes: usize) -> Page {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     for (index, part) in text.as_bytes().chunks(bytes).enumerate() {

@@ -1,7 +1,7 @@
-//! A point depends only on the student's first answer or own solution.
+//! Tests that homework points depend only on the student's first answers and own solutions.
 //!
-//! A random student answers, clicks, undoes and reloads. The test writes down what the student did, and compares that with the
-//! page, the `complete` event and the completion code. The rules are those of `docs/homework.md`.
+//! A simulated student answers, clicks, undoes and reloads at random. The test records what the student did, and compares that
+//! record with the page, the `complete` event and the completion code. `docs/homework.md` defines the rules.
 
 use std::collections::BTreeMap;
 
@@ -54,11 +54,11 @@ struct Student {
     saved: String,
     /// The details of the `complete` events.
     completions: Vec<Value>,
-    /// The first answer to the question in each line; `None` for *Show answer*.
+    /// The student's first answer to each question, by the question's line number; `None` for *Show answer*.
     first_answers: BTreeMap<u32, Option<QuizAnswer>>,
     /// Whether the student chose *Show me how* before the lesson was complete.
     has_given_up: bool,
-    /// What has happened, for the message of a failure.
+    /// The actions so far, which are printed if the test fails.
     log: Vec<String>,
 }
 
@@ -144,7 +144,7 @@ impl Student {
         }
     }
 
-    /// Does by hand what the solution does, from wherever the student is in the task.
+    /// Performs the solution's moves as the student's own, starting from the task's current state.
     fn follow_solution(&mut self) {
         let lines = self.page.player.solution().iter().map(|line| line.statement.clone());
         let moves: Vec<Statement> = lines
@@ -163,7 +163,8 @@ impl Student {
         }
     }
 
-    /// Opens the lesson again with what the host page has saved. After a code, the host page goes on to the next lesson instead.
+    /// Reopens the lesson with the answers that the host page has saved. Does nothing once the lesson is complete, because a host
+    /// page would then go on to the next lesson.
     fn reload(&mut self) {
         if self.completions.is_empty() {
             self.log.push(format!("reload with {:?}", self.saved));
@@ -241,7 +242,7 @@ impl Student {
         panic!("the lesson has no end: {self}");
     }
 
-    /// Compares all results with what the student did, and returns what became of the task.
+    /// Compares all results with what the student did, and returns the outcome of the task.
     fn check(&self) -> Option<Task> {
         let questions = &self.variant.questions;
         let given: Vec<Option<QuizAnswer>> = self.first_answers.values().copied().collect();
@@ -285,7 +286,7 @@ impl std::fmt::Display for Student {
     }
 }
 
-/// Lets random students do every `stride`th lesson that has a point, and returns what became of the tasks.
+/// Lets random students do every `stride`th lesson that awards points, and returns the outcomes of the tasks.
 fn check_students(stride: usize, seeds: std::ops::Range<u64>) -> Vec<Task> {
     let lessons = LESSONS.iter().filter(|lesson| lesson.questions() != 0 || lesson.is_task()).step_by(stride);
     let mut tasks = Vec::new();

@@ -8,7 +8,7 @@ fn update(page: &mut Page, action: impl Into<Command>) {
     page.update(action, &mut Vec::new());
 }
 
-/// Goes on to the question, or to the end.
+/// Advances until a question is asked or the scenario ends.
 fn advance(page: &mut Page) {
     for _ in 0..100 {
         if !page.player.waits_for_answer() {
@@ -18,7 +18,7 @@ fn advance(page: &mut Page) {
     }
 }
 
-/// Answers a new question, and returns the number of servers in it.
+/// Starts a new practice question and answers it. Returns the number of servers in the question's cluster.
 fn start_practice(page: &mut Page, answer: impl Fn(&Page) -> lesson::Command) -> u64 {
     update(page, practice::Command::Practice(Practice::Win));
     advance(page);
@@ -34,7 +34,7 @@ fn start_practice(page: &mut Page, answer: impl Fn(&Page) -> lesson::Command) ->
 fn questions_get_harder_after_right_answers_and_easier_without() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     let right = |page: &Page| {
-        // A copy of the run has the answer.
+        // Run the scenario separately to find the right answer.
         let scenario = page.player.run.scenario();
         let outcome = experiment::run(scenario, &mut |_, _| {}).expect("it runs");
         lesson::Command::Answer(outcome.questions[0].answer.expect("it is decided"))

@@ -1,4 +1,5 @@
-//! A replay with the rule names the moves, and stops where the rule acts: in lessons and in free play.
+//! Tests replaying the visitor's moves with the missing Raft rule turned on, in lessons and in free play. The replay must name the
+//! moves, and stop at the point where the rule changes a decision.
 
 use lessons::Lesson;
 use raft::{Duration, Flaw};
@@ -16,7 +17,8 @@ fn with_replay() -> impl Iterator<Item = &'static Lesson> {
     path().filter(|lesson| lesson.text().contains("\nagain "))
 }
 
-/// What is said at the turning point, where the picture points out the server, and the entry if one is named.
+/// Returns the text shown at the turning point, where the rule changes a decision. Also checks that the picture highlights the
+/// server, and the entry if the text mentions one.
 fn turning_words(page: &Page, name: &str) -> String {
     let (sentence, named) = (&page.player.turning_point().expect(name).sentence, page.player.named());
     let words = format!("{}. {}", sentence.headline, sentence.detail);
@@ -26,7 +28,8 @@ fn turning_words(page: &Page, name: &str) -> String {
     words
 }
 
-/// The replay stops where its rule acts, by playing, by skipping and on the way back, and names the moves by their buttons.
+/// Checks that the replay stops where the rule takes effect, whether the reader plays, skips ahead or steps back. Also checks that
+/// the replay names each move by its button's label.
 fn check_replay(page: &mut Page) {
     let name = page.player.lesson().expect("it is open");
     assert!(!page.player.is_playing(), "{name}: success pauses: {}", shown(page));
@@ -121,7 +124,7 @@ fn a_rule_that_changes_no_decision_has_no_stop() {
     assert!(page.player.is_replaying_moves() && shown(&page).contains("The same."), "{}", shown(&page));
 }
 
-/// Free play, in which the visitor has done by hand what catches a flaw in *Catch the bug*.
+/// Returns free play with `flaw` turned on, after the visitor has performed the actions that expose the flaw in *Catch the bug*.
 fn caught(flaw: Flaw) -> Page {
     let mut scenario = Scenario::parse(catch::Level::of(flaw).solution).unwrap();
     scenario.setup.set(Setting::Flaw(flaw, true));
@@ -202,7 +205,7 @@ fn a_rule_that_the_moves_never_needed_has_no_stop_in_free_play() {
     assert!(page.player.is_at_end_of_rerun());
 }
 
-/// The replay of a split, a long pause and a request has just begun.
+/// Returns a page that has just begun to replay a network split, a long pause and a request.
 fn replay_of_lone_commit() -> Page {
     let mut page = visit("at=playground/&seed=7");
     page.act(Action::Set(Setting::Flaw(Flaw::CommitWithoutQuorum, true)));

@@ -1,4 +1,4 @@
-//! Each value that the manual names for a setting has its effect on the page.
+//! Tests that every value that the manual lists for a setting has the documented effect on the page.
 
 use lessons::{LESSONS, Lesson};
 use player::{Pin, Scene, SessionSource};
@@ -87,7 +87,7 @@ fn each_documented_value_of_each_setting_has_its_effect() {
     assert_eq!(failed, [""; 0]);
 }
 
-/// Checks a value of a setting, in the words of the manual.
+/// Checks one value of a setting. `value` is the manual's description of the value, such as “a number”.
 fn check(name: &str, value: &str) {
     let query = &format!("{name}={value}");
     match (name, value) {
@@ -208,7 +208,7 @@ fn check(name: &str, value: &str) {
     }
 }
 
-/// The element implements the setting, so its case is in this file of page tests.
+/// For a setting that the custom element implements, checks that the browser test `file` contains a test for `case`.
 fn in_browser(file: &str, case: &str) {
     let path = format!("{}/tests/page/{file}.test.mjs", env!("CARGO_MANIFEST_DIR"));
     assert!(std::fs::read_to_string(path).expect(file).contains(case), "{file}: {case}");
@@ -218,7 +218,7 @@ fn check_place(route: Route) {
     let page = open(&format!("at={}", route.path()));
     match route {
         Route::Help => assert_ne!(shown(&page), shown(&open("at="))),
-        // It is the playground's first panel.
+        // This panel is open by default, so `route` would report the plain playground.
         Route::Tool(Tab::Why) => assert!(page.screen.lists_events(&page.player)),
         _ => assert_eq!(page.screen.route(&page.player), route),
     }
@@ -240,7 +240,7 @@ fn check_link(before: &str) {
     assert_eq!(digest(&open(&format!("{QUIZ}&link={before}{}", link_to(&shared)))), digest(&shared));
 }
 
-/// Whether a visitor can get a panel to appear: the page reads differently without it.
+/// Whether the panel `name` can appear with `panels` set to `list`. It can if hiding the panel changes the text on the page.
 fn is_drawn(list: &str, name: &str) -> bool {
     let [with, without] = [list.to_owned(), format!("{list}+-{name}")].map(|list| {
         let mut page = open(&format!("start=1s&panels={list}"));
@@ -261,7 +261,7 @@ fn panels_in(list: &str) -> Vec<&'static str> {
     Panels::ALL.iter().map(|(name, ..)| *name).filter(|name| is_drawn(list, name)).collect()
 }
 
-/// Allows or locks each id and each group alone, and tries all controls.
+/// Allows each id and each group on its own, or locks it if `sign` is `-`. Each time, checks which controls are locked.
 fn check_controls(sign: &str) {
     let commands = one_of_each();
     let mut names = controls::ids();
@@ -293,7 +293,7 @@ fn check_controls(sign: &str) {
     }
 }
 
-// ── The end ──
+// ── Seeking to the end ──
 
 #[test]
 fn the_end_of_a_lesson_is_its_last_step_with_its_task_still_open() {

@@ -32,7 +32,7 @@ fn at_task() -> Page {
     page
 }
 
-/// Reads the open lesson to its end. Returns how many questions it has waited for.
+/// Reads the open lesson to its end, and returns how many questions it asked.
 fn read(page: &mut Page, answer: impl Fn(&Page) -> Option<QuizAnswer>) -> usize {
     let mut asked = 0;
     while page.player.has_next_step() {
@@ -106,7 +106,7 @@ fn show_me_how_plays_the_solution_at_once_and_takes_no_credit_for_the_reader() {
         }
         assert!(page.player.has_reached_goals() && !page.player.has_next_step(), "{}", lesson.name);
         assert!(!page.player.progress.has_done(lesson), "{}", lesson.name);
-        // After a reader's own moves, time runs on below the last sentence.
+        // After a reader's own moves, playback continues while the last step is shown. The task's outcome must stay available meanwhile.
         if page.player.names().are_given() && page.player.replay_offer().is_none() {
             update(&mut page, time::Command::Play);
             for _ in 0..20 {
@@ -167,7 +167,7 @@ fn after_a_failure_only_the_last_move_is_taken_back_and_the_task_goes_on() {
     assert!(page.player.has_reached_goals() && !page.session().unwrap().contains("crash S1"));
 }
 
-/// Replays and completion codes are made from the actions of the history.
+/// An undone move must disappear from the history, because replays and completion codes are built from the history's actions.
 #[test]
 #[ignore = "slow"]
 fn a_move_that_is_taken_back_leaves_no_trace_in_any_task() {

@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::options::Options;
 use crate::features::{ARRIVED, Page, all, console, help, lesson, look, plan, server, time};
 
-/// A page that has only its main bundle and the views.
+/// Creates a page on which only the main bundle and the views have loaded, and no other parts.
 fn first_file(query: &str) -> Page {
     ARRIVED.with(|arrived| arrived.iter().for_each(|part| part.set(None)));
     Page::new(&Options::parse(query).0, 1, Vec::new())
@@ -29,7 +29,7 @@ fn end(page: &mut Page, part: Part, result: Result<(), DownloadFailure>) {
     update(page, loading::Command::Ended(Need::Part(part), result));
 }
 
-/// Ends all downloads, also those that follow from them, and returns their parts.
+/// Ends all downloads with `result`, including any further downloads that they trigger. Returns the parts that were requested.
 fn download(page: &mut Page, result: Result<(), DownloadFailure>) -> Vec<Part> {
     let mut parts = Vec::new();
     while let needs @ [_, ..] = &page.start_downloads()[..] {
@@ -97,7 +97,7 @@ fn a_screen_that_no_command_has_announced_downloads_its_views() {
     assert_eq!(page.start_downloads(), [Need::Views(Views::Playing)]);
 }
 
-/// Goes on in a lesson until the player is in this state.
+/// Advances through a lesson until `is_there` returns true.
 fn play_until(page: &mut Page, is_there: fn(&Player) -> bool) {
     while !is_there(&page.player) {
         assert!(page.player.has_next_step());

@@ -1,7 +1,8 @@
-//! No word of the glossary is on a screen of a path before the step that teaches it.
+//! Tests that no glossary term appears on a learning path before the step that teaches it.
 //!
-//! That step is the first with the word in the lesson that the glossary names. It must be one that every reader sees, so a hint,
-//! a wrong answer, a solution or a moral teaches nothing. A recap teaches the words that it has in bold.
+//! The glossary names a lesson for each term, and the first step in that lesson that uses the term teaches it. Only steps that
+//! every reader sees count, so a hint, a wrong answer, a solution or a lesson's moral teaches nothing. A recap teaches the terms
+//! that it prints in bold.
 
 use lessons::{Lesson, Path, Stop};
 use scenario::{Scenario, Statement};
@@ -41,7 +42,7 @@ fn sights(stop: Stop) -> Vec<Sight> {
     vec![Sight { stop, text: shown(&open(stop)), teaches }]
 }
 
-/// Goes through a lesson with each wrong answer that plays on, each hint, the solution and the replay.
+/// Goes through a lesson and records every screen, including each wrong answer that plays out, each hint, the solution and the replay.
 fn read(lesson: &'static Lesson, mut page: Page) -> Vec<Sight> {
     let scenario = Scenario::clone(page.player.whole_scenario().expect(lesson.name));
     let questions = experiment::run(&scenario, &mut |_, _| {}).expect(lesson.name).questions;
@@ -73,7 +74,7 @@ fn read(lesson: &'static Lesson, mut page: Page) -> Vec<Sight> {
     panic!("{} doesn't end", lesson.name)
 }
 
-/// The lesson's own sentence, if every reader gets it.
+/// The text of the current step; `None` if only some readers see it, as after a wrong answer or in the solution.
 fn step(player: &Player, phase: Phase) -> Option<String> {
     if phase == Phase::Solved {
         player.replay_offer()
@@ -86,7 +87,7 @@ fn step(player: &Player, phase: Phase) -> Option<String> {
     }
 }
 
-/// What another answer or move would have shown here.
+/// The feedback that a wrong answer or a wrong move would have shown at this point.
 fn setbacks(player: &Player, phase: Phase) -> Vec<String> {
     let dead_end = |statement: &Statement| match statement {
         Statement::DeadEnd(_, text) => Some(text.to_string()),
@@ -102,7 +103,8 @@ fn setbacks(player: &Player, phase: Phase) -> Vec<String> {
     }
 }
 
-/// Each word that is too early, once for each stop, with the text that has it.
+/// Finds the terms that appear before they are taught. Returns each term once per page, with the page's path and the line that uses
+/// the term.
 fn too_early<'a>(sights: impl Iterator<Item = &'a Sight>) -> Vec<(String, &'static str, &'a str)> {
     let (mut taught, mut found) = (Vec::new(), Vec::new());
     for Sight { stop, text, teaches } in sights {
@@ -122,7 +124,7 @@ fn too_early<'a>(sights: impl Iterator<Item = &'a Sight>) -> Vec<(String, &'stat
 #[test]
 #[ignore = "slow"]
 fn no_path_shows_a_word_before_the_step_that_teaches_it() {
-    // The end names what the reader can learn next.
+    // Skip the last page, because it mentions topics that the reader can learn next.
     let all: Vec<Sight> = Path::Core.stops().filter(|stop| *stop != Stop::End).flat_map(sights).collect();
     let mut found = Vec::new();
     for path in Path::ALL {

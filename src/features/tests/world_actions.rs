@@ -18,7 +18,7 @@ fn cluster(action: ClusterAction) -> TestAction {
     TestAction::World(sim::Action::Cluster(action))
 }
 
-/// A playground in some situation.
+/// A playground, with helpers for setting up a situation and acting on it.
 struct Situation(Page);
 
 impl Situation {
@@ -82,7 +82,7 @@ impl Situation {
         self.world().hosts().iter().map(sim::Host::id).rfind(|id| *id != leader).expect("not alone")
     }
 
-    /// Opens the card of a message from the leader, that carries entries.
+    /// Sends a request, and selects an `AppendEntries` message from the leader that carries entries.
     fn choose_entries(&mut self) -> MessageId {
         self.act(Command::Stage(stage::Command::Send));
         let carries = |packet: &sim::Packet| {
@@ -466,7 +466,7 @@ fn only_links_of_the_selected_server_are_healed() {
     assert!(!at.world().link(leader, third).cut);
 }
 
-/// The third of three.
+/// The remaining server in a cluster of three, given the other two.
 fn other(one: ServerId, two: ServerId) -> ServerId {
     ServerId::new(6 - one.number() - two.number())
 }

@@ -1,4 +1,5 @@
-//! A task asks for an idea, and not for quick fingers or for a button that it doesn't have.
+//! Tests that tasks are fair. The right idea must solve a task however slowly the reader acts, and hints may only mention buttons
+//! that the task has.
 
 use lessons::{LESSONS, Lesson, Path};
 use scenario::{Condition, Scenario, Statement};
@@ -9,7 +10,8 @@ use crate::features::tests::last_seat::{at_task, offer, wait};
 use crate::features::tests::update;
 use crate::features::{Page, time};
 
-/// The sensible orders besides that of each solution: labels of buttons, and what the reader waits to see.
+/// Other sensible sequences of moves for a task, besides its own solution. Each move is a button's label, or a condition that the
+/// reader waits for.
 const OTHER_ORDERS: &[(&str, &str)] = &[
     ("story-3-majority", "Ben buys; Ana buys"),
     ("story-5-log", "Restart S3; Ana cancels; C1 answered; Ben buys"),
@@ -27,7 +29,7 @@ enum Move {
     Watch(Condition),
 }
 
-/// The solution as a reader plays it: an action stands for the button that begins with it.
+/// Converts a task's solution to the moves that a reader would make. An action becomes a tap on the button whose first action it is.
 fn solution(task: &Scenario) -> Vec<Move> {
     let as_move = |line: &scenario::Line| {
         if let Statement::Until { condition, .. } = &line.statement {
@@ -39,7 +41,7 @@ fn solution(task: &Scenario) -> Vec<Move> {
     task.lines[task.solution()..].iter().filter_map(as_move).collect()
 }
 
-/// Plays for up to two minutes, until the reader sees something or the task is over.
+/// Plays for up to two minutes, until `is_seen` returns true or the task is over.
 fn watch(page: &mut Page, is_seen: impl Fn(&Page) -> bool) {
     for _ in 0..480 {
         if is_seen(page) || page.player.has_reached_goals() || page.player.has_diverged() {
@@ -49,7 +51,7 @@ fn watch(page: &mut Page, is_seen: impl Fn(&Page) -> bool) {
     }
 }
 
-/// Why a reader loses who thinks for `pause` seconds before each tap.
+/// Plays `moves` with a wait of `pause` seconds before each tap. Returns why the task wasn't solved, or `None` if it was.
 fn loss(lesson: &Lesson, moves: &[Move], pause: u64) -> Option<String> {
     let mut page = at_task(lesson.name);
     for next in moves {
@@ -118,7 +120,7 @@ fn a_hint_names_only_buttons_that_its_task_has() {
         known.extend(offered.map(|control| control.label.to_owned()));
         let hints = lesson.text().lines().filter_map(|line| line.strip_prefix("hint "));
         for sentence in hints.flat_map(|hint| hint.split(['.', '?'])) {
-            // Inside a sentence, a capital begins a server, a name or a button.
+            // After the first word of a sentence, a capitalized word must be a server, a name or part of a button's label.
             let words = sentence.trim().split([' ', ',', ':', '\'', '“', '”']).skip(1);
             for word in words.filter(|word| word.starts_with(char::is_uppercase)) {
                 if !word.ends_with(char::is_numeric) && !known.iter().any(|label| label.contains(word)) {
