@@ -174,7 +174,7 @@ impl LinkView {
         label.extend((!self.round_trip.is_empty()).then(|| tr!("; round trip {}", self.round_trip)));
         for DirectionView { from, to, faults, snapshot, .. } in &self.directions {
             label.extend((!faults.is_empty()).then(|| tr!("; {from} to {to}: {faults}")));
-            label.extend(snapshot.as_ref().map(|snapshot| tr!("; {snapshot} sent to {to}")));
+            label.extend(snapshot.as_ref().map(|snapshot| tr!("; {from} to {to}: {snapshot}")));
         }
         label
     }
