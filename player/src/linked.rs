@@ -7,7 +7,8 @@
 /// ```
 ///
 /// With the feature `split`, `finder()` is `None` until a part has called `link_finder()`, so only that part has the code of `find`.
-/// Without that feature, the value is always there.
+/// Without that feature, the value is always there, so native tests can't notice a forgotten link. `tests/page/hooks.test.mjs`
+/// checks which parts of the release build call each link function. Add a new hook to its table.
 #[macro_export]
 macro_rules! linked {
     (static $cell:ident: $type:ty = $value:expr; $get_vis:vis fn $get:ident(); $(#[$doc:meta])* $link_vis:vis fn $link:ident();) => {
@@ -18,6 +19,8 @@ macro_rules! linked {
         }
 
         $(#[$doc])*
+        // The test finds this function by its name.
+        #[inline(never)]
         $link_vis fn $link() {
             $cell.get_or_init(|| $value);
         }

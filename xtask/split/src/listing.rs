@@ -1,4 +1,4 @@
-//! The functions of a module with their sizes, for `tests/page/sizes.test.mjs`.
+//! The functions of a module with their sizes, for `sizes.test.mjs` and `hooks.test.mjs` in `tests/page`.
 
 use std::fmt::Write;
 

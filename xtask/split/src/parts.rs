@@ -9,6 +9,7 @@ use wasm_split_cli_support::{Options, transform};
 
 use crate::Result;
 use crate::chunk::{self, Chunk, merge};
+use crate::listing::listing;
 use crate::types::without_unused_types;
 
 /// A smaller chunk is not worth a request. Each part that needs it gets a copy, unless it has variables.
@@ -17,18 +18,29 @@ const MIN_FILE_BYTES: usize = 30_000;
 const VIEWS: [&str; 3] = ["lesson", "playing", "details"];
 
 /// Writes `main.wasm`, a file for each part, a chunk for each set of parts that share code, and `parts.json`, which lists the
-/// files that each part needs.
+/// files that each part needs. For a test, `PART.tsv` lists the functions in those files.
 pub fn split(program: &[u8], folder: &Path) -> Result<()> {
     let (main, mut options) = (folder.join("main.wasm"), Options::new(program));
     (options.output_dir, options.main_out_path) = (folder, &main);
-    let parts =
-        pack(folder, transform(options)?.prefetch_map.into_iter().collect(), &chunk::constants(program)?)?;
+    let parts: Parts = transform(options)?.prefetch_map.into_iter().collect();
+    list_functions(folder, &parts)?;
+    let parts = pack(folder, parts, &chunk::constants(program)?)?;
     // For plain names, this is JSON.
     Ok(fs::write(folder.join("parts.json"), format!("{parts:?}"))?)
 }
 
 /// The names of the files that each part needs.
 type Parts = BTreeMap<String, Vec<String>>;
+
+/// Lists the functions of each part. This has to come before `pack`, which drops their names.
+fn list_functions(folder: &Path, parts: &Parts) -> Result<()> {
+    for (part, names) in parts {
+        let of_file = |name: &String| listing(&fs::read(folder.join(name).with_extension("wasm"))?);
+        let functions = names.iter().map(of_file).collect::<Result<String>>()?;
+        fs::write(folder.join(part).with_extension("tsv"), functions)?;
+    }
+    Ok(())
+}
 
 /// Makes the files of the parts smaller and fewer. Returns those that each part still needs.
 fn pack(folder: &Path, mut parts: Parts, constants: &Range<i32>) -> Result<Parts> {
