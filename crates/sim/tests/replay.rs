@@ -164,8 +164,7 @@ fn act(dice: &mut Dice, world: &World) -> Action {
         6 | 7 => Action::Links(links, LinkAction::Heal),
         8 => Action::Cluster(ClusterAction::Partition(vec![[one, other].into_iter().collect()])),
         _ => {
-            let operation =
-                Operation::parse("add 1 to x").unwrap_or_else(|_| Operation::parse("set x 1").unwrap());
+            let operation = Operation::parse("set x 1").unwrap();
             Action::Cluster(ClusterAction::Request { client: World::VISITOR, via: None, operation })
         }
     }
