@@ -12,6 +12,7 @@
 
 mod account;
 mod bar;
+mod board;
 mod drawer;
 mod drawings;
 mod frame;
@@ -28,6 +29,7 @@ mod signs;
 mod spoken;
 mod tabs;
 mod timeline;
+mod title;
 mod tray;
 mod verdict;
 mod welcome;
@@ -37,7 +39,7 @@ use crate::features::prelude::*;
 use crate::features::{Page, loading, look, notices};
 pub(crate) use drawings::Drawings;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use {drawings::PaneSlot, frame::shows_logs, spoken::summary};
+pub(crate) use {board::shows_logs, drawings::PaneSlot, spoken::summary};
 
 /// Renders the whole playground: the frame with the cluster (or a page without a cluster), plus notices, overlays and dialogs.
 pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -> Html {

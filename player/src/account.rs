@@ -13,6 +13,7 @@
 //! | `steps` | which moments become the steps of a figure |
 //! | [`words`] | the text that describes all of the above |
 
+mod copies;
 mod counts;
 mod episode;
 mod leadership;
@@ -28,6 +29,7 @@ use experiment::{Experiment, Extension, ObservedStep};
 use raft::{Reason, ServerId, Time};
 use sim::{EventKind, Moment};
 
+pub use copies::Copies;
 pub use counts::{MessageCounts, MessageKind};
 use episode::actions::Actions;
 pub use episode::actions::{Author, Deed, Effect};
@@ -39,7 +41,6 @@ pub use episode::request::{Commit, Confirmation, Request, Retry};
 pub use episode::{Cause, Episode, KeyMoment, Kind, Milestone};
 use leadership::Leaders;
 pub use outlook::{Hindrance, Obstacle, Outlook, Remedy, StaleLog};
-pub use own_messages::Copies;
 
 /// How many closed episodes an account keeps, besides the open ones.
 const MAX_CLOSED: usize = 64;

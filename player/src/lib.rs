@@ -170,7 +170,7 @@ pub struct Player {
     events: Vec<PlayerEvent>,
 }
 
-/// Which elements of a lesson the page shows.
+/// Which elements of a lesson the page shows, and to whom.
 #[derive(Clone, Copy)]
 pub struct LessonParts {
     /// Its steps. Without them, it asks no questions.
@@ -230,7 +230,7 @@ impl Player {
         self.origin = origin;
     }
 
-    /// The changes of the latest step.
+    /// What the latest step has changed, so that the page can highlight it.
     pub fn changed(&self) -> &Changed {
         &self.changed
     }

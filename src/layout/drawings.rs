@@ -13,7 +13,7 @@
 use experiment::Landmark;
 use player::Named;
 
-use super::{bar, screens, tray};
+use super::{bar, screens, title, tray};
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
 use crate::features::shared::pane::Drawing;
@@ -99,10 +99,10 @@ impl PaneSlot {
 
 const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
     // A lesson shows its title above its text, so the menu needs the title only in `Mode::Watching`.
-    let has_title = bar::lacks_title(cx) && cx.screen.mode(cx.player) == Mode::Watching;
+    let has_title = title::lacks_title(cx) && cx.screen.mode(cx.player) == Mode::Watching;
     let heading = html! {
         if has_title {
-            <div class="menu-heading">{ bar::title(cx, on) }</div>
+            <div class="menu-heading">{ title::title(cx, on) }</div>
         }
     };
     screens::of_playing().map(|playing| (playing.more)(cx, heading, on)).unwrap_or_default().into()

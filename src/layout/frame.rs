@@ -1,6 +1,7 @@
 //! The frame: the layout shared by the start page, lessons, free play, presenting and embedding. Its children are the areas of one CSS
 //! grid, which `www/styles/playground/frame.css` arranges to fit the available space.
 
+use super::board::shows_logs;
 use super::drawings::{Drawings, PaneSlot, has_account};
 use super::{planned, requests, screens, spoken};
 use crate::features::lesson::desk::{self, deciding};
@@ -156,23 +157,6 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (player.inspection.spotlight.evidence().is_some(), "with-evidence"),
     ];
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
-}
-
-/// Whether the logs are shown. A lesson hides them if they stay empty throughout. Free play hides empty logs until the first request.
-pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
-    let player = cx.player;
-    let waits_for_entry = cx.screen.plays_by_hand(player)
-        && !player.shows.host_panels
-        && player.run.chronicle().receipts().next().is_none();
-    let has_use = match cx.screen.plan_of_frame(player) {
-        Some(plan) => plan.has_logs() || plan.logs.foot_lines > 0 || player.has_entry(),
-        None => {
-            !player.has_scenario() || cx.screen.detail(player) == Detail::Tools || player.expects_entries()
-        }
-    };
-    has_use
-        && (!waits_for_entry || player.has_entry())
-        && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
 }
 
 /// Renders the picture of the cluster. `beside` is the picture of another branch, during a comparison.

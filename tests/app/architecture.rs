@@ -14,7 +14,7 @@ const NO_FEATURES: [&str; 6] = ["locks", "page", "parts", "prelude", "routes", "
 static PLAYER: LazyLock<Modules> = LazyLock::new(|| read(Path::new("player/src/lib.rs")));
 
 /// The feature that a module belongs to. A part of the program is one feature, or a folder of them.
-fn feature_of(path: &[String]) -> Option<&str> {
+pub(crate) fn feature_of(path: &[String]) -> Option<&str> {
     APP.get(path)?;
     match &path.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["features", "parts", _, feature, ..] if APP[&path[..3]].is_folder => Some(feature),

@@ -1,14 +1,15 @@
 //! Files import each other in one direction only.
 //!
-//! A file depends on the files that define what it uses, including through re-exports and inside macros. A
-//! module and the modules inside it count as one.
+//! A file depends on the files that define what it uses, including through re-exports and inside macros. A file
+//! also depends on the children that it uses. A child may use the modules that contain it, so that is no dependency.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use syn::Item;
+use syn::{Item, Visibility};
 
+use crate::architecture::feature_of;
 use crate::source::{APP, Module, Modules, Names, circle, items, read};
 
 /// The parts of `src`, each of which uses only the later ones.
@@ -41,13 +42,20 @@ fn home(modules: &Modules, path: &[String], steps: u8) -> Option<Names> {
     Some(module.to_vec())
 }
 
-/// Which modules each module depends on, without the ones inside it or around it.
+/// Which modules each module depends on, without the modules that contain it.
 fn dependencies(modules: &Modules) -> BTreeMap<&Names, BTreeSet<Names>> {
     let depends = |path: &Names, module: &Module| {
         let homes = module.uses.iter().filter_map(|used| home(modules, used, 9));
-        homes.filter(|home| !home.starts_with(path) && !path.starts_with(home)).collect()
+        homes.filter(|home| !path.starts_with(home)).collect()
     };
     modules.iter().map(|(path, module)| (path, depends(path, module))).collect()
+}
+
+/// Whether an import only serves to send a command to another feature. `architecture.rs` checks that a feature takes nothing else
+/// from another one, apart from its `still` module.
+fn is_message(from: &Names, to: &Names) -> bool {
+    let is_other_feature = feature_of(from).zip(feature_of(to)).is_some_and(|(from, to)| from != to);
+    is_other_feature && to.last().is_some_and(|name| name != "still")
 }
 
 fn crates() -> Vec<PathBuf> {
@@ -80,18 +88,50 @@ fn a_package_has_one_test_program_and_every_test_file_is_part_of_it() {
     }
 }
 
+/// The shortest cycle of imports from each module that is in one.
+///
+/// Two features may send each other commands, which would always close a cycle through their children. So the cycles are searched
+/// twice: without the edges to a module's children, and without those messages.
+fn circles(modules: &Modules) -> Vec<String> {
+    let is_child = |from: &Names, to: &Names| to.starts_with(from);
+    let shown = |way: Vec<Names>| way.iter().map(|path| path.join("::")).collect::<Vec<_>>().join(" → ");
+    let without = |is_left_out: fn(&Names, &Names) -> bool| {
+        let mut graph = dependencies(modules);
+        graph.iter_mut().for_each(|(from, used)| used.retain(|to| !is_left_out(from, to)));
+        graph.keys().filter_map(|start| circle(&graph, start)).map(shown).collect::<Vec<_>>()
+    };
+    [without(is_child), without(is_message)].concat()
+}
+
 #[test]
 fn no_files_import_each_other_in_a_circle() {
-    let mut circles = Vec::new();
+    let mut found = Vec::new();
     for root in crates() {
         let modules = if root == Path::new("src/lib.rs") { APP.clone() } else { read(&root) };
         assert!(!modules.is_empty(), "{} has modules", root.display());
-        let graph = dependencies(&modules);
-        let ways = graph.keys().filter_map(|start| circle(&graph, start));
-        let shown = |way: Vec<Names>| way.iter().map(|path| path.join("::")).collect::<Vec<_>>().join(" → ");
-        circles.extend(ways.map(|way| format!("{}: {}", root.display(), shown(way))));
+        found.extend(circles(&modules).iter().map(|way| format!("{}: {way}", root.display())));
     }
-    assert!(circles.is_empty(), "{} files:\n{}", circles.len(), circles.join("\n"));
+    assert!(found.is_empty(), "{} files:\n{}", found.len(), found.join("\n"));
+}
+
+#[test]
+fn a_circle_through_a_modules_own_child_is_found() {
+    let names = |path: &str| path.split("::").map(str::to_owned).collect::<Names>();
+    let using = |path: &str, used: &str| {
+        let mut module = Module::default();
+        module.uses.insert(names(used));
+        (names(path), module)
+    };
+    let with_child_using = |used| {
+        let episode = using("episode", "episode::election::Election");
+        circles(&Modules::from([
+            using("outlook", "episode::Episode"),
+            episode,
+            using("episode::election", used),
+        ]))
+    };
+    assert_eq!(with_child_using("outlook::Outlook")[0], "episode → episode::election → outlook → episode");
+    assert_eq!(with_child_using("episode::Kind"), [""; 0]);
 }
 
 #[test]
@@ -109,15 +149,17 @@ fn each_part_of_the_page_uses_only_those_below_it() {
 /// All features share these two types, so they must stay small enough to understand.
 #[test]
 fn the_player_and_the_screen_have_few_fields() {
-    for (file, name, max) in
-        [("player/src/lib.rs", "Player", 30), ("src/features/shared/screen.rs", "Screen", 16)]
-    {
+    let fields = |file: &str, name: &str| {
         let fields = items(Path::new(file)).into_iter().find_map(|item| match item {
-            Item::Struct(item) if item.ident == name => Some(item.fields.len()),
+            Item::Struct(item) if item.ident == name => Some(item.fields),
             _ => None,
         });
-        assert!(fields.is_some_and(|fields| fields <= max), "{name} has {fields:?} fields");
-    }
+        fields.expect("the file has the struct")
+    };
+    let of_player = fields("player/src/lib.rs", "Player");
+    let public = of_player.iter().filter(|field| matches!(field.vis, Visibility::Public(_))).count();
+    assert!(of_player.len() <= 22 && public <= 8, "Player has {} fields, {public} public", of_player.len());
+    assert!(fields("src/features/shared/screen.rs", "Screen").len() <= 16);
 }
 
 /// The workspace's crates that a crate's program uses, by the names of their folders.

@@ -37,8 +37,8 @@ use std::sync::Arc;
 
 use crate::clue::{ClueKind, Proof, Remark, Setting, between};
 use crate::model::{Episode, EpisodeKind, Incident, InsightKind, Member};
+use crate::plurals::count;
 use crate::read::{BlindSpots, ClusterLogs, Library, Naming, RaftGroup, Roster};
-use crate::summary::count;
 use crate::time::{MINUTE, Millis, SECOND, WallClock};
 use causes::NamedCause;
 use troubles::TroubleIndex;

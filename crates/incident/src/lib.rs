@@ -45,6 +45,7 @@ mod clue;
 mod draw;
 mod infer;
 mod model;
+mod plurals;
 mod read;
 mod replay;
 mod replay_setup;

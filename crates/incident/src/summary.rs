@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use crate::citations::Citation;
 use crate::model::{Complaint, Incident};
+use crate::plurals::times;
 use crate::read::ClusterLogs;
 
 const MAX_FINDINGS: usize = 20;
@@ -85,16 +86,6 @@ impl Incident {
 impl Complaint {
     /// The heading of their list.
     pub const TITLE: &str = "Other errors and warnings";
-}
-
-/// *1 line*, *2 lines*
-pub(crate) fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
-}
-
-/// *once*, *2 times*
-pub(crate) fn times(number: usize) -> String {
-    if number == 1 { "once".to_owned() } else { format!("{number} times") }
 }
 
 fn escape(text: &str) -> String {

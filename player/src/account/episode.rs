@@ -12,6 +12,7 @@ use raft::{Duration, Reason, ServerId, Term, Time};
 use sim::{Action, EventKind, Moment};
 
 use super::counts::{MessageCounts, MessageKind};
+use super::outlook::{self, Outlook};
 use actions::{Author, Deed, Effect};
 use election::{Election, ElectionOutcome, Motive};
 use membership::MembershipChange;
@@ -123,6 +124,25 @@ pub(super) fn on_the_clock(from: Time, until: Time) -> Duration {
 }
 
 impl Episode {
+    /// The episode's outlook at the run's current moment. An episode that has ended gets an empty outlook.
+    pub fn outlook(&self, run: &experiment::Experiment) -> Outlook {
+        let world = run.world();
+        let outlook = match &self.kind {
+            _ if !self.is_open() => None,
+            Kind::Election(_) => Some(outlook::of_election(world)),
+            Kind::Request(request) => {
+                outlook::of_request(&request.receipt, run.chronicle().committed(), world)
+            }
+            Kind::Repair(repair) => outlook::of_repair(repair.follower, repair.leader, world),
+            Kind::Membership(change) => outlook::of_membership_change(change.leader, change.index, world),
+            Kind::Message(message) => outlook::of_message(message.id, world),
+            Kind::StepDown { .. } | Kind::Action { .. } | Kind::Failure { .. } | Kind::Violation { .. } => {
+                None
+            }
+        };
+        outlook.unwrap_or_default()
+    }
+
     /// Whether the episode hasn't ended yet.
     pub fn is_open(&self) -> bool {
         self.end.is_none()

@@ -3,11 +3,10 @@
 //! The outlook is computed on demand, because it depends on the current state of the cluster. It never guarantees success: a blocked
 //! episode can't finish without an intervention, but an episode that isn't blocked may still take a long time.
 
-use experiment::{Experiment, Fate, Receipt};
+use experiment::{Fate, Receipt};
 use raft::{Body, Flaw, LogIndex, Message, Role, ServerId, ServerSet, Term};
 use sim::{Host, Packet, World};
 
-use super::episode::{Episode, Kind};
 use super::leadership::{heard_leader, is_challenger};
 use crate::explain::situation::has_forgotten;
 use crate::servers::{all_servers, available, has_quorum, is_any_cut, is_unresponsive, listeners};
@@ -132,36 +131,27 @@ impl Outlook {
     }
 }
 
-impl Episode {
-    /// The episode's outlook at the run's current moment. An episode that has ended gets an empty outlook.
-    pub fn outlook(&self, run: &Experiment) -> Outlook {
-        let world = run.world();
-        let outlook = match &self.kind {
-            _ if !self.is_open() => None,
-            Kind::Election(_) => Some(of_election(world)),
-            Kind::Request(request) => of_request(&request.receipt, run.chronicle().committed(), world),
-            Kind::Repair(repair) => {
-                world.host(repair.follower).zip(world.host(repair.leader)).and_then(|(follower, leader)| {
-                    has_forgotten(follower, leader)
-                        .then(|| Outlook::blocked(follower.id(), Obstacle::LostEntries, Remedy::NewLeader))
-                })
-            }
-            Kind::Membership(change) => {
-                let proposer = world.host(change.leader).filter(|host| host.leading().is_some());
-                proposer.and_then(|leader| without_majority(leader, Some(change.index), world))
-            }
-            Kind::Message(message) => world.flight(message.id).and_then(|flight| match flight.packet.to() {
-                _ if flight.held.is_some() => Some(Outlook::waiting_for(Remedy::Release)),
-                sim::Endpoint::Server(to) if flight.waits => {
-                    Some(Outlook::blocked(to, Obstacle::Paused, Remedy::Restart))
-                }
-                _ => None,
-            }),
-            Kind::StepDown { .. } | Kind::Action { .. } | Kind::Failure { .. } | Kind::Violation { .. } => {
-                None
-            }
-        };
-        outlook.unwrap_or_default()
+/// The outlook of a leader's repair of a follower's log, if that is blocked.
+pub(super) fn of_repair(follower: ServerId, leader: ServerId, world: &World) -> Option<Outlook> {
+    has_forgotten(world.host(follower)?, world.host(leader)?)
+        .then(|| Outlook::blocked(follower, Obstacle::LostEntries, Remedy::NewLeader))
+}
+
+/// The outlook of the membership change that `leader` has appended at `index`, if that is blocked.
+pub(super) fn of_membership_change(leader: ServerId, index: LogIndex, world: &World) -> Option<Outlook> {
+    let leader = world.host(leader).filter(|host| host.leading().is_some())?;
+    without_majority(leader, Some(index), world)
+}
+
+/// The outlook of a message in flight, if it is held or waits at a paused server.
+pub(super) fn of_message(id: sim::MessageId, world: &World) -> Option<Outlook> {
+    let flight = world.flight(id)?;
+    match flight.packet.to() {
+        _ if flight.held.is_some() => Some(Outlook::waiting_for(Remedy::Release)),
+        sim::Endpoint::Server(to) if flight.waits => {
+            Some(Outlook::blocked(to, Obstacle::Paused, Remedy::Restart))
+        }
+        _ => None,
     }
 }
 

@@ -9,7 +9,7 @@ use crate::features::lesson::step::{self, Prose, said};
 use crate::features::lesson::{desk, question, task};
 use crate::features::prelude::*;
 use crate::features::stage::plain;
-use crate::layout::frame::shows_logs;
+use crate::layout::board::shows_logs;
 use crate::layout::spoken;
 use crate::ui::announcement::{Due, announcement, subject};
 use crate::ui::{memo, only_spoken};

@@ -4,14 +4,13 @@ use scenario::Text;
 use web_sys::Element;
 
 use crate::features::prelude::*;
-use crate::layout::bar;
+use crate::layout::title::{lacks_title, title};
 
 /// Renders the text area, which contains the caption and the reader's answers or task (`turn`).
 pub(super) fn area(cx: &ViewContext, caption: Html, turn: Html, on: &Callback<Command>) -> Html {
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
     let hint = player.hint().filter(|_| mode == Mode::Lesson(Phase::Task)).cloned();
-    let title =
-        bar::lacks_title(cx).then(|| html! { <div class="lesson-title">{ bar::title(cx, on) }</div> });
+    let title = lacks_title(cx).then(|| html! { <div class="lesson-title">{ title(cx, on) }</div> });
     let has_verdict = player.quiz().is_some_and(|quiz| quiz.stage == player::QuizStage::Decided);
     html! { <TextArea step={(mode, player.sentence())} {has_verdict} {hint}>{ title.unwrap_or_default() }{ caption }{ turn }</TextArea> }
 }

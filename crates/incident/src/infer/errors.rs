@@ -7,8 +7,8 @@ use super::losses::{Diagnosis, crash_advice, exit_reason, last_words};
 use super::{count, lines};
 use crate::clue::{Cause, ClueKind, Proof, Remark, Weight, between};
 use crate::model::{Episode, EpisodeKind, InsightKind, Severity};
+use crate::plurals::times;
 use crate::read::LAST_MOMENTS;
-use crate::summary::times;
 use crate::time::{MINUTE, SECOND};
 
 /// Kubernetes' controllers give up after 10 s by default, and a slow request may have begun before that.

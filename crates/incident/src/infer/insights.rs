@@ -14,9 +14,9 @@ use super::spells::MAX_SILENCE;
 use super::{Analysis, capitalized, count, distinct, lines, shortened};
 use crate::clue::{Cause, ClueKind, Delay, Proof, Setting, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind, Insight, InsightKind, Severity};
+use crate::plurals::times;
 use crate::read::Library;
 use crate::replay_setup::{Fault, ReplaySetup};
-use crate::summary::times;
 use crate::time::{MINUTE, Millis, SECOND, at_least, duration};
 
 /// A campaign this long after a slow write may still follow from it.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::file::MAX_LINE_BYTES;
 use super::line::Origin;
 use super::{ClusterLogs, Library, Naming, RaftGroup};
-use crate::summary::count;
+use crate::plurals::count;
 
 /// A sentence names at most this many files or groups, and counts the others.
 const MAX_NAMED: usize = 5;

@@ -1,0 +1,53 @@
+//! The messages that have copied one write to the followers. `own_messages` updates them from the events.
+
+use raft::{AppendOutcome, LogIndex, ServerId, ServerSet};
+
+/// The messages that replicated a write: the first AppendEntries that carried its entry to each follower, and that follower's reply (§5.3).
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct Copies {
+    pub(super) sent_to: ServerSet,
+    /// The followers that have received the entry, and are yet to reply.
+    pub(super) owe_reply: ServerSet,
+    pub(super) replied: ServerSet,
+    /// The log index of the write's entry in the counted AppendEntries messages.
+    index: LogIndex,
+    /// Whether any of the counted AppendEntries messages also carried another entry.
+    pub is_shared: bool,
+    /// The followers for which an AppendEntries with the entry was lost before they had received the entry.
+    pub(super) lost_to: ServerSet,
+    /// Whether a leader sent the write again after an AppendEntries with its entry was lost. On a healthy network, a heartbeat can also
+    /// repeat an entry whose reply is still in flight, but that doesn't count as a resend.
+    pub has_resends: bool,
+    /// The servers that the leader couldn't reach at some time since the commit. If they get the entry later, those messages count as a log
+    /// repair and not toward this write.
+    pub(super) left_out: ServerSet,
+}
+
+impl Copies {
+    /// The number of messages between servers, without resends.
+    pub fn count(&self) -> u32 {
+        self.sent_to.len() + self.replied.len()
+    }
+
+    pub(super) fn note_sent(&mut self, follower: ServerId, index: LogIndex, entries: usize) {
+        if self.left_out.contains(follower) {
+            return;
+        }
+        if self.sent_to.insert(follower) {
+            self.index = index;
+            self.is_shared |= entries > 1;
+        } else if self.lost_to.contains(follower) {
+            self.has_resends = true;
+        }
+    }
+
+    /// Whether a follower's reply is the reply to the write's entry. The timing alone doesn't tell, because the follower can send its reply
+    /// to an earlier heartbeat after the entry has arrived.
+    pub(super) fn is_answered_by(&self, follower: ServerId, outcome: AppendOutcome) -> bool {
+        self.owe_reply.contains(follower)
+            && match outcome {
+                AppendOutcome::Matches { match_index } => match_index >= self.index,
+                AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => true,
+            }
+    }
+}
