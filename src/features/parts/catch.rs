@@ -1,4 +1,5 @@
-//! The *Catch the bug* game, in which the visitor writes a test that passes on correct Raft and fails on a flawed Raft.
+//! The *Catch the bug* game, in which the visitor writes a test (a scenario with expectations) that passes on correct Raft and
+//! fails on a flawed Raft.
 
 mod attempt;
 mod command;
@@ -24,7 +25,7 @@ pub struct State {
     last_attempt: Option<attempt::AttemptResult>,
     /// The progress and results of running the visitor's test suite against every flaw.
     checked: Option<suite::SuiteCheck>,
-    /// The student's number for the completion code, as typed.
+    /// The student number that the visitor has typed. It goes into the completion code, which a student submits as homework.
     number: String,
     /// Whether `attempt::translate_scenarios` has been called to register the translations for the levels' scenarios.
     is_translated: bool,

@@ -22,7 +22,7 @@ use task::{ExplorationStart, Limits, SearchState};
 pub use command::Command;
 
 entry! {
-    /// The entry point through which the background worker, which has no panel, calls [`job::work`].
+    /// The entry point that lets the background worker call [`job::work`] directly, without a panel.
     pub(crate) fn work() -> fn(&str, &dyn Fn() -> bool) -> String, in experiments { |request, is_late| job::work(request, is_late) }
 }
 
@@ -38,7 +38,7 @@ pub struct State {
     pub flaw: Option<Flaw>,
     /// The progress of the search for a violation in random runs.
     pub search: SearchState,
-    /// The outcome whose deciding event the visitor wants to find, as an index into the result of `decision::outcomes`.
+    /// The outcome that the visitor has chosen to analyze, such as "S1 leads". This is an index into the list from `decision::outcomes`.
     pub outcome: usize,
     /// How likely the chosen outcome was at earlier moments of the run.
     pub decision: Option<PastChances>,
@@ -67,7 +67,7 @@ pub enum Job {
     Measure,
     /// Search random runs for a violation.
     Search,
-    /// Find out when an outcome was decided.
+    /// Find the event that decided an outcome of the run, such as which server leads.
     Decide,
     /// Search all reachable states.
     Explore,

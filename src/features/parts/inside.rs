@@ -52,7 +52,7 @@ impl Feature for State {
             player.inspection.sight = Sight::of_figure(player, earlier);
             return;
         };
-        // While seeking to the next decision, don't update the card for the moments in between.
+        // While playback is moving to the next decision by a server, don't update the card for the moments in between.
         if player.is_under_way() && player.shows_decision() {
             return;
         }
@@ -61,8 +61,8 @@ impl Feature for State {
         let kept = self.decision.take().filter(|decision| decision.moment == now);
         self.decision =
             if player.shows_decision() { kept.or_else(|| Decision::latest(&player.run)) } else { None };
-        // When the tool panels are open, a server can stay selected for a long time. In that layout, the picture returns from the server's
-        // point of view to the whole cluster as soon as something happens.
+        // Selecting a server makes the picture of the cluster show only what that server knows. When the tool panels are open, a server can
+        // stay selected for a long time, so in that layout the picture goes back to normal as soon as something happens.
         let is_wanted =
             screen.has_inspector(player) || self.decision.is_some() || opened == now && !player.is_playing();
         let is_known = !player.waits_for_answer() && !player.has_guests() && player.has_taught_entries();
@@ -83,7 +83,8 @@ impl Feature for State {
     }
 }
 
-/// Draws what this feature adds to the selected server's panel when the tool panels are open.
+/// Draws the server's decision or its link switches inside the selected server's panel. This replaces the card when the
+/// tool panels are open.
 fn in_panel(cx: &ViewContext, host: &Host, decision: Option<&Decision>, on: &Callback<AnyCommand>) -> Html {
     // These buttons are normally among the playback controls, so only add them here if the playback controls are hidden.
     let steps = (!cx.screen.panels.shows(Panel::Transport))

@@ -29,7 +29,7 @@ commands! {
 #[derive(Default)]
 pub struct State {
     is_list_open: bool,
-    /// The thing to try whose hint the visitor has opened.
+    /// The list item whose hint the visitor has opened.
     chosen: Option<Feat>,
     /// The *Show me* demonstration that is running.
     demonstration: Option<Demonstration>,
@@ -44,7 +44,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Toggle => {
                 player.end_demonstration();
-                // The list is shown where the tool panels would be, so hide them.
+                // The list takes the same space on the screen as the tool panels, so hide the tool panels.
                 screen.shows_tools = false;
                 state.is_list_open ^= true;
                 screen.focus(Focus::Control(if state.is_list_open { "open-try" } else { "things-to-try" }));

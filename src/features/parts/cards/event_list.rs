@@ -69,7 +69,7 @@ impl Feature for State {
     }
 }
 
-/// The events to show, and the inputs that they were selected with.
+/// The events to show in the list, together with the filter and the other state that determine how the list looks.
 #[derive(PartialEq)]
 struct EventList {
     filter: Filter,
@@ -77,7 +77,7 @@ struct EventList {
     drags: u32,
     /// The number of the event whose causes are being shown.
     explained: Option<u64>,
-    /// The number of the event that the caption is describing. The list highlights this event, so that the list matches the caption.
+    /// The number of the event that the page's caption is currently describing. The list highlights this event.
     headline: Option<u64>,
     items: Vec<EventRow>,
 }
@@ -116,8 +116,8 @@ fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     let items = feed.latest(filter.has_routine());
     // Leave out the current lesson step, which is already shown above the cluster, and the steps that haven't been read yet.
     let is_listed = |item: &Item| has_sentence(item) && !cx.player.is_current_or_unread(item);
-    // When filtering by rule, leave out stale messages unless their term is old. Ignoring a reply that is merely late
-    // doesn't count as applying the rule about terms.
+    // When filtering by rule, list a stale message only if it is stale because of an old term. A server also ignores replies that are
+    // merely late, but that doesn't count as applying Raft's rule about old terms.
     let fits_rule = |item: &Item| {
         filter.rule.is_none()
             || cx.player.run.feed().staleness(item).is_none_or(|why| why == Staleness::OldTerm)
@@ -141,12 +141,14 @@ fn has_sentence(item: &Item) -> bool {
 }
 
 impl EventList {
-    /// Returns the `shown` list if it can stay on the screen, in place of `self`, while the visitor reads it. Returns `None` if the run,
-    /// the branch or the filter has changed, or if the visitor has clicked on the timeline to see another moment.
+    /// `self` is the up-to-date list, and `shown` is the list that the visitor is reading. Returns `shown` if it can stay on
+    /// the screen. Returns `None` if the run, the branch or the filter has changed, or if the visitor has clicked on the
+    /// timeline to see another moment.
     fn kept(&self, shown: &Rc<EventList>) -> Option<Rc<EventList>> {
         let run = |list: &EventList| list.items.first().map(|line| line.run);
         let is_wanted = (shown.filter, shown.drags) == (self.filter, self.drags);
-        // The new list is empty at the beginning of the run, where nothing has happened yet. Treat that as the same run.
+        // A list's run is read from its first item, but the new list is empty at the beginning of a run. In that case, assume that
+        // the run is the same.
         let is_same = is_wanted && (self.items.is_empty() || run(shown) == run(self));
         (is_same && !shown.items.is_empty()).then(|| Rc::clone(shown))
     }
@@ -188,7 +190,7 @@ fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     }
 }
 
-/// Draws the checkbox that switches between the list of episodes and the list of all events.
+/// Draws the checkbox that switches between a summary of the run (its episodes) and the list of all events.
 fn choice_of_list(filter: Filter, on: &Callback<AnyCommand>) -> Html {
     let other = Filter { lists_events: !filter.lists_events, span: None, ..filter };
     html! {
@@ -388,8 +390,8 @@ struct EntryProps {
     on: Callback<AnyCommand>,
 }
 
-/// Draws one event. Only a row that is focused, explained or in the caption gets links and explanations of terms, because links in every
-/// row would make the list tedious to tab through.
+/// Draws one event. The row only gets links and definitions of technical terms if it has the focus, its causes are being shown, or the
+/// caption is describing it. Links in every row would make the list tedious to tab through.
 fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }: &EntryProps) -> Html {
     let Some(sentence) = text::sentence(&row.item) else {
         return Html::default();

@@ -1,4 +1,5 @@
-//! The card with the evidence for a broken guarantee: a headline, and a list of events whose numbers match the markers on the stage.
+//! The card with the evidence for a broken guarantee: a headline, and a numbered list of events. The same numbers appear as markers in the
+//! picture of the cluster.
 
 use check::Property;
 use experiment::{Evidence, Witness};
@@ -24,8 +25,8 @@ commands! {
         /// Replay the run without the flaws.
         WithoutFlaws = button("without-flaws", "Fix and replay", "Replay without the flaw")
             .help("Replay your actions on a new branch, with the flaw switched off").keys(&["Y"]);
-        /// Go to the moment when a guarantee breaks, and show the evidence for the violation with this index (`None`
-        /// for the latest violation).
+        /// Go to the moment when a guarantee breaks, and show the evidence. The second field is the index of the violation, or `None` for
+        /// the latest violation.
         Show(Moment, Option<usize>) = one_of(&["broken", "look-into"]);
     }
 }
@@ -66,7 +67,8 @@ fn headline(found: &Evidence, now: Moment) -> String {
     tr!("{}: {detail}", sentence.headline)
 }
 
-/// The command that goes to the decisive moment: a second vote in the same term, or else the violation.
+/// The command that goes to the decisive moment. If a server voted twice in one term, this is its second vote. Otherwise, it is
+/// the violation itself.
 fn go_to_decisive_moment(found: &Evidence) -> evidence::Command {
     let shared = found.shared();
     let is_shared = |witness: &&Witness| witness.server.is_some_and(|server| shared.contains(server));

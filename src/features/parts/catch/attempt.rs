@@ -1,4 +1,4 @@
-//! Runs the visitor's test for the open level on both correct and broken servers.
+//! Runs the test scenario that the visitor wrote for the open level, once on correct servers and once on servers with the level's bug.
 
 use catch::{Attempt, Catch, Level, MOST_EVENTS, Verdict, attempt};
 use experiment::Destination;
@@ -16,8 +16,8 @@ const BOTH: &str = translatable("This is your test, running on both broken and c
 const BROKEN: &str = translatable("broken servers");
 const CORRECT: &str = translatable("correct servers");
 
-/// Registers translations for the title, sentences and branch names of each level's run. The run itself stores them in
-/// English, because it can be shared.
+/// Registers translations for the texts in each level's run: its title, its sentences and its branch names. The run itself stores these
+/// texts in English, because the run can be shared.
 pub(super) fn translate_scenarios() {
     for line in Level::all().map(|level| level.title).chain([TRY, BOTH, BROKEN, CORRECT]) {
         language::provide_line(line, translated(line));
@@ -27,7 +27,7 @@ pub(super) fn translate_scenarios() {
 /// The result of the most recent run of the visitor's test.
 pub(super) struct AttemptResult {
     pub(super) verdict: Verdict,
-    /// The number of the run that shows the test on correct and on broken servers.
+    /// Identifies the run that plays the visitor's test scenario on correct and on broken servers. The value comes from `Player::runs`.
     pub(super) run: Option<u64>,
 }
 
@@ -39,7 +39,7 @@ impl State {
         }
     }
 
-    /// The key under which the test being edited is stored in the `TestRecord`.
+    /// The `TestRecord` key for the text that is open in the editor.
     pub(super) fn test_name(&self) -> &'static str {
         self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
     }
@@ -76,7 +76,8 @@ impl State {
         player.set_playing(true);
     }
 
-    /// Replaces the test with the actions of the current run, without the run's title and flaws, as a starting point for the visitor.
+    /// Replaces the text in the editor with a scenario that replays the current run, so that the visitor can turn it into a test. The
+    /// scenario leaves out the run's title and its flaws (deliberate bugs).
     pub(super) fn take_actions(&mut self, player: &mut Player) {
         if let Ok(mut scenario) = player.run.scenario_here() {
             (scenario.title, scenario.setup.config.flaws) = (None, Default::default());
@@ -84,7 +85,7 @@ impl State {
         }
     }
 
-    /// Plays the test on correct and on broken servers, and shows the two runs side by side.
+    /// Plays the visitor's test scenario on correct and on broken servers, and shows the two runs side by side.
     pub(super) fn play_on_both(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(level) = self.level() else { return };
         let text = self.test_text(player);
@@ -96,7 +97,8 @@ impl State {
         self.last_attempt = Some(AttemptResult { verdict, run });
     }
 
-    /// Whether the *Catch the bug* panel is open and the stage is showing the latest test on both correct and broken servers.
+    /// Whether the *Catch the bug* panel is open, and the current run compares the visitor's latest test scenario on correct
+    /// and on broken servers.
     pub(crate) fn shows_both_runs(&self, player: &Player, screen: &Screen) -> bool {
         screen.tab == Tab::Scenario
             && self.last_attempt.as_ref().is_some_and(|last_attempt| last_attempt.run == Some(player.runs()))
@@ -111,8 +113,8 @@ impl State {
     }
 }
 
-/// Replaces the current run with a run that has two branches: the test on broken servers, and the test on correct servers. Both branches
-/// are played to the end of the test.
+/// Replaces the current run with a run that has two branches. One branch plays the visitor's test scenario on broken servers, and the other
+/// plays it on correct servers. Both branches are played to the end of the scenario.
 fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Player) -> Option<()> {
     broken.title = Text::new(level.title);
     let caption = Text::new(BOTH)?;

@@ -8,19 +8,19 @@ use crate::features::scenarios;
 
 commands! {
     "scenario", "Lessons" {
-        /// Open a level, with a cluster that has its flaw.
+        /// Open the level for this flaw, and start a cluster that has the flaw.
         Open(Flaw) = button("catch-level", "", "Open this level");
         /// Go back to the list of levels.
         Leave = button("catch-levels", "All levels", "Show all levels");
         /// Open the editor for a single test suite that covers all flaws.
         OpenAll = button("catch-all", "One text for all", "Write one test suite that covers all the bugs");
-        /// Play the test on correct and on broken servers.
+        /// Play the visitor's test scenario on correct and on broken servers.
         Play = button("catch-play", "Play on both", "Play your test on both correct and broken servers");
         /// Check which flaws the test suite catches.
         Check = button("catch-check", "Check all", "Check which flaws your tests catch");
         /// Turn the visitor's actions in this run into a test.
         TakeActions = button("catch-actions", "Use my actions", "Turn your actions in this run into a test");
-        /// Show the version of this test that was written in another browser or tab.
+        /// Show the version of the test scenario that the visitor wrote in another browser or tab.
         TakeOther = button("catch-other", "Other version", "Show another version of this test");
         /// Show the next hint.
         Hint = button("catch-hint", "Hint", "Show the next hint");
@@ -28,9 +28,9 @@ commands! {
         KeepSecret(bool) = button("catch-secret", "", "Hide what the broken servers do wrong");
         /// Copy the completion code to the clipboard.
         CopyCode = button("copy-code", "Copy", "Copy the completion code");
-        /// Edit the test.
+        /// Replace the text in the editor for the visitor's test scenario.
         Type(String);
-        /// Type the student's number.
+        /// Update the student number that the visitor is typing for the completion code.
         TypeNumber(String);
     }
 }

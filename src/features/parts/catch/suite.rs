@@ -6,7 +6,7 @@ use homework::{Code, Number};
 use super::{Open, State};
 use crate::features::prelude::*;
 
-/// The initial text for a visitor who hasn't caught a bug yet.
+/// The initial text of the test suite for a visitor who hasn't caught a bug yet.
 const INITIAL_TEXT: &str = "\
 # Each test begins with its title, and ends with what you expect.
 title An elected server leads
@@ -15,7 +15,7 @@ elect S1
 expect S1 leads
 ";
 
-/// Which flaws the tests catch.
+/// The visitor's test suite, and which of the flaws (deliberate bugs) it catches.
 pub(super) struct SuiteCheck {
     pub(super) suite: Suite,
     /// The levels checked so far, each with the index of the first test that catches its flaw, if any.
@@ -28,7 +28,7 @@ impl State {
         self.checked.as_ref().is_some_and(|checked| checked.found.len() < Level::all().count())
     }
 
-    /// Runs the test suite against the next flaw. Checking only one flaw per frame keeps the page responsive.
+    /// Runs the test suite against the next flaw. Checking only one flaw per animation frame keeps the page responsive.
     pub(super) fn check_next_flaw(&mut self) {
         let Some(SuiteCheck { suite, found }) = &mut self.checked else { return };
         if let Some(level) = Level::all().nth(found.len()) {
@@ -41,7 +41,8 @@ impl State {
         self.checked = Some(SuiteCheck { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
     }
 
-    /// The completion code, once all flaws are checked and the student's number is known.
+    /// The code that a student submits as homework. `None` until all flaws have been checked, at least one was caught, and the
+    /// student number is known.
     pub(super) fn completion_code(&self, player: &Player) -> Option<String> {
         let checked = self.checked.as_ref().filter(|_| !self.is_checking())?;
         if self.open != Open::All || checked.found.iter().all(|(_, by)| by.is_none()) {

@@ -23,13 +23,14 @@ pub enum Pen {
 
 commands! {
     "exam", "Draw your own logs" {
-        /// Open the `logs` parameter of a link. The value is either the logs to show or the name of a kind of practice question to ask.
+        /// Open the page with the value of a link's `logs` parameter. The value is either a set of logs, or a name such as
+        /// `practice-commit` that selects a kind of practice question.
         Open(String);
         /// Change the contents of the text field.
         Type(String);
-        /// Choose what a tap does.
+        /// Choose what tapping a cell does.
         Pick(Pen);
-        /// Use the pen on a cell, given as the zero-based indexes of its server and its entry.
+        /// Edit a cell with the chosen `Pen`. The fields are the zero-based indexes of the cell's server and entry.
         Tap(usize, usize);
         /// Make a cell the grid's tab stop. The fields are the zero-based indexes of its server and its entry.
         MoveTo(usize, usize);
@@ -37,10 +38,11 @@ commands! {
         Resize(usize);
         /// Answer the question with yes or no.
         Answer(bool);
-        /// With `None`, play a history that produces the logs. With `Some((index, keeps))`, play a future in which the entries of the
-        /// `Outlook` at `index` are committed (`keeps` is true) or lost.
+        /// With `None`, play a run that produces the logs. With `Some((index, keeps))`, play a run that continues from the logs. In that
+        /// run, the entries of `State::outlooks[index]` are committed if `keeps` is true, and lost otherwise.
         Play(Option<(usize, bool)>) = one_of(&["run-text"]);
-        /// Continue in free play. Start from the logs in the editor or, if a history or a future is being played, from its current state.
+        /// Continue in free play, starting from the logs in the editor. If a run that `Play` opened is being shown, start from that run's
+        /// current state instead.
         PlayOn = one_of(&["run-text"]);
         /// Copy a link to the logs.
         CopyLink = button("exam-link", "Copy link", "Copy a link to these logs").always();
@@ -70,8 +72,8 @@ impl State {
         }
     }
 
-    /// The cluster after playing the history that produces the logs. The history also fills in any logs and terms that
-    /// the visitor left open.
+    /// Plays a run that produces the visitor's logs, and returns the resulting cluster. The run also determines any logs and terms that the
+    /// visitor didn't specify.
     fn world_with_logs(&self) -> Option<World> {
         let history = Scenario::parse(&self.script(&Command::Play(None))?).ok()?;
         let mut run = Experiment::new(history).ok()?;
@@ -148,7 +150,7 @@ impl CommandHandler<State> for Command {
                 if let Some(script) = state.script(&self) {
                     player.open_host_text(&script);
                     player.set_origin(player::Origin::DrawnLogs);
-                    // The script for a future begins by setting up the logs, so skip ahead to its first step.
+                    // A script that continues from the logs has to set up those logs first, so skip ahead to its first lesson step.
                     if !player.is_at_step() {
                         screen.then(lesson::Command::Next);
                     }

@@ -29,12 +29,12 @@ commands! {
             .help("Crash servers and break links at random as the run plays");
         /// Stop the random faults.
         StopFaults = button("end-trouble", "End the faults", "End the faults").leads_to("experiments").always();
-        /// Search all states that are reachable from here.
+        /// Search all states that are reachable from the current moment.
         Explore = button("explore", "Try every order", "Try every order").leads_to("experiments")
             .help("Visit every state that can be reached from here, and check each one");
         /// Stop the exhaustive search.
         StopExploring = button("stop-exploring", "Stop", "Stop visiting").leads_to("experiments").always();
-        /// Find the event that decided the chosen outcome.
+        /// Find the event that decided the chosen outcome, such as which server leads.
         Decide = button("decide", "Find the moment", "Find out when it was decided").leads_to("experiments")
             .help("Rerun two hundred times from each of several earlier moments");
         /// Stop looking for the event that decided the outcome.
@@ -50,7 +50,7 @@ commands! {
         ChooseFlaw(Option<Flaw>);
         /// Set a limit of the exhaustive search: its index in `Limits`, and its value.
         SetLimit(usize, u8);
-        /// Choose the outcome whose deciding event to find, as an index into the result of `decision::outcomes`.
+        /// Choose the outcome to analyze, such as "S1 leads". The field is an index into the list from `decision::outcomes`.
         ChooseOutcome(usize);
         /// The worker has answered a request. The fields are the request's number, the answer, and the time taken in milliseconds.
         Answered(u64, String, u64) = IDLE;

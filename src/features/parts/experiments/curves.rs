@@ -156,7 +156,8 @@ fn averages(survey: &Survey, varies: &str) -> Diagram {
     }
 }
 
-/// The command that opens the run whose value is at the quantile `permille` (in thousandths) among the runs of a point.
+/// The command that opens one of the runs that were measured for a point on a curve. `permille` selects the run as a quantile of the
+/// measured values, in thousandths, so 500 opens the median run.
 fn open(curve: usize, point: usize, of: &Point, permille: u64) -> Command {
     experiments::Command::OpenTrial(curve, point, of.run_at(permille).unwrap_or(1)).into()
 }

@@ -16,11 +16,12 @@ pub struct PastChances {
     pub(super) condition: String,
     /// The text of a scenario that replays the run up to the outcome.
     pub(super) scenario: String,
-    /// The number of the run and the branch that these probabilities belong to.
+    /// Identifies the run (by its number) and the branch that these probabilities belong to.
     run_and_branch: (u64, BranchId),
 }
 
-/// The outcomes that hold at the current moment and can be analyzed. Each is a pair of a description and a scenario condition.
+/// The facts about the current moment that the visitor can choose to analyze, such as "S1 leads". Each fact is given twice: as a
+/// description for the visitor, and as a condition in the scenario language.
 pub(crate) fn outcomes(player: &Player) -> Vec<(String, String)> {
     let world = player.world();
     let mut found = vec![match world.leader() {

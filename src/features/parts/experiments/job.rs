@@ -14,7 +14,7 @@ use scenario::{Condition, Scenario};
 use swarm::{Hunt, Plan, TrialFailure};
 use trials::{Chance, Past, Question, Survey};
 
-/// Works on a request until `is_late` returns true, but always completes at least one run. Returns the answer as text.
+/// Works on a request until `is_late` returns true, but always completes at least one simulated run. Returns the answer as text.
 pub fn work(request: &str, is_late: impl Fn() -> bool) -> String {
     answer(request, is_late).unwrap_or_default()
 }
@@ -35,7 +35,7 @@ fn answer(request: &str, is_late: impl Fn() -> bool) -> Option<String> {
             }
             Some(values)
         }
-        // Estimate how likely the outcome of a run was after the first `events` events.
+        // Estimate the probability that the run reaches the given outcome if it is continued at random after its first `events` events.
         ["decide", events] => {
             let (outcome, scenario) = rest.split_once('\n')?;
             let past = Past::new(Scenario::parse(scenario).ok()?, Condition::parse(outcome).ok()?);
@@ -71,8 +71,8 @@ const MAX_STATES: usize = 1_000_000;
 /// The first line looks like `more 120000 17 2 3`: a status, the number of states, the depth, and the numbers of the servers that can be
 /// elected. The status is `more` if the search is unfinished, `whole` if it is complete, and `large` if it has reached `MAX_STATES`.
 ///
-/// The status `broken` means that there is a counterexample. The following lines give the violated property, the moves,
-/// and a description of each step.
+/// The status `broken` means that there is a counterexample. The following lines give the violated property, the counterexample's moves
+/// (encoded as numbers), and a description of each step.
 ///
 /// If the search can't start, the answer is `not` followed by the reason.
 fn continue_exploring(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -> bool) -> String {
@@ -126,7 +126,7 @@ pub struct Explored {
     pub elected: ServerSet,
     /// The result, if the search is over.
     pub end: Option<ExploreEnd>,
-    /// The moves of the counterexample, if there is one.
+    /// The steps of the counterexample, if there is one, each encoded as a number.
     moves: Vec<u64>,
 }
 

@@ -49,8 +49,9 @@ pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) ->
 /// The time between two progress announcements for screen readers.
 const ANNOUNCEMENT_INTERVAL_MS: u64 = 15_000;
 
-/// The text for screen readers, and a key. The text is only announced when the key changes: when a task starts, at regular intervals, and
-/// when the task ends. The visible numbers change several times a second, which is too often to announce.
+/// The text for screen readers, and a value that controls when the text is announced. The text is only announced when that value
+/// changes: when a task starts, at regular intervals, and when the task ends. The visible numbers change several times a second, which
+/// is too often to announce.
 fn announcement(cx: &FeatureContext<State>) -> (String, (Option<Job>, u64)) {
     let state = cx.state;
     let (prefix, result) = match state.latest {

@@ -54,7 +54,8 @@ pub struct FoundRun {
     pub scenario: Scenario,
     /// The number of actions that the run had before it was shrunk.
     pub actions: u64,
-    /// The failure, for describing it in the visitor's language. `None` for English, because the scenario's title describes it in English.
+    /// The failure, kept so that the page can describe it in the visitor's language. `None` if that language is English, because the
+    /// scenario's title already describes the failure in English.
     pub failure: Option<TrialFailure>,
 }
 
@@ -191,7 +192,8 @@ impl State {
         screen.effects.push(SideEffect::Request(self.requests, job));
     }
 
-    /// The scenario for one run of the experiment, given the indexes of its curve and its point, and its seed.
+    /// The scenario for one run of the experiment. `curve` and `point` are the indexes of a point in the chart, and `seed` selects one of
+    /// the runs for that point.
     pub(super) fn trial(&self, curve: usize, point: usize, seed: u64) -> Option<Scenario> {
         let survey = self.survey.as_ref()?;
         Some(survey.trial_of(survey.curves().get(curve)?.points.get(point)?, seed).scenario())
@@ -237,7 +239,7 @@ impl State {
                     return Some(Job::Search);
                 }
                 let scenario = Scenario::parse(scenario).ok();
-                // Seeds start at 1, so the number of runs is also the seed of the failing run.
+                // The search tries the seeds 1, 2, 3 and so on, so the number of runs so far is also the seed of the failing run.
                 let failure = job::failure_to_translate(self.flaw, self.search.runs);
                 self.search.found = scenario.map(|scenario| FoundRun { scenario, actions: number, failure });
                 None

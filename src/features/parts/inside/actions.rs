@@ -1,4 +1,4 @@
-//! The buttons on a server's card. All other actions on the server are in *Details*.
+//! The buttons on a server's card. Actions that have no button here are available in the *Details* view.
 
 use sim::{ServerAction, Status};
 
@@ -25,7 +25,8 @@ fn action(command: impl Into<Command>, icon: &'static str, label: String) -> Act
     Action { command: command.into(), icon, label, is_spare: false }
 }
 
-/// Draws a button for each action that isn't locked. During a lesson's task, draws the actions that the task's solution uses instead.
+/// Draws a button for each action that isn't locked. While the reader is solving a task in a lesson, draws only the buttons for the actions
+/// in the task's solution.
 pub(super) fn buttons(
     cx: &FeatureContext<State>,
     host: &Host,

@@ -12,7 +12,7 @@ commands! {
         CutOff(ServerId) = button("cut-off", "Cut off", "Cut off");
         /// Undo `CutOff` for this server. Links that were cut for other reasons stay cut.
         Reconnect(ServerId) = one_of(&["reconnect"]);
-        /// Move this server to the side of a network partition that contains these servers.
+        /// Move a server to another side of a network partition. The `ServerSet` holds the servers on that side.
         Join(ServerId, ServerSet) = one_of(&["part"]);
         /// Cut or heal the link from one server to another.
         Switch(ServerId, ServerId) = one_of(&["cut"]);
@@ -48,8 +48,8 @@ impl CommandHandler<State> for Command {
         )
     }
 
-    /// A saved session stores these actions as scenario statements, and must load again under the same locks. So the command is only
-    /// allowed if those statements are allowed.
+    /// The command is only allowed if its actions would also be allowed as scenario statements. A saved session stores the actions as
+    /// statements, so a locked statement would prevent the session from loading again.
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         self.actions(cx.player)
             .iter()

@@ -42,8 +42,8 @@ pub(super) fn body(decision: &Decision, player: &Player) -> Html {
         Verdict::No => Some("refuses"),
         Verdict::NotYet | Verdict::Acts => None,
     };
-    // Hide a change of `Variable::Leader` if the role changed too, because a new leader's own name only repeats its role. Also hide
-    // that change if the decision has three or more changes.
+    // Hide a change of `Variable::Leader` if the server's role changed too: when a server becomes the leader, both rows would say the same
+    // thing. Also hide it if the decision changed three or more variables.
     let has_new_role = decision.changes.iter().any(|change| change.variable == Variable::Role);
     let is_news =
         |change: &&Change| change.variable != Variable::Leader || !has_new_role && decision.changes.len() < 3;

@@ -12,7 +12,7 @@ use crate::features::shared::pane::answer_first;
 use crate::features::{look, time};
 use crate::ui::with_spoken_forms;
 
-/// The largest cluster whose link switches fit into one row.
+/// The maximum number of servers for which the switches that cut and heal links fit into one row.
 const MAX_IN_A_ROW: usize = 5;
 
 pub(super) fn card(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
@@ -37,8 +37,8 @@ pub(super) fn card(cx: &FeatureContext<State>, host: &Host, on: &Callback<Comman
     card.draw()
 }
 
-/// Draws a Play button once the visitor has acted with the card open, so that they can see the effect. During playback the button becomes
-/// Pause instead of disappearing, so it keeps the focus.
+/// Draws a Play button if the visitor has performed an action since opening the card, so that they can watch the action's effect. During
+/// playback the button becomes Pause instead of disappearing, so it keeps the focus.
 fn play(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
     let has_acted = cx.player.last_action() > cx.state.opened;
     let command = if cx.player.is_playing() { time::Command::Pause } else { time::Command::Play };

@@ -15,7 +15,7 @@ const S2: ServerId = ServerId::new(2);
 const S3: ServerId = ServerId::new(3);
 const S4: ServerId = ServerId::new(4);
 
-/// A page in free play, as the site opens it. With seed 7, S3 is the leader.
+/// A page in free play, in the state that a visitor to the site sees first. With seed 7, S3 is the leader.
 fn free_play(query: &str) -> Page {
     let mut page = visit(query);
     page.welcome();

@@ -22,8 +22,8 @@ pub struct State {
     via: Option<ServerId>,
     /// The number of the last operation in the chart; `None` for the newest.
     until: Option<u64>,
-    /// The linearizability violation that the visitor is stepping through, and the branch that it is on. It is stored here because the run
-    /// doesn't report a violation while the current moment is earlier than that violation.
+    /// The linearizability violation that the visitor is stepping through, and the branch that it is on. The run only reports violations up
+    /// to the current moment, so this copy keeps the violation visible when the visitor goes back in time.
     followed: Option<(BranchId, Arc<Contradiction>)>,
 }
 

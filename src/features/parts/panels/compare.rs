@@ -1,5 +1,5 @@
-//! Two branches side by side: the first difference, the current differences between servers, and the events
-//! since the split.
+//! Compares two branches of a run side by side. Shows where they first differ, which servers are in different states on the two branches,
+//! and the events since the branches split.
 
 mod command;
 
@@ -36,7 +36,7 @@ impl Feature for State {
 /// The maximum number of events listed for each branch.
 const MAX_LINES: usize = 24;
 
-/// The comparison, with the names of the current branch and the other one.
+/// The open comparison, if any, and the names of the two compared branches. The current branch comes first.
 fn comparison(player: &Player) -> Option<(&BranchComparison, [String; 2])> {
     let compare = player.comparison()?;
     Some((compare, compare.branches.map(|branch| text::full_name(branch, player.branch_name(branch)))))
@@ -89,7 +89,7 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let ids: ServerSet = worlds.iter().flat_map(|world| world.hosts()).map(Host::id).collect();
     let versus = ids.iter().map(|server| (server, worlds.map(|world| describe_host(world.host(server)))));
     let differ: Vec<_> = versus.filter(|(_, sides)| sides[0] != sides[1]).collect();
-    // If a branch is at an earlier time than the current one, its column heading says which time it shows.
+    // If the other branch is at an earlier time than the current branch, its column heading includes that time.
     let times = worlds.map(|world| match world.now() < player.world().now() {
         true => tr!(" at {} s", text::seconds(world.now())),
         false => String::new(),
@@ -134,7 +134,8 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
 
 /// The events on a branch since the split.
 fn events_since_split<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> Html {
-    // Leave out the scenario's own lines, because they could reveal a lesson step that the reader hasn't reached yet.
+    // Leave out the items that are lines of the scenario's script, because they could reveal a lesson step that the
+    // reader hasn't reached yet.
     let events = items.filter(|item| !matches!(item.news, News::Line(..)));
     let lines = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
     let lines: Vec<_> = lines.take(MAX_LINES).collect();

@@ -80,7 +80,7 @@ struct LineView {
     numbers: Vec<String>,
     /// The enabled flaws that break this line's rule.
     flaws: Vec<Flaw>,
-    /// Whether the visitor has chosen this line. A chosen line shows its quotation, and the *What happened* panel lists
+    /// Whether the visitor has chosen this line. A chosen line shows the original wording of its rule, and the *What happened* panel lists
     /// only the events for its rule.
     is_chosen: bool,
 }
@@ -91,7 +91,7 @@ enum Fired {
     Before(Time),
     /// The line fired during playback, recently enough to still be highlighted.
     Lately(Time),
-    /// The line fired in the latest step. The number is its position among the lines that fired in that step, counting from 1.
+    /// The line fired in the latest step. The number gives the order of firing within that step, counting from 1.
     InStep(usize),
 }
 
@@ -153,8 +153,8 @@ fn Rules(RulesProps { step, server, rule, children }: &RulesProps) -> Html {
     html! { <div ref={node} class="rule-sections">{ children.clone() }</div> }
 }
 
-/// The server to show. In order of preference: the selected server, the server for which the visitor chose a line, the server that has just
-/// made a decision, the leader, and S1.
+/// The server to show. In order of preference: the selected server, the server that was shown when the visitor clicked a rule, the server
+/// that has just made a decision, the leader, and S1.
 fn server(cx: &ViewContext) -> ServerId {
     let player = cx.player;
     let world = cx.player.world();
@@ -171,9 +171,10 @@ struct FigureView<'a> {
     server: Option<ServerId>,
     /// The rules that the server followed in the latest step, in order, with the numbers that it compared.
     now: Vec<(Rule, Vec<String>)>,
-    /// During playback, lines that have fired since this time are highlighted. Highlighting only the latest step would be too brief to see.
+    /// During playback, a rule's line is highlighted if the rule has fired since this time. A highlight that lasted for only one step would
+    /// be too brief to see.
     since: Option<Time>,
-    /// Whether the visitor may click a line to go to the moment when it last fired. False if that command is locked.
+    /// Whether the visitor may click a line to go to the moment when it last fired. False if `Command::ChooseRule` is locked.
     can_choose: bool,
     has_why: bool,
 }

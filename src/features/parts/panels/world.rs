@@ -93,7 +93,8 @@ fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) ->
                 { summary(translated("Raft's options"), Some(options::count(setup))) }
                 { options::options(&cx.view, on) }
             </details>
-            // The badge that marks Raft as modified leads to a flaw's switch, so this section must be open if a flaw is on.
+            // While a flaw is on, the page shows a "modified Raft" badge. Clicking the badge goes to the flaw's switch, so this
+            // section must be open.
             <details class="fold" open={cx.state.has_seen_flaws}>
                 { summary(translated("Flaws (deliberate bugs)"), cx.player.shows.flaws.then(|| setup.flaws().iter().count())) }
                 { flaws::flaws(&cx.view, on) }

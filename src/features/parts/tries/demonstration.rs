@@ -1,4 +1,4 @@
-//! The *Show me* demonstration, which presses the buttons of a recipe slowly enough for the visitor to follow.
+//! The *Show me* demonstration, which presses a scripted sequence of buttons slowly enough for the visitor to follow.
 
 use sim::ServerAction;
 
@@ -30,7 +30,8 @@ impl Demonstration {
         self.steps.is_empty()
     }
 
-    /// Whether the demonstration has pressed *Pause*. It must keep running while the simulation is paused.
+    /// Whether the demonstration has pressed *Pause*. In that case the simulation is paused, but the demonstration
+    /// itself must keep running.
     pub(super) fn has_paused(&self) -> bool {
         self.has_paused
     }
@@ -81,7 +82,7 @@ impl Demonstration {
         }
     }
 
-    /// The label and the commands of a step's button.
+    /// Returns the label of the button that `step` presses, and the commands that the button sends.
     fn press(&self, step: Step, player: &Player) -> Option<(String, Vec<Command>)> {
         let button = |label: String, command: Command| (label, vec![command]);
         let in_menu = |who, label: String, command: server::Command| {

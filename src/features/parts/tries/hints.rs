@@ -35,7 +35,7 @@ pub(super) fn hint(feat: Feat) -> &'static str {
     })
 }
 
-/// The lesson that explains `feat`.
+/// The lesson that explains an item of *Things to try*.
 pub(super) fn lesson(feat: Feat) -> Option<&'static Lesson> {
     Lesson::named(match feat {
         Feat::Commit => "log-replication",
@@ -53,7 +53,7 @@ pub(super) fn lesson(feat: Feat) -> Option<&'static Lesson> {
     })
 }
 
-/// If a Raft rule prevents `feat`, returns the rule's label and the flaw that switches the rule off.
+/// If a Raft rule makes this item of *Things to try* impossible, returns the rule's label and the flaw that switches the rule off.
 pub(super) fn rule(feat: Feat) -> Option<(&'static str, Flaw)> {
     match feat {
         Feat::LostWrite => Some((translatable("Rule: commit only on a majority"), Flaw::CommitWithoutQuorum)),

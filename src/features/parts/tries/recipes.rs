@@ -10,7 +10,8 @@ use crate::features::prelude::*;
 /// Identifies a server by its role in the recipe.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Who {
-    /// The server that is this many positions after the first leader in the ring. `First(0)` is the first leader itself.
+    /// The server whose number is this much higher than the first leader's, wrapping around from S5 to S1. `First(0)` is the
+    /// first leader itself.
     First(u8),
     /// The second leader.
     Second,
@@ -91,7 +92,7 @@ fn is_stored(player: &Player) -> bool {
     player.receipts().last().is_some_and(|last| !last.entries.is_empty())
 }
 
-/// Whether a majority has the first write of the recipe.
+/// Whether a majority of the servers have stored the first write that the demonstration sent.
 fn is_on_majority(player: &Player) -> bool {
     let has_it = |host: &Host| host.log().term_at(LogIndex(2)) == host.log().term_at(LogIndex(1));
     3 <= player.world().servers_where(&has_it).len()

@@ -1,4 +1,5 @@
-//! Tests the twelve things to try and the eight exercises from two worksheets, using only the commands of visible buttons.
+//! Tests the twelve items of *Things to try*, as well as eight exercises taken from two worksheets. The tests use only the
+//! commands of visible buttons.
 
 use experiment::{Fate, Feat};
 use raft::{Flaw, LogIndex};
@@ -13,7 +14,7 @@ use crate::features::tests::{update, visit};
 use crate::features::{Page, cluster, evidence_card, figure, lesson, stage, time, tries};
 
 const FRAME_US: u64 = 100_000;
-/// Three minutes of frames.
+/// The number of animation frames in three minutes.
 const MAX_FRAMES: usize = 1_800;
 
 fn free_play(seed: u64) -> Page {

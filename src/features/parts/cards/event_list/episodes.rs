@@ -1,4 +1,5 @@
-//! The list of episodes in *Details*. An episode summarizes related events. The expanded episode also shows its cause and its statistics.
+//! The run's summary in the *Details* view, as a list of episodes. An episode is a group of related events, such as one election. The
+//! expanded episode also shows its cause and its statistics.
 
 use player::account::{Account, Episode, MessageCounts};
 

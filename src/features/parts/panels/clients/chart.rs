@@ -20,7 +20,7 @@ use crate::ui::style;
 
 /// The part of the history of client operations that is visible in the chart.
 pub(super) struct Chart<'a> {
-    /// The sorted moments of all requests, retries, effects and answers. Each moment has a column.
+    /// The moments at which an operation was requested, was retried, took effect or ended, in order. Each moment has a column.
     moments: Vec<Moment>,
     /// The operations of each client, in the order of its requests.
     lanes: BTreeMap<ClientId, Vec<&'a Asked>>,
@@ -55,7 +55,8 @@ impl<'a> Chart<'a> {
         (self.column(asked.called), until)
     }
 
-    /// If the operation is part of a linearizability violation, returns its position in that violation (counting from 1) and the violation.
+    /// Finds the linearizability violation that involves the operation, if any. Returns the operation's number among the contradicting
+    /// operations (counting from 1), and the violation.
     fn witness(&self, asked: &Asked) -> Option<(usize, &'a Arc<Contradiction>)> {
         self.contradictions.iter().find_map(|contradiction| {
             let mut witnesses = contradiction.operations.iter();
@@ -64,7 +65,7 @@ impl<'a> Chart<'a> {
     }
 }
 
-/// The moments of an operation that each need a column: its request, its retries, its effects and its end.
+/// The moments that need a column for this operation: when it was requested, was retried, took effect and ended.
 fn moments(asked: &Asked) -> impl Iterator<Item = Moment> {
     let end = asked.end.map(|(moment, _)| moment);
     let effects = asked.effects.iter().map(|effect| effect.moment);

@@ -9,7 +9,7 @@ use super::State;
 use crate::features::clients;
 use crate::features::prelude::*;
 
-/// The verdict on linearizability, with all contradictions.
+/// Draws the result of the linearizability check, including every violation that was found.
 pub(super) fn verdict(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let (judges, found) = (cx.player.run.judges(), cx.state.contradictions(cx.player));
     let is_ahead = |contradiction: &Contradiction| cx.player.run.moment() < contradiction.moment;

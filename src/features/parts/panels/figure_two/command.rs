@@ -11,7 +11,8 @@ commands! {
     "look", "View" {
         /// Go to the moment when this server last followed this rule, and filter the event list by that server and rule.
         ChooseRule(ServerId, Rule) = NAVIGATION;
-        /// Pin the section with this name open. If it is already pinned, unpin it, so that the panel opens the section of the latest rule.
+        /// Pin the section with this name open. If it is already pinned, unpin it, so that the panel opens whichever section contains the
+        /// most recently applied rule.
         ChooseSection(&'static str);
     }
 }

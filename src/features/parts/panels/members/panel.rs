@@ -61,8 +61,8 @@ fn rule(player: &Player, pattern: MessagePattern, how: sim::Interception) -> Opt
     scenario::narrate(&event).map(|sentence| sentence.headline)
 }
 
-/// The servers that don't exist yet but get a row so that they can be added. The list runs to one past the highest existing or chosen
-/// server, but never past `Setup::MAX_SERVERS`.
+/// The servers that don't exist yet but get a row so that they can be added. The list ends one number above the highest server that exists
+/// or is chosen as a new voter, but never goes past `Setup::MAX_SERVERS`.
 fn newcomers(cx: &FeatureContext<State>) -> impl Iterator<Item = ServerId> {
     let there = cx.player.world().hosts().len() as u8;
     let chosen = cx.state.chosen_voters(cx.player).iter().last().map_or(0, ServerId::number);

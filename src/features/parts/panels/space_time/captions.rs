@@ -41,7 +41,8 @@ impl Caption {
     }
 }
 
-/// A group of arrows that share a caption: messages of one kind that one server sends at about the same time, or the replies to them.
+/// A group of arrows that share a caption. The group is either a set of requests of one kind, sent by one server at about the same time, or
+/// the replies to such requests.
 struct Fan {
     kind: Kind,
     /// The sender of the requests, or the receiver of the replies.
@@ -119,7 +120,8 @@ fn caption(words: &str, class: &'static str, center: impl Fn(f64) -> Vector) -> 
     Caption { words: words.to_owned(), center: center(half_width), class, half_width }
 }
 
-/// The candidate positions for a fan's caption, halfway between two lanes: to the left of requests, or to the right of replies.
+/// The possible positions for the caption of a group of arrows. Each position is halfway between two lanes. It is to the left of the arrows
+/// if they are requests, and to their right if they are replies.
 fn places_beside(fan: &Fan, layout: Layout) -> Vec<Caption> {
     let beside = |lane: usize| {
         let y = layout.y(lane) + layout.pitch() / 2.0;
@@ -136,7 +138,7 @@ fn places_beside(fan: &Fan, layout: Layout) -> Vec<Caption> {
     (0..layout.lanes() - 1).filter_map(beside).collect()
 }
 
-/// For each election and commit symbol, the two candidate positions for its caption: below the symbol and above it.
+/// For each symbol that marks an election, a win or a commit, the two possible positions for its caption: below the symbol and above it.
 fn places_of_marks(layout: Layout, diagram: &SpaceTime, from: Time) -> impl Iterator<Item = Vec<Caption>> {
     diagram.marks().filter(move |mark| from <= mark.moment.at).filter_map(move |mark| {
         let (server, words, class) = match mark.kind {

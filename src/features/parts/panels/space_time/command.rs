@@ -24,7 +24,7 @@ commands! {
             .help("Show heartbeats and their replies");
         /// Save the diagram as a picture.
         Save = button("strip-save", "Save SVG", "Save SVG").help("Save the diagram as SVG");
-        /// Open the card of the message whose arrival is being explained.
+        /// Show the fields of a message in a card. The message is the one whose arrival or loss is being explained.
         ShowFields = button("strip-fields", "Fields", "Show the fields of this message");
         /// Report the diagram's new width and height, in pixels.
         Measure(u32, u32) = IDLE;
@@ -36,9 +36,9 @@ commands! {
         Hover(Option<Pixel>) = IDLE;
         /// The visitor clicked at this position. Explain the message there, or go to that time if there is no message.
         Press(Pixel) = NAVIGATION;
-        /// Select the message that was sent next (`true`) or previously (`false`).
+        /// Select the next (`true`) or the previous (`false`) message, in the order of sending.
         SelectNext(bool);
-        /// Select the message closest in time that was sent from a lane below (`true`) or above (`false`).
+        /// Move the selection down (`true`) or up (`false`) to another sender's lane, and select the message there that is closest in time.
         SelectInNextLane(bool);
         /// Explain the selected message.
         Explain = NAVIGATION;

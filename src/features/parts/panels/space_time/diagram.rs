@@ -1,4 +1,4 @@
-//! The diagram: a static drawing that is moved as a whole, and an overlay that moves with the cursor.
+//! The diagram: a static drawing that is moved as a whole, and an overlay that moves with the cursor (the line at the current time).
 
 use wasm_bindgen::JsValue;
 use web_sys::Element;
@@ -104,8 +104,8 @@ fn translate_x(x: f64) -> JsValue {
     style(format!("transform:translateX({}px)", thousandths(x)))
 }
 
-/// Draws the parts that move with the cursor: the areas after the cursor and after the end of the run, the cursor itself, the messages in
-/// flight, and the highlights for the selection.
+/// Draws everything that changes with the current time: the cursor (the line at that time), the area to its right, the area after the end
+/// of the run, the messages in flight, and the highlights for the selection.
 pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
     let (state, now) = (&cx.state, cx.player.world().now());
     let layout = state.layout(cx.player.world());

@@ -1,5 +1,5 @@
-//! Draws the static part of the diagram: lanes, arrows and marks. All arrows of one kind share a single SVG path,
-//! however many messages there are.
+//! Draws the static part of the diagram: the lanes, the message arrows, and the symbols and lines that mark events. All arrows of one kind
+//! share a single SVG path, however many messages there are.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMarkKind, Stretch, What};
 use player::account::words::of_action;
@@ -92,7 +92,8 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let layout = cx.state.layout(cx.player.world());
     let (width, height) = (px(layout.x(until, from)), px(layout.height()));
     let cursor = (!cx.player.is_playing()).then(|| layout.x(cx.player.world().now(), from));
-    // While playback is paused, the drawing doesn't scroll, so its labels can avoid the edges of the visible part and the cursor's label.
+    // While playback is paused, the drawing doesn't scroll. Labels can then be placed so that they aren't cut off at the edges of the
+    // visible part and don't overlap the cursor's label.
     let mut edges = vec![0.0];
     if cursor.is_some() {
         edges.extend([cx.state.from, cx.state.until()].map(|at| layout.x(at, from)));
@@ -243,7 +244,8 @@ fn add_mark(lane_marks: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static
     lane_marks.push(LaneMark { x, words, class });
 }
 
-/// Drops each message that is less than `gap` pixels after the last kept message with the same kind, sender and receiver.
+/// Thins out similar messages, meaning those with the same kind, sender and receiver. A message is dropped if its arrow starts less than
+/// `gap` pixels after the previous similar arrow that was kept.
 fn thinned<'a>(messages: &[&'a Passage], layout: Layout, from: Time, gap: f64) -> Vec<&'a Passage> {
     let lanes = layout.lanes();
     let mut last = vec![f64::MIN; ARROW_CLASSES.len() * lanes * lanes];
@@ -318,7 +320,8 @@ fn draw_bar(layout: Layout, LaneBar { x, width, lane, stretch }: &LaneBar) -> Ht
     draw_stretch(*x..x + width, layout.y(*lane), stretch)
 }
 
-/// Draws one period of a server's lane. `part` is the range of x coordinates that the period covers.
+/// Draws the bar for a period in which a server's status and term did not change. `part` is the range of x coordinates
+/// that the period covers.
 pub(super) fn draw_stretch(part: std::ops::Range<f64>, y: f64, stretch: &Stretch) -> Html {
     let half = if stretch.status == Status::Leader { 6.5 } else { 3.5 };
     let x = px(part.start);
@@ -396,7 +399,7 @@ pub(super) fn arrow(line: [Vector; 2]) -> String {
     path
 }
 
-/// Two SVG paths for the messages that are in flight at the cursor: the distance already traveled, and the distance remaining.
+/// Two SVG paths for the messages that are in flight at the current time: the distance already traveled, and the distance remaining.
 pub(super) fn in_flight(cx: &FeatureContext<State>) -> [String; 2] {
     let (mut traveled, mut remaining) = (String::new(), String::new());
     let (layout, from, now) = (cx.state.layout(cx.player.world()), cx.state.from, cx.player.world().now());
@@ -450,7 +453,7 @@ mod tests {
         page
     }
 
-    /// Runs frames until the diagram has collected all events in its visible part.
+    /// Runs animation frames until the diagram has collected all events in its visible part.
     fn wait_for_events(page: &mut Page) {
         while page.state::<State>().is_busy() {
             update(page, Command::Time(time::Command::Pass(0)));

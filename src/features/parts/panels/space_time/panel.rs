@@ -12,7 +12,7 @@ use crate::features::{look, space_time};
 use crate::ui::spoken;
 use crate::ui::{Drawn, style};
 
-/// The cached parts of the panel: everything that doesn't move with the cursor.
+/// The cached parts of the panel: everything that doesn't have to be redrawn when the time cursor moves.
 pub(crate) struct SpaceTimeView {
     drawing: Option<Rc<Plot>>,
     controls: Drawn,
@@ -20,7 +20,7 @@ pub(crate) struct SpaceTimeView {
     beneath: Drawn,
 }
 
-/// Renders the parts of the panel that don't move with the cursor.
+/// Renders the parts of the panel that can be cached while the time cursor moves.
 pub(crate) fn view(cx: &FeatureContext<State>, on: &Callback<Command>) -> SpaceTimeView {
     SpaceTimeView {
         drawing: cx.state.diagram().map(|diagram| Rc::new(drawing(cx, diagram))),

@@ -32,9 +32,9 @@ pub struct State {
 
 /// The zoom levels: the length of the visible part in milliseconds.
 const SPANS_MS: [u64; 11] = [10, 20, 50, 120, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000];
-/// The initial zoom level, at which a round trip takes a tenth of the width.
+/// The initial zoom level, at which a message's round trip takes up a tenth of the diagram's width.
 const INITIAL_ZOOM: usize = 3;
-/// The maximum number of events to replay per frame. Any remaining events are replayed in later frames.
+/// The maximum number of events to replay per animation frame. Any remaining events are replayed in later frames.
 const MAX_STEPS: u64 = 600;
 /// The maximum distance, in pixels, at which the pointer counts as being on an arrow.
 const HIT_DISTANCE: f64 = 8.0;
@@ -282,7 +282,7 @@ impl State {
         self.diagram().into_iter().flat_map(SpaceTime::messages).filter(|message| self.shows(message))
     }
 
-    /// The messages with a visible arrow between two times.
+    /// The messages that are in flight at any time between `from` and `until`, except for hidden heartbeats and their replies.
     pub(super) fn messages_between(&self, from: Time, until: Time) -> impl Iterator<Item = &Passage> {
         let begun = self.messages().filter(move |message| message.sent <= until);
         begun.filter(move |message| message.end.is_none_or(|end| from <= end.moment.at))
@@ -321,7 +321,7 @@ impl State {
         }
     }
 
-    /// The message whose arrival or loss is being explained, if the cursor is at that moment.
+    /// The message whose arrival or loss is being explained, if that arrival or loss happened at the current moment.
     pub(super) fn explained(&self, player: &Player) -> Option<MessageId> {
         let moment = player
             .inspection
@@ -353,8 +353,8 @@ impl State {
         }
     }
 
-    /// Finds the nearest lane below (or above) the selected message's sender that sent a message at around the same time. Returns that
-    /// lane's message that is closest in time.
+    /// Starting at the lane of the selected message's sender, searches downward (or upward) for the first lane that has a message sent at
+    /// around the same time. If that lane has several, returns the message that is closest in time.
     pub(super) fn next_lane(&self, down: bool, player: &Player) -> Option<&Passage> {
         let Some(here) = self.message(self.pointed) else {
             return self.next_sent(down);

@@ -85,7 +85,8 @@ fn stops(diagram: &SpaceTime) -> impl Iterator<Item = (Time, String)> {
     })
 }
 
-/// If a server crashed, restarted, paused or resumed between two periods, returns a symbol and a sentence with a `{server}` placeholder.
+/// Compares two consecutive periods on a server's lane. If the server crashed, restarted, paused or resumed between them, returns a symbol
+/// and a sentence with a `{server}` placeholder.
 pub(super) fn change(before: &Stretch, after: &Stretch) -> Option<(&'static str, &'static str)> {
     match (before.status, after.status) {
         (old, Status::Crashed) if old != Status::Crashed => Some(("✕", translatable("{server} crashes"))),
@@ -96,7 +97,8 @@ pub(super) fn change(before: &Stretch, after: &Stretch) -> Option<(&'static str,
     }
 }
 
-/// Looks up a mark's action in the run's history, because the mark only stores the action as the text of a scenario statement.
+/// The action that `mark` represents in the diagram, if any. A `SpaceTimeMark` only stores its action as the text of a scenario statement,
+/// so the `Action` has to be looked up in the run's history.
 pub(super) fn action_of<'a>(mark: &SpaceTimeMark, run: &'a Experiment) -> Option<&'a Action> {
     let SpaceTimeMarkKind::Deed { words: statement, .. } = &mark.kind else { return None };
     let actions = run.history().branches().iter().flat_map(Branch::actions);

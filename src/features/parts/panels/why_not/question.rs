@@ -60,7 +60,8 @@ fn first(world: &World) -> Question {
     Question::Leads(follower.or(world.hosts().first()).map_or(ServerId::new(1), Host::id))
 }
 
-/// The default question for a message. It is about the client if a client sends or receives the message, and otherwise about the receiver.
+/// The default question for a message. If a client sends or receives the message, the question is about that client. Otherwise, it is about
+/// the receiving server.
 fn of_message(world: &World, packet: &Packet) -> Question {
     match (packet.from(), packet.to()) {
         (Endpoint::Client(client), _) | (_, Endpoint::Client(client)) => Question::Answers(client),

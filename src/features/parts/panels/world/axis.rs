@@ -1,4 +1,4 @@
-//! The timing diagram: durations on a logarithmic axis, with handles.
+//! The timing diagram: durations on a logarithmic axis, with handles that the visitor can drag to change them.
 
 use sim::SettingKind::{ElectionTimeout, HeartbeatInterval};
 use sim::SettingUnit;
@@ -247,13 +247,13 @@ fn draw_handle(
     }
 }
 
-/// The x offsets of a handle's visible grip and of its larger touch target. The two handles of a band sit just outside the band, so that
-/// they don't cover each other.
+/// The x offsets of a handle's visible grip and of its larger touch target. The two handles for a range sit just outside the range's bar,
+/// so that they don't cover each other.
 const BEFORE: [&str; 2] = ["-9", "-30"];
 const CENTERED: [&str; 2] = ["-4.5", "-15"];
 const AFTER: [&str; 2] = ["0", "0"];
 
-/// A handle with its id, its name, its row, and the x offsets of its grip and its touch target.
+/// Describes a handle: the `Handle`, its id, its name, its row, and two x offsets (for the visible grip and for the touch target).
 type HandleSpec = (Handle, &'static str, &'static str, usize, [&'static str; 2]);
 
 /// All handles, from left to right.
@@ -265,7 +265,7 @@ pub(super) const HANDLES: [HandleSpec; 5] = [
     (Handle::TimeoutMax, "timeout-max", translatable("Longest election timeout"), 2, AFTER),
 ];
 
-/// Describes the value of a handle and the resulting verdict, for screen readers.
+/// The text for screen readers: a handle's value, and how stable leadership is with that value.
 fn value_text(handle: Handle, timing: Timing) -> String {
     let length = |micros| write(SettingUnit::Span, Value::one(micros));
     let value = length(timing.value_of(handle));

@@ -115,8 +115,8 @@ impl CommandHandler<State> for Command {
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
-        // `LikeEtcd` and `LikeHashicorp` change both options and timeouts, so a lock on `option` or `dial` also locks them. A host page
-        // that was written before these two buttons existed doesn't lock them by name.
+        // `LikeEtcd` and `LikeHashicorp` change both options and timeouts, so a lock on `option` or `dial` also locks them. This matters
+        // for an embedding page that was written before these two buttons existed, because such a page doesn't lock them by name.
         ["option", "dial"].into_iter().find(|id| self.product().is_some() && !cx.screen.allowed.allows(id))
     }
 
@@ -171,8 +171,8 @@ fn missing_options(player: &Player) -> impl Iterator<Item = Action> {
     complete.into_iter().map(Action::Set).filter(|action| player.world().check(action).is_ok())
 }
 
-/// The actions that apply the settings of `make_like` to `world`, ordered so that the setup is valid after each action. The `sessions`
-/// option is left as it is, because it can't be changed in the middle of a run.
+/// The actions that change `world` to the settings that `make_like` chooses. The actions are ordered so that the setup is valid after each
+/// one. The `sessions` option is left as it is, because it can't be changed in the middle of a run.
 fn changes_to_match(make_like: fn(&mut Setup), world: &World) -> Vec<Action> {
     let mut goal = world.setup().clone();
     make_like(&mut goal);

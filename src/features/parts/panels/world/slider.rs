@@ -6,8 +6,8 @@ use crate::features::shared::dial::{SettingValue, WorldSetting};
 use crate::features::world;
 use crate::ui::{InputView, Slider, SliderInput};
 
-/// Draws a slider and a text input for a setting. `labels` holds the id, the name, and what the setting applies to. The accessible name
-/// combines the last two, as in *loss, all links*.
+/// Draws a slider and a text input for a setting. `labels` holds the setting's id, its name, and its scope. The label for screen readers
+/// combines the name and the scope, as in *loss, all links*.
 pub(super) fn slider(
     cx: &FeatureContext<State>,
     setting: WorldSetting,

@@ -12,11 +12,12 @@ use crate::features::shared::quantity::Value;
 /// A leader only needs a majority (§5.2, §5.3), so latencies are taken from the majority that can respond fastest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Timing {
-    /// The latency of messages in the fastest majority, from the fastest to the slowest link.
+    /// The range of one-way message latencies between the leader and the other servers in the majority that responds fastest.
     pub latency: Value,
-    /// The write latency in the fastest majority, from the fastest to the slowest disk.
+    /// The range of disk write latencies among the servers in the majority that responds fastest.
     pub disk: Value,
-    /// The latency from the leader of the fastest majority to the farthest voter that doesn't use Pre-Vote (thesis 9.6).
+    /// The latency of the slowest link from the leader to a voter. Voters that use Pre-Vote (thesis 9.6) don't count. The leader is assumed
+    /// to be the server that can hear from a majority fastest.
     pub farthest: Option<Value>,
     /// Whether a majority of the voters are running and can reach each other.
     pub majority: bool,
@@ -61,7 +62,8 @@ pub(crate) enum Handle {
 }
 
 impl Timing {
-    /// Reads the timing from a world. If links or disks differ in speed, the ranges cover only the servers in the fastest majority.
+    /// Reads the timing from the simulated cluster. If links or disks differ in speed, the ranges cover only the servers in
+    /// the fastest majority.
     pub(crate) fn of(world: &World) -> Timing {
         let read = |setting: WorldSetting| setting.read(world).value.unwrap_or_default();
         let rates = || world.hosts().iter().map(|host| host.clock_rate().get());
@@ -93,7 +95,7 @@ impl Timing {
     /// Judges the timing according to §5.6.
     ///
     /// `Steady` requires the shortest election timeout to be at least ten times the slowest broadcast, as the paper asks. That timeout must
-    /// also be longer than the gap between a heartbeat that arrives quickly and a following heartbeat that arrives slowly.
+    /// also be longer than the longest gap between two heartbeats, which occurs when a fast heartbeat is followed by a slow one.
     ///
     /// The paper's *broadcastTime* is an average. If it is at least as long as the average election timeout, most candidates give up before
     /// their votes arrive, and no leader lasts. An existing leader is an exception: it needs no votes, so it lasts as long as its
@@ -173,7 +175,8 @@ fn majority_of(world: &World, voters: ServerSet, leader: ServerId) -> Option<(Va
     Some((latency.unwrap_or(world.setup().latency.into()), SettingValue::of(disks).value?))
 }
 
-/// The latency to the farthest of the voters that don't use Pre-Vote.
+/// The latency of the slowest link from `leader` to another voter. Ignores voters that use Pre-Vote, have crashed, or are
+/// cut off from `leader`.
 fn farthest(world: &World, voters: ServerSet, leader: ServerId) -> Option<Value> {
     let asks_first = |id: ServerId| world.setup().of(id).config.pre_vote;
     let runs = |id: ServerId| world.server(id).is_some() && !world.link(leader, id).cut;
@@ -202,7 +205,7 @@ fn up_to(range: Value, max: u64) -> Value {
     Value { min: range.min.min(max), max }
 }
 
-/// The virtual time that passes while a clock with the rate `permille` (in thousandths) counts off the duration `length`.
+/// Converts `length`, a duration on a server's clock, to virtual time. `permille` is the clock's speed, in thousandths of normal speed.
 fn by_clock(length: u64, permille: u16) -> u64 {
     length * 1_000 / u64::from(permille.max(1))
 }

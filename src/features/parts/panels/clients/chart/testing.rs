@@ -15,7 +15,7 @@ impl Chart<'_> {
         self.lanes.iter().map(lane).collect()
     }
 
-    /// For each operation, the columns of its request, its first effect and its answer.
+    /// For each operation, the three columns in which it was requested, first took effect and was answered.
     pub(crate) fn spans(&self) -> Vec<(usize, usize, usize)> {
         let operations = self.lanes.values().flatten();
         let spans = operations.map(|asked| (self.span(asked), self.column(asked.effects[0].moment)));

@@ -43,7 +43,8 @@ fn verdict_texts(page: &Page) -> Vec<String> {
     texts(verdict::verdict(&page.view_context().for_feature(), &Callback::noop()))
 }
 
-/// The bars of each lane. Contradicting operations start with their number.
+/// One line of text for each client, with the labels of its bars in the chart. The label of an operation that is involved in a
+/// linearizability violation starts with a number, such as `(1)`.
 fn bars(page: &Page) -> Vec<String> {
     chart::view(&page.view_context().for_feature()).lane_labels()
 }
