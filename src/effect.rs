@@ -19,14 +19,14 @@ pub enum SideEffect {
     Copy(String),
     /// Save a file.
     Save(Download),
-    /// Finish building a file and save it, using the given function from a lazy chunk. The function reports a failure
+    /// Call the given function, which finishes building the file and saves it. The function's code is in a lazy chunk. It reports a failure
     /// by passing a message to the callback.
     SaveWith(fn(&HtmlElement, &Download, Callback<&'static str>), Download),
     /// Run code from a lazy chunk, for example to save a picture.
     OfPart(PartEffect),
-    /// Make a link for a session.
+    /// Build a shareable link that contains this saved run (session).
     Pack(String),
-    /// Unpack the session of a link.
+    /// Decompress the saved run (session) in this link, and open it.
     Unpack(SessionSource, SessionLink),
     /// Let the visitor choose a file, and read it.
     PickFile,
@@ -46,13 +46,13 @@ pub enum SideEffect {
     Request(u64, String),
     /// Stop the background worker.
     StopWorker,
-    /// Reload the host page, and continue the run there.
+    /// Reload the host page, and continue the current run after the reload.
     Reload,
     /// Replace the URL in the address bar with this link.
     ReplaceAddress(String),
     /// Apply these scenario statements, at the current moment, to the servers that a learner has written.
     ActOnGuests(Vec<String>),
-    /// Reply to the host request with this number, with its results or an error.
+    /// Reply to a request from the host page. Contains the request's id, and either the results or an error.
     Answer(u64, Result<Vec<String>, String>),
 }
 
@@ -63,13 +63,13 @@ pub enum Focus {
     On(Selected),
     /// The first control in the open card.
     Card,
-    /// The request field in the card of *You*, the visitor's own client.
+    /// The field in which the visitor types a request. It is in the card for the visitor's own client, which is labeled *You*.
     Request,
     /// The console's input, with the caret at this offset in UTF-16 code units.
     Console(u32),
     /// The first item in the evidence for a broken guarantee.
     Evidence,
-    /// The switch of a flaw.
+    /// The switch that turns this flaw (a deliberate bug) on or off.
     Flaw(Flaw),
     /// A selection in the scenario editor.
     Text {
@@ -90,17 +90,18 @@ pub enum Focus {
     Control(&'static str),
     /// The open panel, or its search field.
     Panel,
-    /// The open tab of the drawer.
+    /// The selected tab in the *Details* drawer.
     Drawer,
     /// The possible answers to the open question.
     Answers,
     /// The input in which a presenter enters the votes of a class.
     Votes,
-    /// The heading of the lesson library, or its search field while the library shows only a search.
+    /// The heading of the lesson library. While the library shows only a search, the search field gets the focus instead.
     Library,
     /// The current step of the lesson.
     Lesson,
-    /// The visitor's next action: the open question or task, or else the main button. On a page without a cluster, the heading.
+    /// The visitor's next action: the open question or task, or else the main button. On a page without a cluster, the page's
+    /// heading gets the focus.
     Turn,
 }
 

@@ -3,9 +3,9 @@
 //! `Screen::mode` is the one place that decides which kind of screen the visitor is on. The text, the buttons and the CSS classes are
 //! derived from that mode with exhaustive matches.
 //!
-//! The *frame*, which holds the cluster and everything around it, is one CSS grid. The available space alone selects its
-//! arrangement: *Column*, *Spread*, *Compact* or *Thumbnail* (`www/styles/playground/frame.css`). A lesson uses the same layout for
-//! all its steps (`www/styles/panels/planned.css`).
+//! The *frame*, which holds the cluster and everything around it, is one CSS grid. The grid's arrangement depends only on the available
+//! space, and is *Column*, *Spread*, *Compact* or *Thumbnail* (`www/styles/playground/frame.css`). A lesson uses the same layout for all
+//! its steps (`www/styles/panels/planned.css`).
 //!
 //! Every step of every lesson must fit a phone, a laptop, a projector and a course page, and the main button must not move.
 //! `tests/page/layout` checks this, because nobody would spot a fault in one of 500 steps by eye.
@@ -41,7 +41,8 @@ pub(crate) use drawings::Drawings;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use {board::shows_logs, drawings::PaneSlot, spoken::summary};
 
-/// Renders the whole playground: the frame with the cluster (or a page without a cluster), plus notices, overlays and dialogs.
+/// Renders the whole playground. The main content is either the grid around the cluster (`frame`) or a page without a cluster. Notices,
+/// overlays and dialogs are added to both.
 pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -> Html {
     let cx = &page.view_context();
     let content = match LazyFeature::of_scene(cx.player.scene) {

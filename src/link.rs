@@ -1,4 +1,4 @@
-//! The format of shared links: a URL fragment that consists of `#r1z.` followed by a packed session.
+//! The format of shared links: a URL fragment that consists of `#r1z.` followed by a saved run (a session), compressed and Base64-encoded.
 
 use experiment::{Session, SessionError};
 

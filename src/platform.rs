@@ -23,7 +23,7 @@ pub(crate) use web_sys::window;
 use web_sys::{Document, Element, Event, MediaQueryList, Window};
 use yew::Callback;
 
-/// Random seeds are short, so that they are easy to read out.
+/// The largest random seed. Seeds are kept short so that they are easy to read aloud.
 const MAX_FRESH_SEED: u32 = 999_999;
 
 /// Creates a DOM element with this tag name.
@@ -101,8 +101,8 @@ pub(crate) fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// The first element that matches a selector. The cast to `T` is unchecked, so that an SVG element can be focused as an `HtmlElement`, even
-/// though web-sys gives it another type.
+/// The first element that matches a selector. The cast to `T` is unchecked, so that callers can treat an SVG element as an `HtmlElement` in
+/// order to focus it. A checked cast would fail, because web-sys gives SVG elements another type.
 pub(crate) fn find<T: JsCast>(root: &Element, selector: &str) -> Option<T> {
     root.query_selector(selector).ok().flatten().map(JsCast::unchecked_into)
 }

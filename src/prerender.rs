@@ -30,9 +30,10 @@ pub struct Place {
     pub path: String,
     /// The title in the browser tab.
     pub title: String,
-    /// The description for search engines and link previews. It reveals no more than the chapter's list of lessons does.
+    /// The description for search engines and link previews. To avoid spoilers, it says no more about a lesson than the
+    /// chapter's list of lessons does.
     pub description: String,
-    /// The prerendered picture, as HTML.
+    /// The HTML of the playground as it looks before the wasm has loaded.
     pub picture: String,
     /// The prerendered cluster in several sizes, by decreasing height.
     pub shapes: Vec<picture::Shape>,

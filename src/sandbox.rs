@@ -26,8 +26,8 @@ pub async fn open_simulation(catalog: String) -> Result<Simulation, JsValue> {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Runs the servers for this many `seconds`. `faults` names the random faults to inject, or is `adversary` to run
-    /// against the adversary.
+    /// Runs the servers for this many `seconds`. `faults` names the random faults to inject. If it is `adversary`, the adversary
+    /// chooses the faults instead.
     pub fn attempt(&self, servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> JudgedRun {
         JudgedRun((self.0.attempt)(servers, seed, faults, seconds))
     }
@@ -45,7 +45,7 @@ impl Simulation {
 
 #[wasm_bindgen]
 impl JudgedRun {
-    /// What went wrong as JSON: `Verdict` in `www/write/judge/types.ts`.
+    /// A JSON description of what went wrong: `Verdict` in `www/write/judge/types.ts`.
     pub fn verdict(&self) -> String {
         self.0.verdict()
     }
@@ -55,7 +55,7 @@ impl JudgedRun {
         JudgedRun(self.0.shortened(servers, calls))
     }
 
-    /// If an answer isn't linearizable, the operations that contradict each other, as JSON.
+    /// If a client got an answer that isn't linearizable, returns the operations that contradict each other, as JSON.
     pub fn contradiction(&self) -> String {
         self.0.contradiction()
     }

@@ -73,7 +73,7 @@ struct OpenWord {
     stays: bool,
 }
 
-/// Explains the marked words of a text. The text does not change while the visitor reads an explanation.
+/// Shows a popup that explains an underlined glossary word in its children. While the popup is open, the children aren't updated.
 #[component]
 pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
     let open = use_state_eq(|| None::<OpenWord>);
@@ -123,7 +123,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
         }
     };
     let onkeydown = move |event: KeyboardEvent| match &*event.key() {
-        // If the explanation is open, the keys keep their usual meaning.
+        // Enter and Space open the explanation. If it is already open, they act as ordinary shortcuts.
         "Enter" | " " if closed.is_none() && show(&event, true) => event.prevent_default(),
         key => {
             if key == "Escape" && closed.is_some() {
@@ -145,7 +145,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
     }
 }
 
-/// The word that an event happened on.
+/// The glossary word that an event targets, and that word's element.
 fn word_of(event: &Event) -> Option<(&'static GlossaryWord, Element)> {
     let at = event.target()?.dyn_into::<Element>().ok()?.closest(".word").ok()??;
     let name = at.get_attribute("data-word")?;
@@ -184,7 +184,7 @@ fn explanation(word: &GlossaryWord) -> Html {
     }
 }
 
-/// A legend item that shows how the logs draw an entry, depending on whether its server knows that it is committed.
+/// A legend item that shows how a log entry is drawn. `committed` says whether the server knows that the entry is committed.
 pub(crate) fn entry_symbol(committed: bool) -> Html {
     let (class, name) = if committed {
         ("done", translated("known to be committed"))

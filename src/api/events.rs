@@ -86,7 +86,7 @@ pub struct HostSnapshot {
     shown: Option<ViewState>,
     leader: Option<(Option<ServerId>, Term)>,
     commit: LogIndex,
-    /// The scenario line numbers of the goals that have been reached.
+    /// For each goal that has been reached, its line number in the scenario.
     goals: Vec<u32>,
     violations: Vec<(Property, u64)>,
     line: Option<(u64, u32)>,
@@ -247,7 +247,8 @@ impl HostSnapshot {
             tab: page.screen.tab,
             rest: is_still.then(|| page.player.run.moment()),
         };
-        // `rest` is `None` while a jump is in progress. Ignore the previous `rest` too, so that starting a jump isn't a change.
+        // While playback jumps to another moment, `rest` is `None`. Clear the previous `rest` too, so that the start of a jump
+        // doesn't count as a change.
         let known = self
             .shown
             .map(|known| if page.player.is_under_way() { ViewState { rest: None, ..known } } else { known });

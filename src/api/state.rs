@@ -1,4 +1,4 @@
-//! The state as JSON, for scripts and tests on the page.
+//! The playground's state as JSON, for tests and for the host page's scripts.
 //!
 //! This is a public contract: fields may be added, but never changed or removed, even if the types of the
 //! core change.

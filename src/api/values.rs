@@ -83,7 +83,7 @@ pub const WHOLE: &[Named<Page>] = &[
     }),
 ];
 
-/// The values of one server. Their names come after a server's name or `leader`, as in `S3 role`.
+/// The values of one server. To read a value, write its name after a server's name or after `leader`, as in `S3 role`.
 pub const SERVER: &[Named<Host>] = &[
     named("role", "`follower`, `candidate`, `leader`, `crashed` …", |host| host.status().name().to_owned()),
     named("term", "its term", |host| host.term().to_string()),
@@ -151,7 +151,8 @@ impl NamedValue {
 /// Fails if the condition is invalid. The message says what is wrong and where, and suggests the closest known word.
 pub fn holds(condition: &str, page: &Page) -> Result<bool, String> {
     let condition = Condition::parse(condition.trim()).map_err(|error| error.to_string())?;
-    // While *Show me* demonstrates something, check the visitor's own run, so that the visitor gets no credit for the demonstration.
+    // During a *Show me* demonstration, the visitor's own run is set aside. Check that run instead of the demonstration, so that the
+    // visitor gets no credit for what was only shown.
     if let Some(own) = page.player.run_aside() {
         return Ok(own.holds(&condition));
     }
@@ -164,8 +165,8 @@ fn server(word: &str) -> Option<ServerId> {
     (1..=sim::Setup::MAX_SERVERS).contains(&number).then(|| ServerId::new(number))
 }
 
-/// Finds a value by name. For an unknown name, the error suggests the closest name, or else lists the names in `all`
-/// and `others`, followed by `example`.
+/// Finds a value by name. For an unknown name, the error suggests the closest known name. If none is close, the error lists the names in
+/// `all` and `others`, and ends with `example`.
 fn find<T>(
     all: &[Named<T>],
     name: &str,

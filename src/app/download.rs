@@ -22,11 +22,11 @@ extern "C" {
     /// The JavaScript object that downloads the files of a build that is split into lazy chunks.
     pub type Downloads;
 
-    /// A promise of the text of a lesson; undefined if lessons have no files of their own.
+    /// Returns a promise for a lesson's text, or `undefined` if this build has no separate file for each lesson.
     #[wasm_bindgen(method)]
     fn lesson(this: &Downloads, name: &str) -> Option<Promise>;
 
-    /// Whether the most recent download failed because its file no longer exists on the server.
+    /// Whether the most recent download failed because its file no longer exists on the web server.
     #[wasm_bindgen(method, getter, js_name = isOutdated)]
     fn is_outdated(this: &Downloads) -> bool;
 }

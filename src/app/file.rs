@@ -56,7 +56,7 @@ fn files_in(list: Option<FileList>) -> Vec<File> {
     list.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.get(index))).collect()
 }
 
-/// Opens a pasted file, or pasted text that isn't meant for a text field.
+/// Opens a pasted file or pasted text. Does nothing if the visitor pastes into a text field.
 pub(crate) fn open_pasted(event: &Event, on: &Callback<Command>) {
     let is_typed = |target: &EventTarget| {
         target.has_type::<HtmlInputElement>() || target.has_type::<HtmlTextAreaElement>()

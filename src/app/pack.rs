@@ -1,4 +1,4 @@
-//! Packs sessions into links and unpacks them, using the browser's compression streams.
+//! Packs saved runs (sessions) into links and unpacks them, using the browser's compression streams.
 
 use experiment::{Session, SessionError};
 use player::SessionSource;
@@ -23,7 +23,7 @@ pub(crate) async fn link(session: String, page: &str) -> String {
     page.to_owned() + &link.write()
 }
 
-/// Opens the session of a link.
+/// Decompresses the session in a link, and opens that session.
 pub(crate) fn unpack(source: SessionSource, link: SessionLink, on: &Callback<Command>) {
     when_done(on, async move { sessions::Command::OpenText(source, decompress(link).await) });
 }

@@ -39,8 +39,8 @@ pub async fn work(request: String) -> Result<String, JsValue> {
     Ok(work_for(&request, IN_WORKER_MS).await?)
 }
 
-/// How long the worker spends on one piece of work, though it always finishes at least one run. Results then arrive often enough for the
-/// charts to grow smoothly.
+/// The time limit for one piece of work in the web worker. It is short, so that results arrive often and the charts grow smoothly. The
+/// worker always finishes at least one simulation run, even if that takes longer.
 const IN_WORKER_MS: f64 = 120.0;
 /// On the main thread, a piece of work must fit between two animation frames.
 const ON_PAGE_MS: f64 = 6.0;

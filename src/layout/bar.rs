@@ -1,4 +1,4 @@
-//! The bar above the frame: breadcrumbs, the run's title, whether all guarantees hold, and the button that opens the tools.
+//! The playground's top bar. It shows breadcrumbs, the run's title, whether all guarantees hold, and the button that opens the tools.
 
 use super::screens;
 use super::title::title;
@@ -7,8 +7,8 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::{self, labeled_button};
 use crate::features::{figure, help, look, share};
 
-/// Renders the bar. While the drawer is open, the bar shares a row with the tabs, and the title moves to the *More* menu. On the
-/// playground's own site, *Share* and *Help* are in the site's header instead.
+/// Renders the bar. While the *Details* drawer is open, the bar shares a row with the drawer's tabs, and the title moves to the *More*
+/// menu. On the playground's own site, *Share* and *Help* are in the site's header instead.
 fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
     let has_drawer = cx.screen.has_drawer(player);
@@ -23,7 +23,8 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { title(cx, on) }
             }
             if by_hand.is_some() {
-                // Hidden from screen readers: the list comes much later in the reading order, and has its own heading there.
+                // This heading is hidden from screen readers, because the *What happened* list comes much later in the reading order and
+                // has its own heading there.
                 <h2 aria-hidden="true">{ translated("What happened") }</h2>
             } else if let Some(playing) = playing && !has_more {
                 { (playing.sizes)(cx, on) }
@@ -53,12 +54,12 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The button that opens or closes the drawer.
+/// The button that opens or closes the *Details* drawer.
 fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
     let command = if is_open { look::Command::HideTools } else { look::Command::ShowTools };
     let control = command.control();
     html! {
-        // If the host page lists only a few panels, that choice is fixed, so there is no button.
+        // If the host page's settings list only a few panels, the visitor can't open others, so the button is left out.
         if cx.screen.open_panel() != Tab::Logs {
             <button type="button" data-control={control.id} title={translated(control.about())} aria-expanded={is_open.to_string()}
                 onclick={click(command, on)}>

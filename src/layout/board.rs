@@ -1,4 +1,4 @@
-//! The board, which is the area of the frame that has the logs.
+//! The board, which is the area of the layout that shows the servers' logs.
 
 use crate::features::prelude::*;
 

@@ -1,4 +1,5 @@
-//! The drawer of *Details*: the tabs, the card for the selected item, the open tool, and the badges for enabled flaws and options.
+//! The *Details* drawer. It contains the tabs, the selected item's card and the open tool. It also has badges that show which flaws
+//! (deliberate bugs) and options are enabled.
 
 use super::tabs::{self, PANEL};
 use crate::control::icon;
@@ -29,7 +30,8 @@ pub(super) fn drawer(cx: &ViewContext, contents: DrawerContents, on: &Callback<C
     }
 }
 
-/// The heading of the logs above the drawer. It is a button that collapses the logs to one row, or expands them again.
+/// The heading of the logs, which are shown above the open drawer. The heading is a button that collapses the logs to one row,
+/// or expands them again.
 pub(super) fn fold_logs(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let is_folded = logs::is_folded(cx);
     let command = Command::from(logs::Command::Fold(!is_folded));

@@ -6,7 +6,7 @@
 //! # Invariants
 //!
 //! - Views that change in every animation frame are redrawn when their values differ (`PartialEq`, `ui::memo`). Every other [`Pane`]
-//!   declares what it depends on (`Follows`), and is redrawn a few times a second if that has changed. There are therefore no dirty flags
+//!   declares its inputs (`Follows`), and is redrawn a few times a second if those inputs have changed. There are therefore no dirty flags
 //!   or counters that someone could forget to update.
 //! - Hidden panels are not rendered, which saves time in every frame.
 
@@ -98,7 +98,8 @@ impl PaneSlot {
 }
 
 const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
-    // A lesson shows its title above its text, so the menu needs the title only in `Mode::Watching`.
+    // While the drawer's tabs take the title's place in the bar, the title moves to this menu. That applies only in `Mode::Watching`,
+    // because a lesson shows its title above its text.
     let has_title = title::lacks_title(cx) && cx.screen.mode(cx.player) == Mode::Watching;
     let heading = html! {
         if has_title {
@@ -136,12 +137,13 @@ struct CachedPane {
     stamp: Option<PaneStamp>,
 }
 
-/// The values that a pane depends on, for panes that don't change continuously with time. The pane is stale when they change.
+/// The values that a pane was drawn from. The pane is stale when these values change. Panes that change continuously
+/// with time have no stamp.
 #[derive(PartialEq)]
 enum PaneStamp {
     /// The number of events, and the things that the current step's text mentions by name.
     Events(u64, Named),
-    /// The moments of the latest action and the latest scenario line, and whether there is a log entry.
+    /// The moment of the latest action, the moment of the latest scenario line, and whether any log entry exists.
     Actions([Option<Moment>; 2], bool),
 }
 
@@ -197,7 +199,8 @@ impl Drawings {
                 && !backdrop.fits(&page.view_context())
             {
                 self.draw(slot, page);
-                // The logs must not lag behind the headline, a lesson's step, or the quick moves of a replay.
+                // Redraw the logs without waiting for their turn. They must keep up with a headline about a request, with a lesson's step,
+                // and with a fast replay of the visitor's moves.
                 let player = &page.player;
                 if player.subject_receipt().is_some() || player.is_at_step() || player.is_replaying_moves() {
                     self.draw(PaneSlot::Logs, page);

@@ -18,7 +18,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     // Reserve space for the drawer before its views are downloaded, so that nothing moves when they load.
     let has_drawer = details.is_some() && cx.screen.has_drawer(player);
     let drawer = screens::of_drawer(cx);
-    // The other run of a comparison appears beside the cluster or, on narrow screens, in the panel. The style sheet decides which.
+    // When two runs are compared, the second run appears beside the cluster or, on narrow screens, in the panel. The
+    // style sheet decides which.
     let compares = cx.screen.tab == Tab::Compare || requests::shows_both_runs(cx);
     let beside = if compares && player.comparison().is_some() {
         details.map(|details| (details.beside)(cx, on))
@@ -43,7 +44,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     } else {
         (popup(cx, card), entry)
     };
-    // Hide the logs while the reader decides for a server. A server can't see the other logs, and they would give the answer away.
+    // Hide the logs while a question asks the reader to decide as a server. A server can't see the other servers' logs, and those logs
+    // would give the answer away.
     let has_logs = shows_logs(cx) && deciding(player).is_none();
     let size = match cx.screen.plan_of_frame(player) {
         Some(plan) => planned::lengths_of(plan, cx),
@@ -77,8 +79,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
                     { drawings.show(PaneSlot::Logs, cx) }
                 </div>
             } else {
-                // This placeholder works around Yew, which can't insert the board before an empty component if that component's next
-                // sibling is removed in the same frame.
+                // This placeholder works around a limitation in Yew. Yew can't insert the `board` element before an empty component if the
+                // same rendering removes that component's next sibling.
                 <div hidden=true />
             }
             { after_logs }
@@ -96,7 +98,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     }
 }
 
-/// The toolbar, which shows the network tool that is in use. While *Details* is open, it also has the buttons that
+/// The toolbar, which shows the active network tool. While *Details* is open, the toolbar also has the buttons that
 /// aren't in the *More* menu.
 fn toolbar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
@@ -184,8 +186,8 @@ fn has_card(cx: &ViewContext) -> bool {
     is_wanted && exists && cx.screen.visible(cx.player).shows(Panel::Card)
 }
 
-/// The card for the selected item, as a popup for when there is no drawer. A server's menu opens beside that server if there is free space.
-/// In all other cases, `inspector.css` and `tray.css` in `www/styles/panels` position the card.
+/// Renders the selected item's card as a popup, which is used while the *Details* drawer is closed. A server's menu opens beside that
+/// server if there is free space. In all other cases, `inspector.css` and `tray.css` in `www/styles/panels` position the card.
 fn popup(cx: &ViewContext, card: Html) -> Html {
     if !has_card(cx) {
         return Html::default();

@@ -12,7 +12,8 @@ pub(super) fn card(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     Some(inspected(LazyFeature::MessageCard, translated(text::kind(&flight.packet)).to_owned(), cx, on))
 }
 
-/// Renders the feature's card. Until its lazy chunk has loaded, a placeholder card with the `name` shows that the tap registered.
+/// Renders the feature's card. Until the feature's lazy chunk has loaded, a placeholder card titled `name` is shown, so that the visitor
+/// sees a response to the click.
 fn inspected(feature: LazyFeature, name: String, cx: &ViewContext, on: &Callback<Command>) -> Html {
     cx.feature_view_if_loaded(feature, on).unwrap_or_else(|| {
         let top = html! { <><h2>{ &name }</h2>{ button(look::Command::Close, None, on) }</> };

@@ -1,4 +1,5 @@
-//! On a phone, *Details* has no room for the logs. Instead, each server in the row of servers shows the terms of its last entries.
+//! On a phone, *Details* has no room for the logs. Instead, the servers are drawn in a row, and each server shows the terms
+//! of its last few entries.
 
 use raft::LogIndex;
 

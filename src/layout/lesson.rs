@@ -1,5 +1,5 @@
-//! The guide of a lesson: its text and buttons. The guide has three areas, each filled by one match on the [`Phase`]: the text (`caption`),
-//! the reader's answers or task (`turn`), and the navigation row with the main button (`way`).
+//! A lesson's text and buttons. There are three areas: the text (`caption`), the reader's answers or task (`turn`), and the navigation row
+//! with the main button (`way`). Each area chooses its content with one `match` on the [`Phase`].
 
 mod announcements;
 mod caption;
@@ -24,7 +24,8 @@ pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> H
     }
 }
 
-/// Renders the lesson's text and buttons while a beginner tries out a question with the `actions` buttons of free play.
+/// Renders the lesson's text and buttons while a beginner explores a question by acting on the cluster. `actions` contains the action
+/// buttons from free play.
 pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let told = player.quiz().map(|quiz| {
@@ -34,7 +35,8 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     html! {
         <>
             { text::area(cx, caption::of_trial(cx), turn::group(player, true, told.unwrap_or_default(), actions), on) }
-            // A placeholder for the `desk` in `guide`, so that Yew reuses the navigation row's element and the row keeps the focus.
+            // The `guide` function renders `desk` at this position. This placeholder keeps the children aligned, so that Yew reuses the
+            // navigation row's element and the row keeps the focus.
             <></>
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }
         </>

@@ -1,4 +1,4 @@
-//! The menu *More*, with the controls that are rarely needed. Free play has the same menu with and without *Details*.
+//! The *More* menu, which has the controls that are rarely needed. In free play, the menu is the same whether *Details* is open or closed.
 
 use experiment::Feat;
 use sim::Setup;
@@ -27,7 +27,7 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
     let lacks_actions = has_network && cx.screen.mode(player) != Mode::Playing;
     // Controls that affect the whole run belong to the `header` panel.
     let has_header = panels.shows(Panel::Header) || cx.screen.plays_by_hand(player);
-    // Authoring tools are offered only on the site, because a class or the readers of a host page aren't authors.
+    // Authoring tools are offered only on the playground's own site. Students in a class and visitors to a host page aren't authors.
     let is_site = has_header && cx.screen.location.site.is_some();
     let is_embed = has_header && cx.screen.location.site.is_none();
     let has_scenario = has_header && player.has_scenario();

@@ -14,7 +14,8 @@ use crate::ui::announcement::{Due, announcement};
 use crate::ui::{memo, with_spoken_forms};
 use crate::words::{Explained, marked};
 
-/// How long an outcome is shown, in virtual time, before a suggestion is added. At the *auto* speed, this takes nine seconds.
+/// How long an outcome is shown, in virtual time, before the narrator suggests what to try next. At the *auto* speed, this takes nine
+/// seconds of wall-clock time.
 const SUGGESTS_AFTER: Duration = Duration::from_millis(180);
 /// If the gray line below the headline is wider than this, it has no room for a suggestion.
 const MAX_WIDTH_BESIDE_SUGGESTION: usize = 90;
@@ -82,7 +83,7 @@ fn announce(player: &Player, Words { headline, detail, .. }: &Words) -> Html {
     let is_outcome = |episode: &Episode| {
         !episode.is_open() || episode.is_harm() || episode.outlook(&player.run).is_blocked()
     };
-    // In a story, where clients have names, the clients announce their own outcomes.
+    // In the ticket shop lessons, the clients have names and announce their own outcomes.
     let outcome = (subject.is_none_or(is_outcome) && !player.names().are_given()).then(|| {
         let repeats_action = subject.is_some_and(|episode| {
             matches!(episode.kind, Kind::Action { .. }) && episode.author() == Some(Author::Visitor)
@@ -114,7 +115,7 @@ fn as_news(player: &Player, headline: &str, detail: &str) -> Html {
     announcement(player, "outcome", due, &joined([headline.to_owned(), detail.to_owned()]))
 }
 
-/// The headline and the announcements about the selected server, or about its decision.
+/// Returns the headline and the screen reader announcements that describe the selected server or its decision.
 fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
     // The server's card may cover the list of request outcomes. So if a request's status has changed since the card was opened, the line of
     // detail begins with that news.
@@ -130,8 +131,8 @@ fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
     )
 }
 
-/// The headline and detail while the visitor's moves are replayed with the Raft rule restored: the difference that the rule has just made,
-/// or else the moves being replayed.
+/// The headline and detail while the visitor's moves are replayed with the disabled Raft rule switched back on. If that rule has just
+/// changed the outcome, the text says how. Otherwise it lists the moves being replayed.
 fn of_replay(player: &Player) -> Option<(String, String)> {
     match player.turning_point() {
         Some(point) => {
@@ -145,7 +146,7 @@ fn of_replay(player: &Player) -> Option<(String, String)> {
 }
 
 /// The headline and detail for a run that the visitor didn't create: a learner's servers, an imported log, or an unchanged scenario. While
-/// the tools are open, they describe the latest event, unless the event list already shows it.
+/// the tools are open, the text describes the latest event, unless the event list already shows that event.
 fn of_others(cx: &ViewContext) -> Option<(String, String)> {
     let player = cx.player;
     let situation = || Situation::of(player.world());
@@ -158,7 +159,8 @@ fn of_others(cx: &ViewContext) -> Option<(String, String)> {
             String::new(),
         ));
     }
-    // The run's chronicle doesn't record events replayed from an imported log, so such a run never counts as the visitor's own.
+    // The visitor's own run is narrated from its `chronicle`, which doesn't record events replayed from an imported log. A run with an
+    // imported log therefore never counts as the visitor's own.
     let is_own = player.is_free_play() || player.has_changed_run() && player.world().setup().trace.is_none();
     if is_own || cx.screen.detail(player) != Detail::Tools {
         return None;
@@ -195,7 +197,7 @@ fn draw((headline, detail): &(String, String)) -> Html {
     }
 }
 
-/// Renders the headline while the tools are closed. Glossary words aren't underlined, so the only link is the next thing to try.
+/// Renders the headline while the tools are closed. Glossary words aren't underlined, so the only link is the *Try this* suggestion.
 fn draw_calm(
     (headline, detail, next, on): &(String, String, Option<&'static str>, Callback<Command>),
 ) -> Html {

@@ -6,10 +6,10 @@ use crate::features::logs;
 use crate::features::prelude::*;
 use crate::features::shared::plan::Plan;
 
-/// The lesson's layout plan, as CSS custom properties for the frame's `style`.
+/// The lesson's precomputed layout (`Plan`), as CSS custom properties for the `style` of the `.frame` element.
 pub(super) fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
     let player = cx.player;
-    // When the logs are shown from one server's point of view, they have a different footer, which the plan doesn't cover.
+    // When the logs are shown from one server's point of view, they have a different footer, whose height isn't precomputed in `Plan`.
     let foot_lines = if player.inspection.sight.is_some() {
         logs::foot_lines(cx)
     } else {

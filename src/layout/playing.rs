@@ -31,13 +31,14 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     }
 }
 
-/// The four action buttons of free play, except any that the host page has locked. They are hidden during *Show me*, which has
-/// its own buttons. Other buttons replace them while the run is paused because something went wrong, and during the replay that follows.
+/// The four action buttons of free play, except any that the host page has locked. They are hidden during a *Show me*
+/// demonstration, which has its own buttons. When the run pauses because a client got a wrong result, replay buttons take their
+/// place, and stay during the replay.
 pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     if cx.player.is_demonstrating() {
         return Html::default();
     }
-    // The same button is used for every stage of the replay, so that it keeps the focus.
+    // One button element is reused throughout the replay, so that it keeps the focus.
     if let Some((command, label)) =
         way_through_replay(cx.player).filter(|(command, _)| !cx.is_locked(command.clone()))
     {
@@ -64,8 +65,8 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <div class="actions">{ for all.into_iter().flatten().map(button) }</div> }
 }
 
-/// The command and label of the main button before and during a replay. Returns `None` if the visitor has paused the replay, which brings
-/// back the usual buttons.
+/// The command and label of the main button before and during a replay. Returns `None` if the visitor has paused the replay, so that the
+/// usual action buttons are shown again.
 fn way_through_replay(player: &Player) -> Option<(Command, &'static str)> {
     if player.is_at_harm() {
         Some((evidence_card::Command::WithoutFlaws.into(), translatable("Replay with the rule")))
@@ -98,7 +99,7 @@ fn time_out(player: &Player) -> Action {
 }
 
 /// The action that crashes the leader, or another server if there is no leader. If all servers have crashed, the action restarts the first
-/// one instead. Otherwise, *Restart* appears next to each crashed server.
+/// server. As long as any server is running, *Restart* appears next to each crashed server instead.
 fn crash(player: &Player) -> Option<Action> {
     let world = player.world();
     let has_one_leader = world.servers_where(&|host| host.leading().is_some()).len() == 1;

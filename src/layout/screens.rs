@@ -1,7 +1,8 @@
-//! The kinds of screens, and what each draws into the frame.
+//! The kinds of screens, and the views that each kind adds to the layout.
 //!
-//! Each kind of [`Views`] is a lazy chunk. The frame calls these views only through the function tables in this file, so their code stays
-//! out of the main bundle. Until a table has loaded, its areas are empty, and `loading::banner` explains why.
+//! Each kind of [`Views`] is a lazy chunk. The layout calls these views only through the structs of function pointers in this file,
+//! so the views' code stays out of the main bundle. Until a chunk has loaded, the areas that it draws are empty, and
+//! `loading::banner` explains why.
 
 use std::cell::Cell;
 
@@ -103,12 +104,13 @@ thread_local! {
     static LOADED_DRAWER: Cell<Option<&'static DrawerViews>> = const { unless_split(&DRAWER) };
 }
 
-/// The initial value of a table. In a single-file build, every table is available from the start.
+/// The initial value of a `LOADED_*` cell. If the build is split into lazy chunks, the cell is empty until its views are downloaded. In a
+/// single-file build, the cell holds the views from the start.
 const fn unless_split<T>(table: &T) -> Cell<Option<&T>> {
     Cell::new(if cfg!(feature = "split") { None } else { Some(table) })
 }
 
-/// Downloads views, for all playgrounds on the page.
+/// Downloads the lazy chunk with these views. All playgrounds on the page can then use them.
 pub(crate) async fn load(views: Views) -> Result<(), DownloadError> {
     match views {
         Views::Lesson => LOADED_LESSON.set(Some(load_lesson().await?)),
@@ -135,7 +137,7 @@ pub(super) fn of_drawer(cx: &ViewContext) -> Option<&'static DrawerViews> {
     if cx.screen.has_drawer(cx.player) { LOADED_DRAWER.get() } else { None }
 }
 
-/// Renders the text and the buttons around the cluster for this mode. Returns `None` until the views that it needs have loaded.
+/// Renders the text and the buttons around the cluster for this mode. Returns `None` until the mode's views have loaded.
 pub(super) fn guide(cx: &ViewContext, mode: Mode, on: &On) -> Option<Html> {
     let (lesson, playing) = (LOADED_LESSON.get(), of_playing());
     let cx = &mut { *cx };

@@ -1,4 +1,4 @@
-//! Badges that warn that this isn't standard Raft, by showing which flaws and options are enabled.
+//! Badges that show which flaws (deliberate bugs) and options are enabled. They warn that the cluster isn't running standard Raft.
 
 use raft::Flaw;
 use sim::{SettingKind, SettingUnit};
@@ -7,7 +7,8 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::switch;
 use crate::features::{evidence, look};
 
-/// The badges in the bar of free play: a switch that restores the rule that a flaw disables, and the enabled options.
+/// The badges in the top bar during free play. If a flaw has disabled a Raft rule, a switch turns that rule back on. Another badge
+/// names the enabled options.
 pub(super) fn in_bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let rule = cx.player.world().setup().flaws().iter().next().map(|flaw| {
         let (command, refusal) = cx.checked(evidence::Command::Switch(flaw, false));

@@ -16,13 +16,13 @@ pub(super) fn hears_single_events(player: &Player) -> bool {
     player.caption.is_about_step || player.caption.verbosity == Verbosity::Everything
 }
 
-/// The narrator's headline and detail for a run that the reader has changed. Returns `None` until the narrator has loaded, and in a story,
-/// where the clients show the outcomes themselves.
+/// The narrator's headline and detail for a run that the reader has changed. Returns `None` until the narrator has loaded. Also returns
+/// `None` in the ticket shop lessons, where the clients show the outcomes themselves.
 pub(super) fn narration(cx: &ViewContext) -> Option<(String, String)> {
     narrator_of_changes(cx).map(|narrator| (narrator.words)(cx))
 }
 
-/// The narrator, if it is responsible for describing this run: the reader has changed the run, and the run isn't a story.
+/// The narrator, if it should describe this run. It does so once the reader has changed the run, except in the ticket shop lessons.
 pub(super) fn narrator_of_changes(cx: &ViewContext) -> Option<Narrator> {
     cx.narrator.filter(|_| cx.player.has_changed_run() && !cx.player.names().are_given())
 }

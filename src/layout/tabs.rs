@@ -1,4 +1,4 @@
-//! Navigation between the tools: four tabs, and a menu with the other tools. A narrow frame has only the menu, which then lists all tools.
+//! Navigation between the tools: four tabs, and a menu with the other tools. A narrow layout has only the menu, which then lists all tools.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -48,9 +48,9 @@ pub(super) struct Tool {
 
 #[derive(Clone, Copy, PartialEq)]
 enum Place {
-    /// A tab, in a frame of any width.
+    /// A tab, however wide the layout is.
     Tab,
-    /// A tab in a wide frame, and a menu item in a narrow frame.
+    /// A tab in a wide layout, and a menu item in a narrow layout.
     TabOrMenu,
     Menu,
 }
@@ -79,7 +79,7 @@ pub(super) fn tools(cx: &ViewContext) -> Vec<Tool> {
     tools
 }
 
-/// The command that opens the currently open tool.
+/// The currently open tool, identified by the command that opens it.
 pub(super) fn chosen(cx: &ViewContext) -> Command {
     match cx.screen.open_panel() {
         Tab::Scenario if cx.screen.scenario_tab == ScenarioTab::Catch => CATCH,
@@ -103,15 +103,16 @@ pub(super) fn tabs(cx: &ViewContext, tools: Vec<Tool>, on: &Callback<Command>) -
 struct Row {
     tools: Vec<Tool>,
     chosen: Command,
-    /// On a phone, the logs are one of the tools, and this says whether they are open. `None` if the logs aren't offered as a tool.
+    /// Whether the logs are the open tool. Only phones offer the logs as a tool; `None` if the logs aren't offered.
     logs: Option<bool>,
-    /// Whether a card for the selected item is open, which takes space from the tool.
+    /// Whether the selected item's card is open. The card takes space away from the open tool.
     has_card: bool,
     on: Callback<Command>,
 }
 
 impl Row {
-    /// Returns the click handler that opens a tool. It first closes the selected item's card, unless the tool shows more about that item.
+    /// Returns the click handler that opens a tool. The handler first closes the selected item's card, unless the tool
+    /// shows more about that item.
     fn choose(&self, command: &Command) -> Callback<MouseEvent> {
         const ABOUT_SELECTION: [Tab; 5] = [Tab::Why, Tab::WhyNot, Tab::SpaceTime, Tab::FigureTwo, Tab::Logs];
         let closes_card = self.has_card && !ABOUT_SELECTION.map(open).contains(command);

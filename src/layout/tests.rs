@@ -22,7 +22,8 @@ fn texts(page: &Page) -> Vec<String> {
     // Skip the timeline's items, which describe other moments and begin with their time: *1.204 s: Election Safety broken*.
     let is_timed =
         |text: &String| text.starts_with(|first: char| first.is_ascii_digit()) && text.contains(" s: ");
-    // Also skip remarks about ignored lines in an imported log. Like a mistake, such a remark names a line, but nothing is wrong.
+    // Also skip remarks about ignored lines in an imported log. Such a remark mentions a line number, so it would be
+    // taken for an error report.
     texts.into_iter().filter(|text| !is_timed(text) && !text.contains(" are ignored: ")).collect()
 }
 
@@ -51,7 +52,7 @@ const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (&["is broken"], &["will be broken at"]),
 ];
 
-/// The part of a text between these words.
+/// The part of `text` between `before` and `after`.
 fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
     Some(text.split_once(before)?.1.split_once(after)?.0)
 }
@@ -70,7 +71,7 @@ fn leader_in(text: &str) -> Option<&str> {
     (name == "none" || name.starts_with('S')).then_some(name)
 }
 
-/// For each server: the values that beginners see on it, and whether it is running.
+/// For each server: the values that the view for beginners shows on that server, and whether the server is running.
 fn stored(page: &Page) -> Vec<(String, bool)> {
     let values = |host| {
         stage::plain::values(&page.player.run, host, false)
@@ -81,7 +82,7 @@ fn stored(page: &Page) -> Vec<(String, bool)> {
     page.player.world().hosts().iter().map(|host| (values(host), host.server().is_some())).collect()
 }
 
-/// Whether a sentence for beginners about a value agrees with the values shown on the servers.
+/// Whether a sentence agrees with the values shown on the servers. Only the beginners' sentences about stored values are checked.
 fn fits(sentence: &str, servers: &[(String, bool)]) -> bool {
     let has = |value: &str| servers.iter().filter(|(label, _)| label.contains(value)).count();
     let runs = || servers.iter().filter(|(_, runs)| *runs);
@@ -290,7 +291,7 @@ fn opened(log: &str) -> Page {
 
 const CORRECT: &str = include_str!("../../tests/trace/correct-1.jsonl");
 
-/// Continues a correct log with servers that have a flaw.
+/// Imports the log of a correct run, and then continues that run with a flaw (a deliberate bug) switched on.
 fn take_over(found: &mut Found) {
     let mut page = opened(CORRECT);
     act(&mut page, Command::Time(time::Command::End));
@@ -304,7 +305,7 @@ fn take_over(found: &mut Found) {
     found.look(&page, "after a log, with a flaw");
 }
 
-/// Opens the logs of other implementations.
+/// Imports log files that other Raft implementations have written, and checks the page for each file.
 fn open_logs(found: &mut Found) {
     for log in [
         CORRECT,

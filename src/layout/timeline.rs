@@ -1,4 +1,5 @@
-//! The playback controls, and the timeline with the marks that other features add to it.
+//! The playback controls and the timeline. Other features add to the timeline: measured probabilities, and the time range of
+//! the space–time diagram.
 
 use super::requests;
 use crate::features::prelude::*;

@@ -1,4 +1,5 @@
-//! The title of the run, with its breadcrumbs. It is in the bar, or above a lesson's text while the tabs need the bar.
+//! The title of the run, with its breadcrumbs. The title is normally in the top bar. While the *Details* tabs occupy that bar, a lesson
+//! shows the title above its text.
 
 use super::requests;
 use crate::features::prelude::*;
@@ -9,13 +10,13 @@ pub(super) fn title(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <><div class="crumbs">{ crumbs(cx, on) }</div><b class="played">{ title }</b></> }
 }
 
-/// Whether the tabs of *Details* have taken the place of a scenario's title.
+/// Whether the *Details* tabs have replaced the scenario's title in the top bar.
 pub(super) fn lacks_title(cx: &ViewContext) -> bool {
     cx.player.has_scenario() && cx.screen.has_drawer(cx.player) && cx.screen.panels.shows(Panel::Header)
 }
 
-/// The breadcrumbs, which link to where the run came from: a chapter, the practice page, a plan or an incident. Homework with questions
-/// shows its scoring rule here instead.
+/// The breadcrumbs, which link to where the run came from: a chapter, the practice page, a planned cluster or an incident. Homework with
+/// questions shows its scoring rule here instead.
 fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let list = |page: LibraryPage| {
         cx.screen.location.site.as_ref().map(|_| cx.link(Route::Library(page), page.title(), on))

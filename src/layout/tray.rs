@@ -1,4 +1,4 @@
-//! The cards for the selected item. They appear in the drawer if it is open, and otherwise on top of the frame.
+//! The cards for the selected item. They appear in the *Details* drawer if it is open, and otherwise on top of the layout.
 
 use super::{inspector, screens};
 use crate::features::look;

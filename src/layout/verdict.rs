@@ -1,4 +1,4 @@
-//! The bar's menu that says whether all guarantees hold.
+//! The menu in the top bar that says whether all guarantees hold.
 
 use check::{Gap, Judges, Property, Verdict};
 use experiment::Harm;
@@ -26,14 +26,14 @@ fn now(violations: &[Verdict], (index, count): (usize, usize)) -> Alert {
     Alert { headline, detail: with_repeat_count(&detail, count), at: first.at, control }
 }
 
-/// A guarantee that will be broken.
+/// The alert for a guarantee that will be broken later on this branch.
 fn later((property, moment): (Property, Moment)) -> Alert {
     let headline = tr!("{} will be broken on this branch", translated(property.name()));
     let control = Command::Evidence(evidence::Command::BrokenLater(moment));
     Alert { headline, detail: String::new(), at: moment.at, control }
 }
 
-/// A wrong decision of another implementation.
+/// The alert for a wrong decision that another Raft implementation has made.
 fn decided(wrong: &WrongDecision) -> Alert {
     let Sentence { headline, detail, .. } = narrate_mistake(wrong.server, wrong.mistake);
     let control = Command::Evidence(evidence::Command::GoToBreak(wrong.moment));
@@ -52,7 +52,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
         let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
         list.insert(0, decided(&wrong));
     }
-    // The linearizability checker has limits and may miss a stale read, so also report one that the run's events reveal.
+    // The linearizability checker has limits and may miss a stale read, so also report a stale read that was found in the run's events.
     if let Some((moment, Harm::StaleRead(_))) = run.chronicle().harm()
         && broken.is_empty()
     {
@@ -63,8 +63,8 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let doubt = if broken.is_empty() { doubt(player) } else { None };
     let gaps = run.judges().gaps();
     let partly_checked = Gap::properties(&gaps);
-    // In an imported log, every decision is checked against Raft's rules. The verdict is about those decisions, so the replay gap alone
-    // doesn't make it "Partly checked".
+    // In an imported log, every decision is checked against Raft's rules. The verdict is about those decisions, so it isn't "Partly
+    // checked" if the only gap in the checks is `Gap::Replay`.
     let is_about_decisions = gaps == [Gap::Replay];
     let (class, status) = match (broken.first(), later.first()) {
         (Some(_), _) => ("broken", translated("✕ Unsafe")),
@@ -80,7 +80,8 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if let Some((_, why)) = doubt {
                 <li>{ why }</li>
             } else if broken.is_empty() {
-                // The event count is inside the menu, because in the bar it would make the browser lay out the page several times a second.
+                // The event count is inside the menu, because it changes all the time. In the bar, it would make the browser lay out the
+                // page several times a second.
                 <li><b>{ with_spoken_forms(translated("✓ All checked guarantees hold so far")) }</b>{ tr!(", after {events}") }</li>
             }
             for found in broken.iter().chain(&later) {
@@ -127,7 +128,7 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     ))
 }
 
-/// Whether Raft promises a property in this run. A command takes effect only once if its client has a session (§8).
+/// Whether Raft promises a property in this run. Exactly-once execution of commands is promised only if clients have sessions (§8).
 fn applies(property: Property, run: &Experiment) -> bool {
     property != Property::ExactlyOnce || run.world().setup().config.sessions
 }

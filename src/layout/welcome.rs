@@ -57,7 +57,8 @@ fn choices(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The caption below the cluster. It describes the cluster at first, and the consequences once the visitor has tapped a server.
+/// The caption below the cluster. At first it describes the cluster. Once the visitor has clicked a server, it describes the
+/// consequences of that click.
 fn caption(cx: &ViewContext) -> String {
     match cx.player.world().leader() {
         Some(leader) if !cx.player.has_changed_run() => {
@@ -67,7 +68,8 @@ fn caption(cx: &ViewContext) -> String {
     }
 }
 
-/// The *Crash the leader* button. While there is no leader, it is only marked as disabled, so it keeps its position and the focus.
+/// The *Crash the leader* button. While there is no leader, the button stays in the DOM with `aria-disabled`, so that it keeps its
+/// position and the focus.
 fn crash_the_leader(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let onclick = cx.player.world().leader().map(|leader| click(server::Command::CrashOne(leader), on));
     html! {

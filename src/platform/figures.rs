@@ -1,7 +1,8 @@
-//! Stores edited figures in the browser's storage, so that they survive after the run ends or the tab is closed.
+//! Stores the figures (captioned sequences of pictures) that the visitor has edited. They are kept in the browser's storage, so that they
+//! survive after the run ends or the tab is closed.
 //!
 //! Each figure has its own key, so that two tabs don't overwrite each other's figures. The stored value has three parts: a line with the
-//! time of the last edit in milliseconds since 1970, a line with the title, and the session.
+//! time of the last edit in milliseconds since 1970, a line with the title, and the saved run (session).
 
 use js_sys::Date;
 use language::translatable;
@@ -11,7 +12,8 @@ use super::preferences;
 use crate::effect::SideEffect;
 
 const KEY: &str = "raft-playground figure ";
-/// The size limit for all figures together, which leaves storage for progress and a learner's code. A typical figure has 2,000 bytes.
+/// The size limit for all figures together, which leaves room in the storage for learning progress and a learner's code. A typical
+/// figure has 2,000 bytes.
 const MAX_BYTES: usize = 1_000_000;
 const NOT_STORED: &str = translatable("This browser can't store your figure. To keep it, copy its link");
 

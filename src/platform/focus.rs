@@ -11,7 +11,7 @@ use web_sys::{
 
 use crate::platform::find;
 
-/// Whether the focus is in an element.
+/// Whether `root` or one of its descendants has the focus.
 pub(crate) fn is_within(root: &HtmlElement) -> bool {
     root.matches(":focus-within").unwrap_or(false)
 }
@@ -39,15 +39,16 @@ fn focus_without_scroll(element: &HtmlElement) {
     let _ = is_set.and(focus).and_then(|focus| focus.call1(element, &how));
 }
 
-/// Returns the focus to the playground that contains an element, so that its shortcuts work again.
+/// Moves the focus to the root of the playground that contains `from`, so that the playground's shortcuts work again.
 pub(crate) fn return_to_root(from: &Element) {
     if let Some(root) = from.closest(".app").ok().flatten().and_then(|root| root.dyn_into().ok()) {
         put(&root, None);
     }
 }
 
-/// Returns the focus to the playground's root after a click or a selection with the pointer, so that shortcuts work again. An element with
-/// a visible focus keeps it, such as a text field or a control reached with the keyboard. Returns the element that lost the focus.
+/// Moves the focus to the playground's root after a click or a selection with the pointer, so that shortcuts work again. The focus
+/// stays on an element that shows a focus indicator, such as a text field or a control reached with the keyboard. Returns the
+/// element that lost the focus.
 pub(crate) fn release_after(event: &Event, root: &HtmlElement) -> Option<HtmlElement> {
     let menu = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
     match menu {
@@ -81,15 +82,15 @@ impl Surroundings {
         Surroundings(std::iter::successors(button, |inner| inner.parent_element()).collect())
     }
 
-    /// Moves the focus after the button was removed. If the button has a `data-heir` attribute, the element that this selector matches gets
-    /// the focus. Otherwise, if the focus has fallen back to the root, the nearest control gets it.
+    /// Moves the focus after the button was removed. The button's `data-heir` attribute, if present, is a selector for the element that
+    /// gets the focus. Without that attribute, the nearest control gets the focus, provided that the focus has fallen back to the root.
     pub(crate) fn take_focus(&self, root: &HtmlElement) {
         const CONTROL: &str = ":is(button, a[href], [tabindex='0']):not([inert] *)";
         if let Some(heir) = self.0.first().and_then(|button| button.get_attribute("data-heir")) {
             return put(root, Some(heir));
         }
         for around in self.0.iter().filter(|around| around.is_connected()) {
-            // A hidden control can't take the focus. In that case the root still has it, and the next ancestor is tried.
+            // A hidden control can't take the focus. In that case the focus stays on the root, and the next ancestor is tried.
             if root.matches(":focus").unwrap_or(false)
                 && let Some(control) = find::<HtmlElement>(around, CONTROL)
             {
@@ -173,8 +174,8 @@ pub(crate) fn resume(root: &HtmlElement, left: &HtmlElement) {
     }
 }
 
-/// Moves the focus to the visitor's next action. The first choice is the text of a question or task, because the answers or moves come
-/// right after it. The second is a lesson's main button, and the third is the heading of a page without a cluster.
+/// Moves the focus to where the visitor acts next. The preferred target is the text of a question or task, because its buttons come right
+/// after that text. The fallbacks are a lesson's main button, and then the heading of a page that has no cluster.
 pub(crate) fn put_on_next_action(root: &HtmlElement) {
     const PLACES: [&str; 3] = [
         ":is([data-mode='asked'], [data-mode='task']) .lesson",
@@ -199,7 +200,7 @@ pub(crate) fn put_into_panel(root: &HtmlElement) {
 
 const SEARCH: &str = ".panel [type='search']";
 
-/// Moves the focus into an input, at this position.
+/// Focuses the input that matches `selector`, and puts the caret at the offset `caret`.
 pub(crate) fn put_caret(root: &HtmlElement, selector: &str, caret: u32) {
     if let Some(field) = find::<HtmlInputElement>(root, selector) {
         // Both only fail for elements without text.

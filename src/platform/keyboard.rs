@@ -3,9 +3,8 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-/// A key with its modifiers, as in the table of controls: `ArrowLeft`, `?`, `E`, `Shift+ArrowLeft`,
-/// `Ctrl+z`, `Ctrl+Shift+z`. The command key of a Mac counts as Ctrl. For letters and symbols, Shift is
-/// part of the character.
+/// The name of a key with its modifiers, as written in `Control::keys`: `ArrowLeft`, `?`, `E`, `Shift+ArrowLeft`, `Ctrl+z`, `Ctrl+Shift+z`.
+/// The command key of a Mac counts as Ctrl. For letters and symbols, Shift is part of the character.
 pub fn chord(event: &KeyboardEvent) -> String {
     let (key, ctrl) = (event.key(), event.ctrl_key() || event.meta_key());
     let key = latin(&key, &event.code(), event.shift_key()).unwrap_or(key);
@@ -32,7 +31,7 @@ pub(crate) fn pressed(event: &KeyboardEvent) -> Option<String> {
         return None;
     }
     let target: Element = event.target()?.dyn_into().ok()?;
-    // Shortcuts are disabled inside a dialog. The help dialog is the exception, so that its shortcut can close it.
+    // Shortcuts are disabled inside a dialog. The help dialog is the exception, so that the shortcut that opens it can also close it.
     if target.closest("dialog:not(.help)").ok()?.is_some() {
         return None;
     }
@@ -62,13 +61,14 @@ pub(crate) fn moves(key: &str) -> bool {
 /// Whether the key is Escape in a text field, which moves the focus out of the field.
 pub(crate) fn leaves_text(event: &KeyboardEvent) -> bool {
     let field = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    // An element that uses the letter "a" is a text field. The exception is `<select>`, where letters select an item.
+    // If the browser handles the letter "a" in an element, that element is a text field. The exception is `<select>`, where
+    // letters select an item.
     event.key() == "Escape"
         && field.is_some_and(|field| !field.matches("select").unwrap_or(true) && uses(&field, "a"))
 }
 
 /// Whether a key activates the element that it was pressed on. Enter and Space do, as on a button. If the element is already selected
-/// (`is_chosen`), these keys keep their usual meaning instead.
+/// (`is_chosen`), these keys don't activate it, and act as ordinary shortcuts.
 pub(crate) fn activates(event: &KeyboardEvent, is_chosen: bool) -> bool {
     let key = chord(event);
     !is_taken(event) && !is_chosen && (key == "Enter" || key == " ")

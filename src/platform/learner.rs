@@ -13,7 +13,8 @@ extern "C" {
     /// Delivers a client's request to a server as one line of text, and returns the server's output lines.
     #[wasm_bindgen(method, catch, js_name = deliverRequest)]
     pub(crate) fn deliver_request(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
-    /// Like `deliver_request`, but delivers the current time and a stored message. `message` is that message's number, or 0 for none.
+    /// Like `deliver_request`, but gives the server the current time and, optionally, a stored message. `message` is that message's
+    /// number, or 0 for none.
     #[wasm_bindgen(method, catch)]
     pub(crate) fn deliver(
         this: &LearnersServers,
@@ -26,7 +27,7 @@ extern "C" {
     /// Whether the servers have client sessions, so that they execute each command only once.
     #[wasm_bindgen(method, getter, js_name = hasSessions)]
     pub(crate) fn has_sessions(this: &LearnersServers) -> bool;
-    /// The next step of a run that JavaScript controls: a time in microseconds, optionally followed by an action.
+    /// In a run that JavaScript controls, returns the next step: a time in microseconds, optionally followed by an action.
     #[wasm_bindgen(method, js_name = nextStep)]
     pub(crate) fn next_step(this: &LearnersServers) -> Option<String>;
     /// How often the learner's functions were called, in all runs.

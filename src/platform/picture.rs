@@ -44,7 +44,8 @@ pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) ->
     }
 }
 
-/// Saves an off-screen picture as SVG or PNG. A lazy chunk that calls this instead of `save_offprint` doesn't include the PDF writer.
+/// Saves an off-screen picture as SVG or PNG. Calling this function instead of `save_offprint` keeps the PDF writer out of
+/// the caller's lazy chunk.
 pub(crate) fn save_as_image(content: Html, name: String, form: PictureFormat) -> SideEffect {
     offprint(content, name, form, |_, _| Ok(()))
 }
@@ -57,7 +58,7 @@ fn offprint(
     finish: fn(&str, &JsValue) -> Result<(), JsValue>,
 ) -> SideEffect {
     SideEffect::of_part(move |root, notify| {
-        // Render outside the playground's frame, because the frame's styles depend on the screen.
+        // Render outside the playground's layout, because the styles inside that layout depend on the screen.
         let Some(place) =
             create::<Element>("div").filter(|place| root.get_root_node().append_child(place).is_ok())
         else {

@@ -23,14 +23,14 @@ impl PendingReply {
         self.settle(text.map(JsValue::from));
     }
 
-    /// Fulfills the promise with sentences, or rejects it.
+    /// Fulfills the promise with an array of strings, or rejects it.
     pub(crate) fn sentences(self, sentences: Result<Vec<String>, String>) {
         self.settle(sentences.map(|all| all.into_iter().map(JsValue::from).collect::<Array>().into()));
     }
 
     fn settle(mut self, value: Result<JsValue, String>) {
         if let Some((resolve, reject)) = self.0.take() {
-            // Calling the functions of a promise cannot fail.
+            // Calling a promise's `resolve` or `reject` function cannot fail.
             let _ = match value {
                 Ok(value) => resolve.call1(&JsValue::NULL, &value),
                 Err(why) => reject.call1(&JsValue::NULL, &Error::new(&why)),

@@ -5,8 +5,8 @@ use web_sys::{Element, HtmlElement, MouseEvent};
 
 use crate::platform::find;
 
-/// Scrolls the parent of the selector's first match horizontally, until the match is visible. Unlike the browser's `scrollIntoView`, this
-/// never scrolls the host page.
+/// Finds the first element that matches `selector`, and scrolls its parent horizontally until the element is visible. Unlike the browser's
+/// `scrollIntoView`, this never scrolls the host page.
 pub(crate) fn show(root: &HtmlElement, selector: &str) {
     let Some(found) = find::<HtmlElement>(root, selector) else {
         return;
@@ -20,7 +20,7 @@ pub(crate) fn show(root: &HtmlElement, selector: &str) {
     strip.set_scroll_left(strip.scroll_left() + (past_end - before_start) as i32);
 }
 
-/// Scrolls a panel up or down until all matches of a selector are visible, or at least the first one.
+/// Scrolls a panel vertically until all elements that match `selector` are visible. If they don't all fit, the first one is shown.
 pub(crate) fn reveal(panel: &Element, selector: &str) {
     let Ok(found) = panel.query_selector_all(selector) else {
         return;

@@ -28,7 +28,7 @@ pub(super) enum Pictures {
     OfEachChange,
 }
 
-/// The description and the text of a lesson's page.
+/// Returns the search engine description and the HTML text for a lesson's page.
 pub(super) fn page(lesson: &'static Lesson, site: &Site) -> (String, Html) {
     let Transcript { parts, first_step } = Transcript::of(lesson, site, Pictures::OfEachChange);
     let fold = |rest: Option<Html>, part: Vec<Html>| {
@@ -100,7 +100,7 @@ impl Transcript {
             };
             play(&mut page, commands);
         }
-        // A question that is still unanswered here was answered by a task, so add its answer.
+        // If the transcript still lacks the answer to a question, a task has settled that question, so add the answer here.
         if let Some(question) = reader.asked.and_then(|line| page.player.run.director().question_of(line)) {
             reader.add(answer(&page, &Quiz { question, stage: QuizStage::Decided, given: None }));
         }
@@ -144,9 +144,9 @@ struct Reader<'a> {
     pictures: Pictures,
     /// The index of the most recently recorded sentence.
     sentence: Option<usize>,
-    /// The scenario line of the question whose answer hasn't been recorded yet.
+    /// If a question's answer hasn't been recorded yet, that question's line number in the scenario.
     asked: Option<u32>,
-    /// The moment and the state of the cluster that the latest picture shows.
+    /// What the latest picture shows: the moment, and the state of the cluster at that moment.
     drawn: Option<(Moment, Outline)>,
     ends_with_picture: bool,
 }
@@ -201,7 +201,8 @@ impl Reader<'_> {
         self.drawn.as_ref().is_none_or(|(_, drawn)| *drawn != outline(page))
     }
 
-    /// Ends the current part at a task, and begins the next part with the task's hints, ahead of its solution.
+    /// Ends the current part of the transcript at a task. The next part begins with the task's hints, so that they
+    /// come before the solution.
     fn set_task(&mut self, page: &mut Page) {
         self.draw(page);
         self.end_part();

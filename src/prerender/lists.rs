@@ -13,7 +13,7 @@ use crate::features::shared::route::Route;
 use crate::text::capitalize;
 use crate::words::{WORDS, name_of};
 
-/// The description and the text of the course map, which lists all chapters.
+/// Returns the search engine description and the HTML text for the course map, which lists all chapters.
 pub(super) fn map(site: &Site) -> (String, Html) {
     let description = tr!(
         "Learn the Raft consensus algorithm in 10, 30 or 90 minutes: break a ticket shop, predict what a \
@@ -35,7 +35,8 @@ pub(super) fn map(site: &Site) -> (String, Html) {
     (description, text)
 }
 
-/// The description and the text of a chapter. It prints as a handout, whose answers begin on a new sheet.
+/// Returns the search engine description and the HTML text for a chapter. The text prints as a handout, with the answers
+/// starting on a new sheet.
 pub(super) fn chapter(chapter: Chapter, site: &Site) -> (String, Html) {
     let (mut tasks, mut answers) = (Vec::new(), Vec::new());
     for (number, lesson) in (1..).zip(chapter.lessons) {
@@ -69,13 +70,13 @@ pub(super) fn chapter(chapter: Chapter, site: &Site) -> (String, Html) {
     )
 }
 
-/// The description and the text of a page between the lessons.
+/// Returns the search engine description and the HTML text for a page of notes, such as a chapter's recap.
 pub(super) fn notes(page: LibraryPage, about: &'static str, content: Html, site: &Site) -> (String, Html) {
     let text = html! { <><h1>{ page.title() }</h1>{ content }{ site.more() }{ translation(&site.root) }</> };
     (translated(about).to_owned(), text)
 }
 
-/// The description and the text of *Questions people ask*.
+/// Returns the search engine description and the HTML text for the page *Questions people ask*.
 pub(super) fn questions(site: &Site) -> (String, Html) {
     let page = LibraryPage::Questions;
     let text = html! {

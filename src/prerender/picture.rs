@@ -1,4 +1,5 @@
-//! The prerendered picture, which is embedded in a page and visible before the wasm has loaded, and the pictures in a lesson's text.
+//! Renders two kinds of pictures. The *prerendered picture* is embedded in a page, and is visible before the wasm has loaded. The other
+//! pictures illustrate a lesson's text.
 //!
 //! The page also includes the styles and the script that show the prerendered picture, so the picture needs no further download. A test
 //! keeps the start page's picture up to date in `www/site/first-picture.html`, so that `cargo xtask serve` doesn't have to render it. The
@@ -10,7 +11,7 @@
 //! # Invariants
 //!
 //! - The app's first rendering doesn't use browser APIs, and matches the picture (`tests/page/poster.test.mjs`). This matters because the
-//!   page must not jump when the app starts, and because a recorded event finds its element by position.
+//!   page must not jump when the app starts, and because a recorded event identifies its target by the target's position in the DOM.
 
 use serde::Serialize;
 use yew::prelude::*;
@@ -24,7 +25,7 @@ use crate::features::shared::route::Route;
 use crate::features::{Page, stage};
 use crate::layout::{Drawings, PaneSlot, layout, shows_logs, summary};
 
-/// The seed of the first visit: S1 is elected in the first election, without a rival.
+/// The seed for the start page's run. With this seed, S1 wins the first election without a rival.
 const SEED: u64 = 198;
 
 /// The width of the cluster's area on a small phone. A prerendered cluster is only ever scaled up, so that its labels stay readable.
@@ -76,7 +77,7 @@ fn drawings(page: &Page, slots: &[PaneSlot]) -> Drawings {
     Drawings::of_slots(slots, page, Extent::Whole, &Callback::noop())
 }
 
-/// The cluster, fitted to a stage of a certain size.
+/// The picture of the cluster, prerendered for one width and height.
 #[derive(Serialize)]
 pub struct Shape {
     width: u32,
@@ -87,7 +88,7 @@ pub struct Shape {
 }
 
 /// Prerenders the cluster in several sizes. Its layout depends on the available space, which only the browser knows. The page picks one of
-/// these shapes, and the app keeps that shape until the size changes.
+/// these renderings, and the app keeps its layout until the available space changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
     let Some(plan) = page.screen.plan.clone() else {
         let wide = [(900, 770), (670, 530), (640, 425), (475, 500), (640, 320), (560, 250)];
@@ -123,7 +124,8 @@ fn shape(page: &mut Page, width: u32, height: u32, rows: bool) -> Shape {
     Shape { width, height, rows, html: render(stage) }
 }
 
-/// The alt text of a step's picture. It has everything needed to follow the step: the roles, the links, the logs and the marks.
+/// The alt text of a step's picture. It has everything needed to follow the step: the roles, the links, the logs, and what
+/// is marked in the logs.
 fn description(cx: &ViewContext, has_logs: bool) -> String {
     let logs = StillLogs::of(cx.player, false, None);
     let table = StillLogs::draw(&[&logs], false).steps.pop().filter(|_| has_logs).map(|(_, words)| words);
@@ -138,8 +140,8 @@ fn description(cx: &ViewContext, has_logs: bool) -> String {
 }
 
 /// Renders the cluster and the logs at this moment. They are in a shadow root, so that the playground's styles don't affect the surrounding
-/// text. Those styles are a separate download, so the figure is wrapped in `<noscript>`. If scripts are enabled, `www/site/texts.js`
-/// unwraps it only when the text is visible.
+/// text. Those styles are a separate download, so the picture is wrapped in `<noscript>` to delay that download. If scripts are enabled,
+/// `www/site/texts.js` unwraps the picture only when the text is visible.
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page, &[PaneSlot::Stage, PaneSlot::Logs]));
     let has_logs = shows_logs(cx);

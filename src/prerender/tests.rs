@@ -71,10 +71,11 @@ fn reworded(text: &str, change: fn(&str) -> String) -> String {
     text.lines().map(|line| reword(line).unwrap_or(line.to_owned()) + "\n").collect()
 }
 
-/// Plays a scenario, and returns for each step the run's digest and the CSS classes of everything drawn, including the view for beginners.
-/// It leaves out glossary words, and whether two answers are short enough to share a line.
+/// Plays a scenario. For each step, returns the run's digest and the CSS classes of everything drawn, including the view for beginners. Two
+/// things that depend on the wording are left out: glossary underlines, and whether two answers are short enough to share a line.
 fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
-    // Append a comment so that the original text isn't recognized as a built-in lesson, since the reworded text isn't either.
+    // A reworded text isn't recognized as a built-in lesson. Append a comment so that the original text isn't recognized either, and
+    // both are treated alike.
     let mut page =
         Page::new(&Options { text: Some(format!("{text}#\n")), ..Options::default() }, 1, Vec::new());
     let mut steps = Vec::new();
@@ -99,8 +100,8 @@ fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
     }
 }
 
-/// The picture shows whatever a step's text mentions by its exact name (`player/src/named.rs`). So only the run, and not the picture,
-/// is completely independent of the wording.
+/// Rewording a lesson never changes its run. It can change the picture, because the picture shows anything that a step's text mentions by
+/// its exact name (`player/src/named.rs`).
 #[test]
 #[ignore = "slow"]
 fn sweep_no_words_change_the_run_of_a_lesson_and_words_that_name_nothing_change_no_picture() {

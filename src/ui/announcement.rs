@@ -12,9 +12,10 @@ pub(crate) enum Due {
     WhenChanged,
     /// When the text has changed and the previous announcement has finished.
     AsNews,
-    /// Like `AsNews`, but only if something else was announced about the same subject before, because this text describes the normal state.
+    /// Like `AsNews`, but for a text that describes the normal state, such as *All links work again*. It is spoken only if something else
+    /// was announced about the same subject before.
     AsReturnToUsual,
-    /// As soon as the text or this number changes. A new number repeats the same text.
+    /// As soon as the text or this number changes. Change the number to have the same text spoken again.
     Again(u64),
 }
 

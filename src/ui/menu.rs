@@ -6,7 +6,8 @@ use yew::prelude::*;
 
 use crate::platform::{focus, is_in};
 
-/// Opens `content` below `name`. It closes after a choice, on Escape, and when the focus moves elsewhere.
+/// Renders a menu with the label `name`, which opens `content` below that label. The menu closes after a choice, on Escape, and when the
+/// focus moves elsewhere.
 pub(crate) fn menu(class: Classes, name: Html, content: Html) -> Html {
     let onclick = |event: MouseEvent| {
         let Some((menu, target)) = menu_of(&event) else {
@@ -88,7 +89,7 @@ fn close(menu: &Element) {
 
 fn focus_child(child: Option<Element>) {
     if let Some(child) = child.and_then(|child| child.dyn_into::<HtmlElement>().ok()) {
-        // Both the name and the content can have the focus.
+        // This can't fail, because both the `<summary>` and the menu's content can take the focus.
         let _ = child.focus();
     }
 }

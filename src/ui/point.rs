@@ -164,7 +164,7 @@ impl fmt::Display for Rect {
     }
 }
 
-/// Both coordinates, as in a path.
+/// Writes both coordinates, as in an SVG path.
 impl fmt::Display for Vector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", px(self.x), px(self.y))
@@ -176,12 +176,12 @@ pub(crate) fn points(corners: &[Vector]) -> String {
     corners.iter().map(Vector::to_string).collect::<Vec<_>>().join(" ")
 }
 
-/// Moves a drawing from the origin to a point.
+/// The `transform` attribute that moves a drawing from the origin to `point`.
 pub(crate) fn translate(point: Vector) -> String {
     format!("translate({point})")
 }
 
-/// The `transform` attribute that enlarges a drawing, to three decimals.
+/// The `transform` attribute that scales a drawing by `factor`, which is truncated to three decimals.
 pub(crate) fn scale(factor: f64) -> String {
     format!("scale({}e-3)", (factor * 1_000.0) as u32)
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::platform::keyboard;
 use crate::ui::{input_value, use_stored};
 
-/// What the visitor did.
+/// What the visitor did with the slider or its text input.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum SliderInput {
     /// The visitor released the slider at the position with this index.
@@ -29,7 +29,7 @@ pub(crate) struct InputView {
     pub(crate) name: String,
     /// The accessible name.
     pub(crate) label: String,
-    /// The value, or what was typed.
+    /// The input's text: the current value, or what the visitor has typed.
     pub(crate) text: String,
     /// If the text is invalid, a message that says what is wrong and what to do.
     pub(crate) error: Option<String>,

@@ -1,4 +1,4 @@
-//! Citations of the section in the Raft paper or the thesis that states a rule.
+//! Citations that say where a rule is stated in the Raft paper or the thesis.
 
 use language::translated;
 use scenario::Source;
@@ -10,7 +10,7 @@ use super::symbols::with_spoken_forms;
 pub(crate) const PAPER: &str = "https://raft.github.io/raft.pdf";
 const THESIS: &str = "https://github.com/ongardie/dissertation";
 
-/// *§5.4.1 · RequestVote 2*, as a link to the paper or the thesis.
+/// Renders a citation, such as *§5.4.1 · RequestVote 2*, as a link to the paper or the thesis.
 pub(crate) fn source(source: Option<Source>) -> Html {
     let Some(Source { section, rule }) = source else {
         return Html::default();

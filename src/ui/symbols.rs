@@ -14,7 +14,7 @@ pub(crate) fn spoken(mut text: &str) -> String {
     words + text
 }
 
-/// A text that shows its symbols, and has their spoken forms for screen readers.
+/// Renders a text whose symbols stay visible, while screen readers read words in their place.
 pub(crate) fn with_spoken_forms(text: &str) -> Html {
     let Some(Symbol { before, shown, spoken, after }) = first_symbol(text) else { return text.into() };
     html! { <>{ before }<span aria-hidden="true">{ shown }</span>{ only_spoken(spoken) }{ with_spoken_forms(after) }</> }
@@ -63,7 +63,7 @@ fn first_symbol(text: &str) -> Option<Symbol<'_>> {
         '★' if is_server(before.trim_end()) => tr!("(leader)"),
         '✕' if is_server(before.trim_end()) => tr!("(crashed)"),
         '★' => tr!("(marked with a star)"),
-        // A mark at the start of a phrase only emphasizes the words after it, so it isn't spoken.
+        // A ✓, ✕ or ⚠ at the start of a phrase only emphasizes the words that follow, so the symbol isn't spoken.
         _ if (before.is_empty() || before.ends_with(", ")) && after.starts_with(' ') => {
             after = after.trim_start();
             String::new()

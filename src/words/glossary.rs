@@ -10,7 +10,7 @@ pub(crate) struct GlossaryWord {
     /// Other forms in which the word appears in sentences, such as its plural. Translations of the name and of these forms also match.
     forms: &'static [&'static str],
     pub(crate) meaning: &'static str,
-    /// The lesson that explains the word. Readers who follow a learning path first meet the word there, or in a recap's list of terms.
+    /// The lesson that explains the word. On a learning path, the word first appears in that lesson or in a recap's list of terms.
     pub(crate) lesson: Option<&'static str>,
 }
 
@@ -478,7 +478,7 @@ mod tests {
         lesson.text().lines().filter_map(|line| match line.split_once(' ')? {
             ("say", text) => Some((text, !lesson.is_basic())),
             ("choice" | "reply", text) => Some((text.split_once(": ")?.1, false)),
-            // Of a `# focus` line, the reader sees only the label.
+            // The reader sees only the label of a `# focus` line.
             ("#", text) if text.starts_with("focus ") => Some((text.split_once(": ")?.1, false)),
             ("#" | "title" | "ask" | "hint", text) => Some((text, false)),
             _ => None,

@@ -42,7 +42,7 @@ impl Area {
     }
 }
 
-/// Shows the card of an explanation near its word.
+/// Shows the popup (`card`) that explains a glossary word, near that word.
 pub(super) fn put(card: &HtmlElement, word: &Element) {
     // Browsers without popovers show the card as a part of the page.
     let _ = card.show_popover();
@@ -66,8 +66,8 @@ fn window() -> Option<Area> {
     Some(Area { left: 0.0, top: 0.0, width, height })
 }
 
-/// The top left corner for an explanation's card. To avoid covering a server, it tries three positions in order: below the word, above the
-/// word, and below the picture of the cluster (`stage`).
+/// Chooses the top left corner for the popup (`card`). To avoid covering a server, this function tries three positions in order: below the
+/// word, above the word, and below the picture of the cluster (`stage`).
 fn corner(word: Area, card: Area, window: Area, stage: Option<Area>) -> (f64, f64) {
     let left = word.left.min(window.right() - card.width).max(0.0);
     let above = word.top - card.height;

@@ -8,7 +8,8 @@ use crate::features::stage;
 use crate::layout::spoken;
 use crate::ui::announcement::{Due, announcement};
 
-/// Announces the reader's actions on the cluster and their consequences. Otherwise, announces each event that the reader steps to.
+/// Announces the reader's actions on the cluster and their consequences. If there are no such actions to report, announces each event
+/// that the reader steps to.
 pub(super) fn own_moves(cx: &ViewContext, may_tell_events: bool) -> Html {
     let player = cx.player;
     match cx.narrator {
@@ -26,7 +27,8 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
         return Html::default();
     }
     let world = player.world();
-    // Add the run's number to each subject, so that opening a new lesson isn't announced as a restart of the previous lesson's servers.
+    // An announcement is compared with the previous one about the same subject, so add the run's number to each subject. Otherwise, opening
+    // a new lesson would be announced as a restart of the previous lesson's servers.
     let say = |subject: &str, due, words: &str| {
         announcement(player, &format!("{subject} {}", player.runs()), due, words)
     };

@@ -48,8 +48,8 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
     }
 }
 
-/// The caption while the reader's moves are replayed with the Raft rule restored: the moves so far, or the difference
-/// that the rule has just made.
+/// The caption while the reader's moves are replayed with the disabled Raft rule switched back on. If that rule has just changed the
+/// outcome, the caption says how. Otherwise it lists the moves so far.
 fn replay(player: &Player) -> Option<Words> {
     if let Some(point) = player.turning_point() {
         return Some(Words::Sentence(tr!("Here the rule makes a difference. {}.", point.sentence.headline)));
@@ -63,7 +63,8 @@ fn narration(cx: &ViewContext) -> Words {
     let player = cx.player;
     let plays_as_written = player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
     if plays_as_written && is_between_steps(player) && player.is_figure() {
-        // A figure's caption describes a state that the next action may change, so show the servers' roles between steps.
+        // In a figure (a captioned sequence of pictures), each caption describes one moment, and the next action may make it false. Between
+        // steps, show the servers' roles instead.
         Words::Event(player::roles(player.world()))
     } else if plays_as_written && !player.is_past_last_step() || !is_between_steps(player) {
         Words::Sentence(said(player))
@@ -133,7 +134,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     };
     let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
     // The text of a question or task gets the focus. The Orca screen reader loses its position if the focused element's children change, so
-    // a new key creates a new element for each question or task.
+    // each question or task gets its own key, which makes Yew create a new element.
     let takes_focus = matches!(phase, Phase::Asked | Phase::Task);
     let key = format!(
         "{} {}",
@@ -162,7 +163,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     }
 }
 
-/// Renders the caption while a beginner tries out a question on the cluster.
+/// Renders the caption while a beginner explores a question by acting on the cluster.
 pub(super) fn of_trial(cx: &ViewContext) -> Html {
     html! {
         <div class="caption changing">
@@ -178,7 +179,7 @@ fn sentence(cx: &ViewContext, text: String) -> Html {
     memo(step::sentence, Prose::of(cx, text))
 }
 
-/// What a screen reader says before the caption: the step's number and, for a question, the state of the cluster that it refers to.
+/// What a screen reader says before the caption: the step's number. Before a question, it also describes the state of the cluster.
 fn opening(cx: &ViewContext, phase: Phase, words: &Words) -> String {
     let player = cx.player;
     match words {

@@ -1,4 +1,4 @@
-//! The steps before the current one. They stay above it in gray, and only steps that fit completely are shown.
+//! A lesson's earlier steps, which stay visible in gray above the current step. Only steps that fit completely are shown.
 
 use scenario::{Line, QuizLine, Statement};
 use web_sys::Element;
@@ -16,14 +16,14 @@ const MAX_EARLIER: usize = 8;
 pub(super) enum Current {
     Step,
     Question,
-    /// The outcome of a task, or what happens in the cluster, has taken the place of the step.
+    /// A text that replaces the step's own text: either a task's outcome or a description of what is happening in the cluster.
     Outcome,
 }
 
 /// The texts of the earlier steps, the latest first. A question is followed by its answer.
 pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
-    // Figures and presentations show no earlier steps, except for the premise of a question. Each caption of a figure stands alone, and a
-    // class needs only the context of the question.
+    // Figures (captioned sequences of pictures) and presentations show no earlier steps, except for the step that sets up a question. A
+    // figure's captions make sense on their own, and a class needs only the context of the question.
     if player.is_figure() || player.shows.to_class {
         return Vec::from_iter(
             step::premise(player).filter(|_| current == Current::Question).map(lesson_line),
@@ -32,7 +32,8 @@ pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
     let Some((here, _)) = player.sentence().and_then(|index| player.sentences().nth(index)) else {
         return Vec::new();
     };
-    // For beginners, some verdicts are still shown below the next sentence. Leave such a verdict out of the earlier steps.
+    // In lessons for beginners, the verdict on an answer may still be visible below the next step's sentence. Don't repeat that verdict
+    // among the earlier steps.
     let shown_verdict = player.quiz().map(|quiz| quiz.question.decision.0);
     let text = |line: &Line| match &line.statement {
         Statement::Say(text) => Some(lesson_line(text.as_str())),
@@ -52,8 +53,8 @@ pub(super) struct EarlierProps {
     pub(super) texts: Vec<String>,
 }
 
-/// The list of earlier steps. It is laid out in reverse, so it starts scrolled to the latest step. It is hidden from screen readers,
-/// which have already read it, and left out of the tab order, because keyboard users reach each step with *Back*.
+/// The list of earlier steps. It is laid out in reverse, so it starts scrolled to the latest step. The list is hidden from screen readers,
+/// which have already read those steps. It is also left out of the tab order, because keyboard users reach each step with *Back*.
 #[component]
 pub(super) fn Earlier(EarlierProps { texts }: &EarlierProps) -> Html {
     let node = use_node_ref();

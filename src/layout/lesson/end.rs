@@ -28,7 +28,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let known = player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
     let heading = player.own_word(scenario::focus::Word::Summary).unwrap_or(translated("You now know"));
-    // If the reader solved the task, the caption already says so. Only a shown solution is mentioned here.
+    // If the reader solved the task, the caption already says so. A note is needed here only if the reader was shown the solution.
     let has_credit = player.is_hands_on_task() && player.shows_solution();
     let related = task::related(cx).map(|related| related.draw(cx, on));
     let up_next = up_next(cx).map(|title| html! { <span class="hint">{ title }</span> });
@@ -57,14 +57,14 @@ fn moral((heading, text): &(String, step::Prose)) -> Html {
     }
 }
 
-/// The title of what the main button leads to.
+/// The title of the lesson or page that the main button opens.
 fn up_next(cx: &ViewContext) -> Option<String> {
     let (_, next) = after(cx, cx.player.current_lesson()?)?;
     Some(translated("Next: ").to_owned() + &Route::from(next).name())
 }
 
-/// The label of the button that continues after a lesson, and the button's destination. Only readers on the site follow a learning path.
-/// Elsewhere, the destination is the next lesson or, after the last lesson for beginners, the next unfinished lesson.
+/// The label and the destination of the button that continues after a lesson. Only readers on the playground's own site follow a learning
+/// path. Other readers go to the next lesson, except that the last lesson for beginners leads to the next unfinished lesson.
 fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Stop)> {
     let (player, progress) = (cx.player, &cx.player.progress);
     let is_on_path =
@@ -115,7 +115,8 @@ pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     }
 }
 
-/// The buttons at the end of a run that shows a possible history or future of logs that the visitor drew.
+/// The buttons at the end of a run that is based on logs that the visitor drew. Such a run shows how those logs could have come about, or
+/// what could happen next.
 pub(super) fn after_drawn_logs(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
     let play_on = (!cx.is_locked(exam::Command::PlayOn))
         .then(|| labeled_button(exam::Command::PlayOn, translatable("Play on from here"), on));

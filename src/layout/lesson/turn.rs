@@ -47,8 +47,8 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
     group(player, has_turn, told, rest)
 }
 
-/// Wraps the contents of the reader's turn. Screen readers announce `told`, but not `rest`. The group gets an accessible name only if
-/// `has_turn` is set, because a screen reader reads the name even if the group is empty.
+/// Wraps the contents of the reader's turn. Screen readers announce `told`, but not `rest`. The group gets an accessible name only if it is
+/// the reader's turn (`has_turn`), because a screen reader reads the name even if the group is empty.
 pub(super) fn group(player: &Player, has_turn: bool, told: Html, rest: Html) -> Html {
     let on_turn = |value: &'static str| has_turn.then_some(value);
     html! {
@@ -59,13 +59,14 @@ pub(super) fn group(player: &Player, has_turn: bool, told: Html, rest: Html) -> 
     }
 }
 
-/// The feedback on the reader's answer and on the right answer, beyond what the caption already says.
+/// Renders the feedback on the reader's answer and the explanation of the right answer. Anything that the caption already says is left out.
 fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let Some(quiz) = cx.player.quiz() else { return Html::default() };
     let explanation = match quiz.stage {
         QuizStage::Open | QuizStage::Answered => question::pending(cx.player, &quiz),
         QuizStage::Decided if cx.player.is_at_question() => reason(cx, &quiz, on),
-        // For beginners, some verdicts appear together with the next sentence. The caption shows that sentence, so the verdict goes here.
+        // In lessons for beginners, the verdict on an answer may appear together with the next step's sentence. The caption shows that
+        // sentence, so the verdict goes here.
         QuizStage::Decided => html! { <>{ question::verdict(cx.player, &quiz) }{ reason(cx, &quiz, on) }</> },
     };
     html! { <>{ class::votes(&cx.for_feature()) }{ explanation }</> }
@@ -122,7 +123,7 @@ pub(super) fn is_guided(player: &Player) -> bool {
     has_labels && player.is_for_beginners() && !player.has_own_buttons()
 }
 
-/// Whether a task shows the toolbar with the network tools that its solution uses.
+/// Whether a task shows the toolbar, which offers the network tools that the task's solution uses.
 fn has_toolbar(cx: &ViewContext) -> bool {
     cx.screen.detail(cx.player) == Detail::Logs && !cx.player.has_own_buttons()
 }

@@ -19,8 +19,8 @@ pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Htm
     row(cx, cx.button(Back, on), middle, buttons)
 }
 
-/// The button that reveals the answer or solution in homework, which costs the student a point. It is in the middle of the row, so that a
-/// double click on the main button can't hit it.
+/// In homework, the button that reveals the answer or solution. Using it costs the student a point. The button is in the middle of the row,
+/// so that a double click on the main button can't hit it.
 fn give_up(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Option<Html> {
     let button = match phase {
         _ if !cx.player.has_open_homework() || cx.player.shows.to_class => None,
@@ -55,8 +55,8 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
 /// The buttons that help with an unsolved task. Each button appears once it is useful, next to the buttons already shown.
 fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
     let (player, has_moved) = (cx.player, cx.player.has_changed_run());
-    // A task with its own or guided buttons needs no *Play* button before the first move, because that move starts playback. A shared run
-    // does need the button, because it has moves that haven't been played yet.
+    // If a task defines its own buttons, or its buttons guide a beginner through the solution, the first move starts playback. So no *Play*
+    // button is needed before that move. A run from a shared link does need *Play*, because it has moves that haven't been played yet.
     let awaits_move = player.current_lesson().is_some()
         && (player.has_own_buttons() || turn::is_guided(player))
         && player.run.is_at_end()
@@ -80,7 +80,7 @@ fn solve(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     cx.player.has_solution().then(|| labeled_button(ShowMe, translatable("Show me how"), on))
 }
 
-/// The *Show me how* button, except in homework, where using it costs a point.
+/// The *Show me how* button. Returns `None` in homework, where the button costs a point and `give_up` renders it instead.
 fn solve_for_free(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     solve(cx, on).filter(|_| !cx.player.has_open_homework())
 }
@@ -93,7 +93,8 @@ pub(super) fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Renders the navigation row. The first of the `buttons` takes the position of *Next*, so it inherits the focus from that button.
+/// Renders the navigation row. The first of the `buttons` is always rendered where *Next* normally is, so the focus stays there when
+/// another button replaces *Next*.
 pub(super) fn row(cx: &ViewContext, back: Html, position: Html, buttons: Vec<Html>) -> Html {
     let class =
         classes!("way", (1 < buttons.len()).then_some("several"), (2 < buttons.len()).then_some("full"));

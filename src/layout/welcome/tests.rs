@@ -1,4 +1,4 @@
-//! Checks that however a visitor taps the servers on the start page, no error appears, no caption is false, and no
+//! Clicks the servers on the start page in random order. Checks that no error appears, no caption is false, and no
 //! server's value decreases.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -203,7 +203,8 @@ fn check_random_taps(seeds: std::ops::Range<u64>) {
                 captions.insert(caption);
                 pass(&mut page);
             }
-            // Test the oracle itself: captions from other moments serve as deliberate mistakes that it must reject.
+            // Test `is_true_caption` itself. Captions from other moments are often false here, so it must reject each kind of
+            // caption at some point.
             rejected
                 .extend(captions.iter().filter(|other| !is_true_caption(other, &page.player.run)).cloned());
             if dice.below(5) == 0 {

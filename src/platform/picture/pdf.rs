@@ -11,7 +11,7 @@ const POINTS_PER_PIXEL: f32 = 0.75;
 pub(super) struct Page {
     /// The width and the height in CSS pixels.
     pub(super) size: [f32; 2],
-    /// The columns and the rows of the bitmap.
+    /// The width and the height of the bitmap, in its own pixels.
     pub(super) resolution: [i32; 2],
     /// Three bytes for each pixel, in zlib format.
     pub(super) pixels: Vec<u8>,
