@@ -1,4 +1,4 @@
-//! Broken guarantees, and the flaws that break them.
+//! Broken guarantees, and the flaws (deliberate bugs) that break them.
 
 mod command;
 

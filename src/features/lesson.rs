@@ -16,7 +16,7 @@ pub use command::Command;
 pub(crate) use completion_code::code;
 pub(crate) use room::text_plan;
 
-/// The prefix of the line in the saved preferences that names the unfinished lesson.
+/// One line of the saved preferences names the lesson that the visitor left unfinished. That line starts with this prefix.
 const LEFT: &str = player::LearningProgress::LEFT;
 
 /// The state of a lesson that is presented to a class.
@@ -27,7 +27,7 @@ pub struct State {
     is_asked: bool,
     /// How many times a presenter or a student has pressed *Next* after the last step.
     pub(crate) gone_on: u64,
-    /// The number of the first run of this visit.
+    /// The value of `Player::runs` when the visitor arrived on the page.
     first_run: Option<u64>,
 }
 
@@ -63,7 +63,7 @@ impl Feature for State {
 
 /// Remembers the open lesson for *Continue*.
 fn record_lesson(player: &mut Player, screen: &mut Screen) {
-    // A lesson that is embedded in another site, or done as homework, doesn't count as the visitor's position in our course.
+    // Don't remember a lesson that is embedded in another site or done as homework, because the visitor isn't following our course there.
     if let Some(lesson) =
         player.current_lesson().filter(|_| screen.location.site.is_some() && player.student().is_none())
     {

@@ -1,7 +1,7 @@
 //! Shows and tracks the download of lazy chunks and lesson texts.
 //!
-//! If a command needs a chunk or a lesson that hasn't been downloaded yet, the command waits in [`State`]. A view shows a placeholder
-//! instead. `page/waiting.rs` decides which commands wait, and runs them later.
+//! If a command needs a chunk or a lesson that hasn't been downloaded yet, the command waits in [`State`]. A view that needs such a
+//! download shows a placeholder. `page/waiting.rs` decides which commands wait, and runs them later.
 
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, console};

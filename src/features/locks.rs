@@ -25,7 +25,8 @@ use crate::features::{
     Command, Part, clients, cluster, evidence, members, message, scenarios, server, stage, time, world,
 };
 
-/// The ids of the controls that an action requires: one of each inner list must be allowed.
+/// The ids of the controls that an action requires. Each inner list holds alternatives, and at least one control in every
+/// list must be unlocked.
 type Requirements = Vec<Vec<&'static str>>;
 
 /// Lists the control ids of equivalent commands. Any one of them is enough to allow an action.
@@ -34,7 +35,7 @@ macro_rules! any {
 }
 
 impl Allowed {
-    /// The id of the locked control that prevents sending the request that the visitor has typed, if any.
+    /// If a lock forbids the request that the visitor has typed, returns the id of the locked control.
     pub(crate) fn missing_for_request(&self, player: &Player) -> Option<&'static str> {
         self.missing_for_operation(player.request.operation().ok()?)
     }
@@ -57,8 +58,8 @@ impl Allowed {
         self.first_missing(&of_statement(statement)).map(locked)
     }
 
-    /// The id of the locked control that prevents opening a run of an experiment, if any. Such a run is a scenario text that may contain
-    /// any options, flaws and faults.
+    /// If a lock forbids opening one of an experiment's runs, returns the id of the locked control. Such a run is a scenario text that may
+    /// contain any options, flaws and faults.
     pub(crate) fn missing_for_any_text(&self) -> Option<&'static str> {
         self.first_missing(&vec![any![scenarios::Command::Run]])
     }
@@ -79,8 +80,9 @@ impl Allowed {
         if self.is_all() { None } else { self.missing_for_scenario(&Scenario::parse(text).ok()?, player) }
     }
 
-    /// The id of the first locked control that a session's scenario or recorded actions need. Actions that the *Crash* and *Send* buttons
-    /// may have recorded are skipped here. They can only be checked by replaying the run, which [`Allowed::missing_beside_taps`] does.
+    /// Checks a session's scenario and its recorded actions, and returns the id of the first locked control that they need. Actions that
+    /// the *Crash* and *Send* buttons may have recorded are skipped here. They can only be checked by replaying the run, which
+    /// [`Allowed::missing_beside_taps`] does.
     pub(crate) fn missing_for_session(&self, session: &Session, player: &Player) -> Option<&'static str> {
         if self.is_all() {
             return None;
@@ -94,8 +96,9 @@ impl Allowed {
         self.missing_for_scenario(&session.scenario, player).or_else(in_actions)
     }
 
-    /// Replays a run to find actions that look as if the *Crash* or *Send* button had recorded them, but that the button wouldn't have
-    /// performed at that moment. Returns the id of the first locked control that such an action needs.
+    /// The *Crash* and *Send* buttons may record actions whose own controls are locked. This replays a run to check that the
+    /// button really would have performed each such action at that moment. For the first action that fails the check, returns
+    /// the id of its locked control.
     pub(crate) fn missing_beside_taps(&self, run: &Experiment) -> Option<&'static str> {
         let mut replay = None;
         for branch in run.history().branches() {
@@ -119,7 +122,7 @@ impl Allowed {
         None
     }
 
-    /// Whether the visitor may press a button of free play that can record this instruction.
+    /// Whether free play's *Crash* or *Send* button can record this instruction, and that button is unlocked.
     fn allows_tap_for(&self, instruction: &Instruction) -> bool {
         let ids = match Tap::recording(instruction) {
             Some(Tap::Crash) => of_server(&ServerAction::Crash),
@@ -180,13 +183,13 @@ fn without_words(scenario: &Scenario) -> impl Iterator<Item = Wordless<'_>> {
     use Statement::{Again, Button, DeadEnd, Hint, Quiz, Say};
     scenario.lines[..scenario.solution()].iter().filter_map(|line| match &line.statement {
         Button(_, actions) => Some(Wordless::Button(actions)),
-        // These need no control.
+        // Text statements need no control, so they don't matter for the locks.
         Say(_) | Hint(_) | Quiz(_) | DeadEnd(..) | Again(..) => None,
         statement => (!statement.is_annotation()).then_some(Wordless::Statement(statement)),
     })
 }
 
-/// The controls that are needed for the settings in which `setup` differs from all the `known` setups.
+/// The controls that `setup` requires. A setting requires its control only if its value appears in none of the `known` setups.
 fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Requirements {
     let mut required: Requirements = Vec::new();
     let mut differs = |is_same: &dyn Fn(&Setup) -> bool, ids: Vec<&'static str>| {
@@ -320,7 +323,8 @@ fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
         Instruction::Intercept(_, Interception::Delay(length)) => of_message(MessageAction::Delay(*length)),
         Instruction::StopIntercepting(_) => any![EndRule(MessagePattern::default())],
         Instruction::Request { operation, .. } => of_operation(*operation),
-        // Sending a request makes one of these clients give up if all of them are busy, so the controls that send requests also allow this.
+        // If all one-shot clients are busy, sending a request makes one of them give up. So the controls that send requests also
+        // allow this instruction.
         Instruction::GiveUp(client) if sim::Client::is_one_shot(*client) => {
             any![GiveUp(*client), stage::Command::Send, server::Command::Request, server::Command::Read]
         }

@@ -9,7 +9,7 @@ use crate::ui::with_spoken_forms;
 
 pub use command::Command;
 
-/// This feature has no state: the player keeps the notices.
+/// This feature has no state: `Player` keeps the notices.
 #[derive(Default)]
 pub struct State;
 

@@ -57,8 +57,8 @@ impl Page {
     /// Opens the page for `route`, without overriding the other settings.
     fn begin_at(&mut self, route: Route, options: &Options) {
         let is_free_play = matches!(route, Route::Playground | Route::Tool(_));
-        // The start page's cluster gets no automatic requests, and begins at its own moment. So it can't be used if the settings
-        // ask for requests or for a starting moment.
+        // The start page's cluster gets no automatic requests, and has a preset starting moment. So that cluster can't be used if the
+        // settings ask for requests or for a starting moment.
         let has_own_run = options.load.is_some() || options.start.is_some() || options.pin.is_some();
         if !has_own_run {
             self.welcome();
@@ -128,8 +128,8 @@ impl Page {
                 self.settle();
             }
         }
-        // Retry the waiting commands when a download ends. Also retry if nothing is missing any more: another playground on the
-        // page may have loaded a part whose download failed here.
+        // Retry the waiting commands when a download ends. Also retry if nothing is missing any more: a chunk may have failed to download
+        // here, but another playground on the page may have loaded it since.
         if has_ended || self.is_holding() && self.features.loading.missing.is_empty() {
             self.release(out);
         }
@@ -218,7 +218,7 @@ impl Page {
         self.update_missing();
     }
 
-    /// Restores the preferences from an earlier visit. Unknown lines are kept, because they may belong to a part that hasn't loaded yet.
+    /// Restores the preferences from an earlier visit. Unknown lines are kept, because they may belong to a feature that hasn't loaded yet.
     pub fn restore_preferences(&mut self, preferences: &str) {
         let Page { player, screen, features, .. } = self;
         for line in preferences.lines() {
@@ -239,7 +239,7 @@ impl Page {
         self.player.wants_frames() || self.is_busy()
     }
 
-    /// Whether a feature has work for the next frame.
+    /// Whether a feature has work for the next animation frame.
     pub fn is_busy(&self) -> bool {
         self.features.each().any(Feature::is_busy)
     }

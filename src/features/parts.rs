@@ -18,13 +18,14 @@
 //!
 //! - A value carries the code that works on it, as `sim::Trace` and the player's `BranchComparison`, `InProgress` and `Spotlight` do.
 //! - A part registers (“links”) the code when the part loads. This applies to the log reader in `Scenario::parse`, the texts of all
-//!   lessons, homework, the explanation of an answer, the counts below the logs, and what the picture shows of a step, an episode
-//!   or a selected server (`player::linked!`). `scenario::replayed` links the sentences about the mistakes in a trace.
+//!   lessons, homework, the explanation of an answer, and the counts below the logs. It also applies to the code that illustrates a
+//!   step, an episode or a selected server in the picture (`player::linked!`). `scenario::replayed` links the sentences about the
+//!   mistakes in a trace.
 //!
 //! # Invariants
 //!
 //! - The main bundle refers only to a part's commands and entries (`tests/app/architecture.rs`), and contains none of the part's code
-//!   (`tests/page/sizes.test.mjs`). So a new tool adds only its buttons to the download for a lesson.
+//!   (`tests/page/sizes.test.mjs`). So a new tool makes a lesson's download larger only by the tool's buttons.
 //! - Each file name contains the version, because a part works only with the main bundle that it was built with. So a 404 for a
 //!   part means that the site was updated.
 

@@ -1,4 +1,4 @@
-//! Navigation within the site: for each route, the command that opens it, and a link to it.
+//! Navigation within the site. This module gives each route a command that opens it, and draws links to routes.
 
 use crate::features::prelude::*;
 use crate::features::{help, lesson, look, practice, scenarios};

@@ -1,4 +1,4 @@
-//! The building blocks of all features, and the views that several features use. Nothing here imports a feature.
+//! The building blocks that all features use, and the views that several features share. Nothing here imports a feature.
 //!
 //! Start with `feature`, [`command`] and `context`.
 //!

@@ -1,4 +1,4 @@
-//! The commands of the event list, and the causes and effects of one event. The list itself is in a lazy chunk.
+//! The event list's commands, and the view that shows an event's causes and effects. The list itself is in a lazy chunk.
 
 pub(super) mod causes;
 mod command;
@@ -15,7 +15,8 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Events, LazyFeature::EventList).unless(Player::waits_for_answer),
 };
 
-/// The state that is needed to return from viewing a past episode. The list's filter is stored in `Screen`, and the causes in `Player`.
+/// Remembers how to resume playback after the visitor has jumped back to a past episode, such as an election. The list's filter is stored
+/// in `Screen`, and the causes in `Player`.
 #[derive(Default)]
 pub struct State {
     /// Whether the run was playing when the visitor jumped back to an episode.

@@ -47,7 +47,7 @@ commands! {
         /// Make a client give up its request.
         GiveUp(ClientId) = button("give-up", "Give up", "Give up on the request")
             .help("Stop waiting for an answer. The request may still take effect");
-        /// Remove a rule for future messages.
+        /// Remove a rule that intercepts future messages.
         EndRule(MessagePattern) = button("end-rule", "Remove", "Remove this rule")
             .help("Remove this rule. Held messages stay held until you release them");
         /// Start a run with this seed.

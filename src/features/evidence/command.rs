@@ -1,4 +1,4 @@
-//! The commands for examining broken guarantees, and for switching the flaws that break them.
+//! The commands for examining broken guarantees, and for switching flaws (deliberate bugs) on and off.
 
 use player::Spotlight;
 use raft::Flaw;
@@ -14,9 +14,9 @@ commands! {
     "promises", "Broken guarantees" {
         /// Show how the latest broken guarantee was broken.
         ExplainLatest = button("look-into", "Why?", "Explain the broken guarantee").keys(&["X"]);
-        /// Show the evidence of the violation at this index of the list.
+        /// Show the evidence for a violation, given its index in the list of violations.
         Broken(usize) = button("broken", "", "Show the evidence").help("Go to the violation and show the evidence");
-        /// Show the evidence of the violation at this later moment.
+        /// Show the evidence for a violation that lies ahead in the run, at this moment.
         BrokenLater(Moment) = button("broken", "", "Show the evidence")
             .help("Go to the violation and show the evidence");
         /// Go to a moment that is part of the evidence.
@@ -25,7 +25,7 @@ commands! {
         GoToBreak(Moment) = button("go-to-break", "Go to violation", "Go to the violation");
         /// Go to the moment when a server cast its second vote.
         GoToVote(Moment) = button("go-to-break", "Go to the vote", "Go to the vote");
-        /// Show the switch of a flaw.
+        /// Open the *World* panel at the switch for a flaw (a deliberate bug).
         ShowFlaw(Flaw) = button("show-flaw", "", "A flaw is on")
             .help("Show its switch").leads_to("world");
         /// Switch a flaw on or off.
@@ -64,7 +64,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        // The evidence is a card in the drawer.
+        // The evidence is shown in the tools drawer, so open the drawer.
         screen.shows_tools |=
             matches!(self, Command::ExplainLatest | Command::Broken(_) | Command::BrokenLater(_));
         match self {

@@ -20,7 +20,7 @@ commands! {
         Open(&'static str) = button("play-lesson", "Open", "Open this lesson");
         /// Open a scenario from the host page.
         OpenText(String) = one_of(&["run-text"]);
-        /// Play to the next step; if it is already playing, skip there.
+        /// Play to the next step. If playback is already running, skip to that step.
         Next = button("next-sentence", "Next", "Next step")
             .help("Play to the next step; press again to skip there").keys(&["PageDown"]);
         /// Go back to the previous step.
@@ -96,7 +96,8 @@ impl CommandHandler<State> for Command {
             Command::StopAutoPlay => {
                 Availability::visible_if(cx.player.has_scenario() && cx.player.reading().is_auto_playing())
             }
-            // Only beginners get a separate cluster to change. Other readers may have to answer the questions first.
+            // Beginners experiment on a separate cluster. Other readers change the lesson's own cluster, so they may have to answer
+            // the questions first.
             Command::TryIt if !cx.player.is_for_beginners() => {
                 Availability::disabled_if(cx.player.must_answer_first(), QUESTIONS_FIRST)
             }

@@ -1,5 +1,5 @@
-//! The desk is the view for lessons in which the reader plays a server. It shows that server's state and the message that the reader must
-//! decide on, with the message's entries below the reader's own. It presents a [`Decision`] without revealing the outcome.
+//! The desk is the view for lessons in which the reader plays a server. It shows that server's state, and the message that the reader must
+//! decide on. The message's entries are drawn below the server's log. The desk presents a [`Decision`] without revealing the outcome.
 
 use player::decision::{Comparison, Decision, Held};
 use player::names::{Names, label};
@@ -37,19 +37,20 @@ pub(crate) fn deciding(player: &Player) -> Option<&Host> {
     player.world().host(player.you().filter(|_| player.waits_for_answer())?)
 }
 
-/// Which kind of desk the open scenario needs. Returns `None` if the reader never plays a server in it.
+/// Which kind of `Desk` (the view for deciding as a server) the open scenario needs. Returns `None` if the reader never plays a
+/// server in the scenario.
 pub(crate) fn kind(player: &Player) -> Option<Desk> {
     player.has_decisions().then(|| if player.has_taught_entries() { Desk::WithLog } else { Desk::Brief })
 }
 
-/// Whether the desk is shown in place of the logs.
+/// Whether the view in which the reader decides as a server replaces the log table.
 pub(crate) fn is_shown(player: &Player) -> bool {
     let is_brief = !player.has_taught_entries() && player.you().is_some();
     player.has_decisions() && (is_brief || deciding(player).is_some())
 }
 
-/// Delivers the messages that are held for a server in a copy of the world. Returns the server's decisions, oldest first, and the resulting
-/// world.
+/// Copies the world, and in the copy delivers all held messages that are addressed to the server `you`. Returns that server's decisions,
+/// oldest first, and the copy.
 fn foresee(world: &World, you: &Host) -> (Vec<Decision>, World) {
     let mut later = world.clone();
     let held = world
@@ -101,7 +102,8 @@ fn shown_message(player: &Player, you: &Host) -> ShownMessage {
     }
 }
 
-/// For a comparison of log entries, returns the index of the reader's entry, and the cells that show the sender's side.
+/// If `comparison` compares log entries, returns the index of the reader's entry, and the cells that show what the message says
+/// about the sender's log.
 fn quoted(comparison: &Comparison, body: &Body, you: &Host) -> Option<(u64, Vec<Quote>)> {
     let quote = |index: LogIndex, term, words| Quote { index: index.0, term, words };
     let cells = match (comparison, body) {
@@ -230,8 +232,8 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
     })
 }
 
-/// Draws a desk with only the term, the vote and the message. This desk stays visible between decisions, because there are no logs to show
-/// in its place.
+/// Draws the brief view for deciding as a server, with only the term, the vote and the message. This view stays visible between decisions,
+/// because there are no logs to show in its place.
 fn without_log(player: &Player) -> Option<Html> {
     let you = player.world().host(player.you()?)?;
     let words = deciding(player).map(|you| shown_message(player, you).words);

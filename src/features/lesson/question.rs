@@ -66,8 +66,8 @@ fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
     question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
 }
 
-/// The values to offer as buttons: all values in the logs, if a basic lesson asks for a value and there are only a few. Other questions get
-/// an input field, because the run may produce a value that is in no log yet.
+/// The values to offer as buttons. If a basic lesson asks for a value and the logs contain only a few values, each value gets a button.
+/// Other questions get an input field, because the run may produce a value that is in no log yet.
 fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
     const MAX_VALUES: usize = 5;
     let is_value = matches!(question.decision.1, Decision::Number(Quantity::Value(..) | Quantity::Answer(_)));
@@ -86,7 +86,7 @@ fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
     if values.len() <= MAX_VALUES { values } else { BTreeSet::new() }
 }
 
-/// Whether "none" is a possible answer. It isn't for a number of entries, where the reader answers 0 instead.
+/// Whether "none" is a possible answer. If the question asks for a number of entries, the reader must answer 0 instead.
 fn can_be_none(question: &QuizQuestion) -> bool {
     match &question.decision.1 {
         Decision::Number(quantity) => matches!(
@@ -122,7 +122,7 @@ pub(crate) fn labels(player: &Player, question: &QuizQuestion) -> Vec<String> {
     buttons(player, question).into_iter().map(|answer| words(player, question, answer)).collect()
 }
 
-/// The correct answer, worded like its button, once the run has decided the question.
+/// The correct answer, worded like its button; `None` until the run has revealed the answer.
 pub(crate) fn right_answer(player: &Player, quiz: &Quiz) -> Option<String> {
     right(quiz).map(|right| words(player, &quiz.question, right))
 }
@@ -130,12 +130,13 @@ pub(crate) fn right_answer(player: &Player, quiz: &Quiz) -> Option<String> {
 /// The instruction that is shown after the reader presses *Try it*.
 const CHANGE: &str = translatable("Change something in the cluster, or choose Next to see what happens.");
 
-/// The right answer, once the run has decided.
+/// The correct answer; `None` until the run has played far enough to reveal it.
 fn right(quiz: &Quiz) -> Option<QuizAnswer> {
     quiz.question.answer.filter(|_| quiz.stage == QuizStage::Decided)
 }
 
-/// Draws the *Try it* button, which goes back to a question that the run has already decided. Returns `None` if the button is locked.
+/// Draws the *Try it* button, which goes back to a question whose answer the run has already revealed. Returns `None` if
+/// the button is locked.
 pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let is_decided = right(&cx.player.quiz()?).is_some();
     let is_offered = is_decided
@@ -150,8 +151,8 @@ pub(crate) fn asked(quiz: &Quiz) -> Html {
     html! { <p class="asked">{ unmarked(&words) }</p> }
 }
 
-/// Draws the Raft rule that decided the question. The rule is omitted if the scenario's author supplies their own wording for the answer,
-/// because the author may write in a language that the page isn't translated into.
+/// Draws the Raft rule that explains the answer. The rule is omitted if the scenario's author supplies their own wording for the answer.
+/// Such a scenario may be in a language that the page isn't translated into, and the rule would then be in the wrong language.
 pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
     if player.own_word(Word::Answer).is_some() {
         return None;
@@ -171,7 +172,7 @@ pub(super) fn has_long_choices(question: &QuizQuestion) -> bool {
     question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
 }
 
-/// Whether there are so many answers that a phone has no room for the full note about the lesson's flaw.
+/// Whether there are so many answers that a phone has no room for the full note about the lesson's deliberate bug.
 fn has_many_choices(question: &QuizQuestion) -> bool {
     const MAX_FEW: usize = 4;
     MAX_FEW < question.choices.len()
@@ -205,13 +206,13 @@ fn quoted(player: &Player, question: &QuizQuestion, answer: QuizAnswer) -> Strin
     }
 }
 
-/// A question that the run has decided, followed by its answer.
+/// The text of a question, followed by its answer; `None` until the run has revealed the answer.
 pub(crate) fn with_answer(player: &Player, question: &QuizQuestion) -> Option<String> {
     let answer = quoted(player, question, question.answer?);
     Some(lesson_line(question.text.as_str()) + language::gap() + &the_answer_is(player, &answer))
 }
 
-/// Draws the text that tells the reader what to do until the run has decided the question.
+/// Draws the advice that the reader sees after answering, until the run reveals the correct answer.
 pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     let advice = if player.is_moving() {
         translated("Watch what happens.")
@@ -220,13 +221,13 @@ pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     } else {
         translated(CHANGE)
     };
-    // Hide the advice from screen readers during playback, because they announce that the cluster is playing instead.
+    // Hide the advice from screen readers during playback, because they already announce that the cluster is playing.
     let hidden = player.is_moving().then_some("true");
     html! { <p class="said-reply">{ given(player, quiz) }<span aria-hidden={hidden}>{ advice }</span></p> }
 }
 
-/// Draws the correct answer and whether the reader got it right. The lesson's reply to the reader's answer follows, or, if there is no
-/// reply, the reason for the correct answer.
+/// Draws the correct answer and whether the reader got it right. Then draws the lesson's feedback on the reader's answer. If the lesson has
+/// no such feedback, draws the reason for the correct answer instead.
 pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
     let why = player.reply().or_else(|| player.reason_of_lesson()).unwrap_or_default();
     let opening = right(quiz).map(|right| {
@@ -248,7 +249,7 @@ pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
     html! { <p class="said-reply">{ opening }{ unmarked(&given(player, quiz)) }<span class="because">{ unmarked(&why) }</span></p> }
 }
 
-/// The answers to choose from, each with its votes.
+/// Draws the answers to choose from. In a presentation, each answer shows how many of the class voted for it.
 pub(super) fn answers(
     player: &Player,
     question: &QuizQuestion,

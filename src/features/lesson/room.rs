@@ -23,7 +23,7 @@ pub(crate) fn text_plan(scenario: &Scenario, summary: &str, has_toolbar: bool) -
     let sentences = || scenario.statements().filter_map(Statement::prose).map(|text| lines(text, SENTENCE));
     let longest = sentences().max().unwrap_or(0);
     let questions = scenario.questions().map(|question| with_answers(&question).max(with_verdict(&question)));
-    // The page puts three words before the summary, and the ending of a task also says who solved it.
+    // The page puts three words before the summary, and after a task it adds a sentence that says who solved the task.
     let credit = if scenario.has_solution() { 2 } else { 0 };
     let ending = last_step(scenario) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
     let needed = questions.chain([longest, ending, of_task(scenario, has_toolbar)]).max().unwrap_or(0);

@@ -16,8 +16,8 @@ pub(crate) const OFF_COURSE: &str = translatable(
     "You changed the cluster, so the lesson can't continue. Choose Next to go on without your changes.",
 );
 
-/// One result of a scenario: a symbol (✓ for success, ✕ for failure, ⚠ for a warning), the text, and the scenario line that the result
-/// refers to, or 0.
+/// One result of a scenario: a symbol (✓ for success, ✕ for failure, ⚠ for a warning, · for anything else), the text, and the number of the
+/// scenario line that the result refers to. The number is 0 if there is no such line.
 type Conclusion = (char, String, u32);
 
 /// Draws a note that says how this lesson breaks Raft on purpose, so that no reader mistakes the behavior for real Raft.
@@ -43,8 +43,8 @@ fn flaws_in_words(cx: &ViewContext) -> Option<String> {
     })
 }
 
-/// Whether to show the note about the lesson's flaws. Beginners don't know Raft yet, so their lessons describe the servers' behavior in
-/// their own words instead. The same goes for lessons in which the reader breaks a rule.
+/// Whether to show the note about the lesson's deliberate bugs. Beginners don't know Raft yet, so their lessons describe the servers'
+/// behavior in their own words instead. The same goes for lessons in which the reader breaks a rule.
 pub(crate) fn names_flaws(cx: &ViewContext) -> bool {
     cx.screen.detail(cx.player) != Detail::Values
         && cx.player.shows.flaws
@@ -58,7 +58,7 @@ pub(crate) fn said(player: &Player) -> String {
     text.map_or_else(|| intro(player), |(_, text)| lesson_line(text.as_str()))
 }
 
-/// The scenario line of the step that precedes the current sentence or question.
+/// The scenario line that holds the previous step.
 pub(crate) fn line_before(player: &Player) -> Option<&Line> {
     let (here, _) = player.sentences().nth(player.sentence()?)?;
     player.stops().take_while(|line| line.number < here).last()
@@ -72,8 +72,8 @@ pub(crate) fn premise(player: &Player) -> Option<&str> {
     Some(line_before(player).filter(|_| player.is_at_question() && is_current)?.statement.prose()?.as_str())
 }
 
-/// A cover that briefly blocks the main button whenever there is new text, so that a quick second tap skips nothing. The first
-/// step of a visit has no cover, because the app can replace the prerendered picture at any moment.
+/// Draws an overlay that briefly blocks the main button whenever there is new text, so that a double tap doesn't skip that text. The first
+/// step of a visit has no overlay: its text is already on the prerendered page, which the app can replace at any moment.
 pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {
     let player = cx.player;
     let is_decided = player.quiz().is_some_and(|quiz| quiz.stage == player::QuizStage::Decided);
@@ -96,8 +96,8 @@ fn intro(player: &Player) -> String {
     }
 }
 
-/// The results of a finished scenario. The failures come first, or, if there are none, a success message that names any guarantees that
-/// were broken on purpose. Warnings and goals follow.
+/// The results of a finished scenario. The failures come first. If there are none, a success message takes their place, and names any
+/// guarantees that were broken on purpose. Warnings and goals follow.
 fn conclusions(player: &Player) -> Vec<Conclusion> {
     let (experiment, line) = (&player.run, |line| player.line_in_text(line));
     let (director, violations) = (experiment.director(), experiment.judges().violations());

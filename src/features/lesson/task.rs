@@ -1,4 +1,4 @@
-//! The goals, hints and messages of a lesson's task, and the links from a lesson to the exercises on writing Raft and testing it.
+//! The goals, hints and messages of a lesson's task. This module also draws a lesson's links to the exercises on writing and testing Raft.
 
 use player::{TaskLine, TaskState};
 use raft::Flaw;
@@ -47,7 +47,8 @@ pub(crate) fn progress(player: &Player) -> Html {
     html! { <ul class="goals">{ for player.task_lines().into_iter().filter(is_shown).map(line) }</ul> }
 }
 
-/// The screen reader announcements of a task: each goal when the task begins and when the goal is reached, and then what is left to do.
+/// The screen reader announcements of a task. Each goal is announced when the task begins, and again when the goal is reached. After a goal
+/// is reached, the next goal is announced too.
 pub(crate) fn announcements(player: &Player) -> Html {
     let mut lines = if player.is_hands_on_task() { player.task_lines() } else { Vec::new() };
     lines.retain(|line| {
@@ -85,7 +86,7 @@ pub(crate) fn hint(player: &Player) -> Html {
 /// A follow-up activity that builds on a lesson.
 #[derive(Clone, Copy)]
 pub(crate) enum Related {
-    /// Writing a test that catches the lesson's flaw.
+    /// Writing a test that catches the lesson's deliberate bug.
     Test(Flaw),
     /// The exercise with this number, in which the reader implements the lesson's rule.
     Exercise(usize),

@@ -23,10 +23,10 @@ commands! {
         PreviousMessage = button("previous-message", "", "Select the previous message in flight").keys(&["M"]);
         /// Show a panel.
         Open(Tab) => Tab::CONTROLS;
-        /// Show only what an audience needs.
+        /// Start a presentation, which shows only the text, the cluster and the logs.
         Present = button("present", "Present", "Present on a projector")
             .help("Show only the text, the cluster and the logs, in large type").keys(&["P"]);
-        /// Show everything again.
+        /// End the presentation.
         EndPresenting = button("present", "", "End the presentation").icon(icon::CLOSE).keys(&["P"]);
         /// Cancel a long jump through time. If none is running, close whatever is in front, such as the help or the open card.
         Close = button("close", "", "Close").icon(icon::CLOSE).keys(&["Escape"]).always();
@@ -47,13 +47,13 @@ commands! {
         Select(ServerId) = one_of(&["choose-server"]);
         /// Open a server's card, or close the card if the inspector is already showing it.
         Tap(ServerId) = one_of(&["choose-server"]);
-        /// Open a server's card with the keyboard. The focus moves into the card, unless the card is shown with the tools.
+        /// Open a server's card with the keyboard. The focus moves into the card, unless the tools are open.
         OpenMenu(ServerId) = one_of(&["choose-server"]);
         /// Close the open card, and leave the focus where it is.
         Deselect;
         /// Open a message's card.
         SelectMessage(MessageId) = one_of(&["next-message", "previous-message"]);
-        /// Show a panel with its keyboard shortcut, and move the focus to the panel.
+        /// Show a panel and move the focus to it. The panel's keyboard shortcut sends this command.
         OpenByKey(Tab);
         /// The host page changed the setting with this name. All other settings are unchanged. The box contains the full set of
         /// options, and an error message if there is one.
@@ -214,7 +214,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
-                // Close the tools, so that whatever the visitor opens from this scene also starts without them.
+                // Close the tools, so that a lesson or cluster that the visitor opens from this page starts with the tools closed.
                 screen.shows_tools &= player.shows.host_panels || scene == Scene::Frame;
                 match scene {
                     Scene::Lessons => screen.focus(Focus::Library),
@@ -306,7 +306,8 @@ fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
     ids.get(index).copied()
 }
 
-/// Whether a dialog, a presentation or a progress bar is covering the stage. *Close* closes these before anything on the stage.
+/// Whether a dialog, a presentation or a progress bar is covering the picture of the cluster. *Close* closes these before
+/// anything in the picture.
 fn is_covered(cx: &ViewContext) -> bool {
     let ViewContext { player, screen, .. } = cx;
     let is_loading =

@@ -1,4 +1,4 @@
-//! The overlay that shows the progress of opening a session or a log, and the drop area for files.
+//! Two overlays: the progress bar for opening a session or a log, and the drop area for files.
 
 use super::State;
 use crate::features::look;

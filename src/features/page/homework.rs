@@ -5,7 +5,7 @@ use crate::features::shared::pane::HOMEWORK_FIRST;
 use crate::features::{Page, cluster, console, embed, figure, look, scenarios, share, time};
 
 impl Page {
-    /// The availability that the command's feature reports, except that a command is disabled if it would reveal a homework answer.
+    /// Asks the command's feature whether the command is available, and then disables the command if it would reveal a homework answer.
     pub(super) fn availability_in_lesson(&self, command: &Command) -> Availability {
         // Starting a presentation would reveal answers, because *Next* shows the answer there.
         let presents = matches!(command, Command::Look(look::Command::Present));
@@ -18,7 +18,8 @@ impl Page {
     }
 }
 
-/// Whether a command exposes the lesson's text, which contains the answers' feedback and the solution, or runs the lesson ungraded.
+/// Whether a command runs the lesson ungraded or exposes the lesson's text. That text contains the solution and the
+/// feedback on each answer.
 fn copies_lesson(command: &Command) -> bool {
     matches!(
         command,

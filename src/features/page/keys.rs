@@ -20,9 +20,9 @@ impl Page {
         if is_digit && player.shows.to_class && player.waits_for_answer() {
             return Some(lesson::Command::CountHands(key.to_owned()).into());
         }
-        // In presentations, the arrow keys move by lesson steps, because some presentation remotes send arrow keys. They also move
-        // by steps in lessons on our own site, while the tools are closed. A host page may have told its readers that the arrow
-        // keys move by events, so they keep doing that there.
+        // In presentations, the arrow keys move by lesson steps, because some presentation remotes send arrow keys. They also move by steps
+        // in lessons on our own site, while the tools are closed. In an embedded playground they move by events, because the host page may
+        // have told its readers so.
         let has_remote = player.shows.to_class && player.has_scenario();
         let is_our_lesson = self.screen.location.site.is_some()
             && self.screen.detail(player) != Detail::Tools

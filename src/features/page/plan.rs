@@ -1,5 +1,5 @@
-//! Computes the layout [`Plan`] of the open scenario. The stage, the logs and the text each report the space that they need at
-//! every step of a dry run.
+//! Computes the layout [`Plan`] of the open scenario. The cluster picture, the log table and the text each report the space that they need
+//! at every step of a dry run.
 
 use crate::features::prelude::*;
 use crate::features::shared::plan::{LogsPlan, Plan, StagePlan};
@@ -8,11 +8,12 @@ use crate::features::{lesson, logs, stage};
 player::linked! {
     static PLANNER: fn(&Player) -> Option<Plan> = make;
     fn planner();
-    /// Links the code that computes the layout plan of a scenario.
+    /// Registers the lazily loaded code that computes the layout plan of a scenario.
     pub(crate) fn link_planner();
 }
 
-/// Recomputes the plan when another scenario has opened. While a beginner experiments with a question's cluster, the lesson's plan is kept.
+/// Recomputes the layout plan when another scenario has opened. While a beginner experiments with a question's cluster, the
+/// lesson's plan is kept.
 pub(super) fn sync(player: &Player, screen: &mut Screen) {
     let is_current = |plan: &Rc<Plan>| {
         player.is_trying() || player.whole_scenario().is_some_and(|whole| Rc::ptr_eq(whole, &plan.scenario))

@@ -35,7 +35,8 @@ impl Sequel {
 }
 
 impl Page {
-    /// Closes the card in the inspector. This is done when the step or the run changes, because the card may cover the lesson's text.
+    /// Closes the open card of a server, a message or an entry, if the card is in the inspector area. This is done when the step or the run
+    /// changes, because the card may cover the lesson's text.
     pub(super) fn close_inspector(&mut self) {
         if self.screen.has_inspector(&self.player) {
             self.change(|player| {

@@ -1,7 +1,7 @@
 //! Commands and views that wait for a download.
 //!
-//! Commands that change the view, or that depend on a part or a lesson, are queued in order, so that the visitor's last choice
-//! wins. All other commands run at once, so that the cluster can be used during a download.
+//! Commands that change the view, or that need a chunk of code or a lesson, are queued in order, so that the visitor's last choice wins.
+//! All other commands run at once, so that the cluster can be used during a download.
 
 use lessons::Stop;
 
@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 use crate::features::{Page, look};
 
 impl Page {
-    /// Whether a download that the visitor or the host page is waiting for is in progress.
+    /// Whether the visitor or the host page is waiting for a download that is still in progress.
     pub fn is_loading(&self) -> bool {
         !self.features.loading.missing.is_empty() && !self.has_failed_to_load()
     }
@@ -39,7 +39,8 @@ impl Page {
             true => self.reason_need(),
             false => (self.player.can_undo() && self.player.tells_replay()).then_some(Need::REASONS),
         };
-        // An embedded playground doesn't prefetch when idle. But a visitor who has begun to play will soon tap a server, so fetch its card.
+        // An embedded playground doesn't prefetch when idle. But a visitor who has begun to play will soon tap a server, so fetch the code
+        // for the server's card.
         let is_playing = self.player.can_undo() && self.screen.plays_by_hand(&self.player);
         let card = is_playing.then_some(Need::Part(Part::Inside));
         // Printing can't wait for a download, so prefetch the code for figures. For a lesson, the custom element starts this
@@ -139,7 +140,7 @@ impl Page {
         self.features.loading.failure = failure.filter(|_| self.is_loading());
     }
 
-    /// Creates the state of each feature whose part has loaded, even if another playground on the page downloaded that part.
+    /// Creates the state of each lazy feature whose code has loaded, even if another playground on the page downloaded that code.
     pub(super) fn instantiate_parts(&mut self) {
         let Page { player, screen, features, .. } = self;
         for (feature, slot) in
@@ -162,7 +163,7 @@ impl Page {
         (matters && !is_given).then_some(Need::REASONS)
     }
 
-    /// The views that the frame draws now.
+    /// The groups of views that the current screen needs.
     fn shown_views(&self) -> Vec<Views> {
         if LazyFeature::of_scene(self.player.scene).is_some() {
             return Vec::new();
@@ -201,7 +202,8 @@ impl Page {
         let mut needs: Vec<Need> =
             self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
         needs.extend(self.shown_views().into_iter().map(Need::Views));
-        // Once the reader has changed the run, the narrator describes what happens. The narrator's code is in the views of free play.
+        // Once the reader has changed the run, the narrator describes what happens. The narrator's code is downloaded
+        // with `Views::Playing`.
         needs.extend(
             (self.player.has_changed_run() && !self.player.names().are_given())
                 .then_some(Need::Views(Views::Playing)),

@@ -52,8 +52,8 @@ pub(crate) fn common_actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The servers for which the card of server `id` offers a button to cut the link. The buttons only appear in a task that needs a cut,
-/// because links can't be tapped on a phone while the logs are shown.
+/// The card of server `id` can have a button for cutting each of its links. Returns the servers at the other end of those links. The
+/// buttons only appear in a task that requires cutting a link, because links can't be tapped on a phone while the logs are shown.
 fn cuttable(cx: &ViewContext, id: ServerId) -> ServerSet {
     let is_needed = cx.is_task_with(stage::Command::Cut) && !cx.player.has_own_buttons();
     let is_offered =
@@ -103,8 +103,8 @@ fn common_commands(cx: &ViewContext, host: &Host, has_requests: bool) -> (Vec<Co
     (all, asks)
 }
 
-/// Whether to show an action. A repair is only shown while the server has the fault, and a fault is only offered while the server doesn't
-/// have it.
+/// Whether to show an action. An action that fixes a fault is only shown while the server has that fault. An action that causes a fault is
+/// only shown while the server doesn't have it.
 fn is_relevant(action: &ServerAction, host: &Host, world: &World) -> bool {
     match action {
         TimeOut | Crash | Restart => false,

@@ -17,7 +17,8 @@ pub(crate) fn menu(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Htm
     draw(cx, host, Html::default(), None, on)
 }
 
-/// Draws the full card of a server, as shown with the tools. If a decision is open, the card shows it instead of the server's state.
+/// Draws the full card of a server, which is used while the tools are open. If the visitor is viewing one of the server's decisions, the
+/// card shows that decision instead of the server's state.
 pub(crate) fn panel(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
     let state = (!cx.player.shows_decision()).then(|| server_state(cx.player, host));
     let inside = cx.screen.looks_inside(cx.player).then(|| cx.view.feature_view(LazyFeature::Inside, on));
@@ -53,7 +54,7 @@ fn draw(cx: &ViewContext, host: &Host, more: Html, state: Option<Html>, on: &Cal
 /// What a server has in its memory and on its disk, and its timers.
 fn server_state(player: &Player, host: &Host) -> Html {
     let world = player.world();
-    // What the latest step has changed is highlighted.
+    // Highlight the values that the latest step has changed.
     let marked = |title, facts: fn(&Host, &World) -> Vec<CardFact>| {
         let (mut now, before) =
             (facts(host, world), player.changed().before(host.id()).map(|then| facts(then, world)));

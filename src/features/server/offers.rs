@@ -1,4 +1,4 @@
-//! The buttons of a task: its `button` lines, and the actions of its solution that have a `label`.
+//! The buttons of a task. There is one for each `button` line, and one for each action in the solution that has a `label`.
 
 use experiment::End;
 use player::names::is_refused;
@@ -53,7 +53,8 @@ fn slip(action: &Action, player: &Player) -> Option<&'static str> {
             let latest = player.run.operations().latest(client);
             match latest.map(|asked| (asked.operation, asked.end)) {
                 Some((_, None)) => Some(translatable("The previous request is still waiting for an answer")),
-                // Repeating a successful swap would be refused, which would look as if the client had lost what it had acquired.
+                // Repeating a successful compare-and-swap would fail, which would look as if the client had lost the value
+                // that it had just set.
                 Some((before @ Operation::Swap { .. }, Some((_, End::Answered(answer)))))
                     if before == operation && !is_refused(operation, answer) =>
                 {

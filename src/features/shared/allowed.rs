@@ -16,7 +16,7 @@ pub struct Allowed {
     named: Vec<&'static str>,
 }
 
-/// The name of the group of all step controls.
+/// The group name that a host page uses to lock or allow all controls for stepping through time.
 pub const STEP: &str = "step";
 
 impl Allowed {
@@ -94,7 +94,7 @@ pub(crate) fn locked(id: &'static str) -> String {
     tr!("{}: “{id}” is locked", translated(LOCKED))
 }
 
-/// The reason for rejecting a text or a session that uses the locked control with this id.
+/// The error message for a scenario text or a session that needs the locked control `id`.
 pub(crate) fn locked_content(id: &'static str) -> String {
     tr!("it uses “{id}”, which this page has locked")
 }

@@ -4,7 +4,8 @@ use lessons::Chapter;
 use player::Audience;
 use yew::prelude::*;
 
-/// A shape in a picture of 128 by 72 units. A position is the x and y of a center. If a shape has a term, the term comes first.
+/// A shape in a picture of 128 by 72 units. A position is given as the x and y of the shape's center. If a shape has a Raft term, the
+/// term is its first field.
 #[derive(Clone, Copy)]
 enum Shape {
     /// A server: its term, its position, and the symbol drawn on it. A star marks the leader.
@@ -46,7 +47,8 @@ pub(crate) fn picture(chapter: Chapter) -> Html {
     framed(PICTURES[chapter.number - 1])
 }
 
-/// The picture of the page for an audience: a log with a wrong entry, a cluster with a crash, or a question with its answers.
+/// The picture on an audience's page. Implementers get a log with a wrong entry, operators a cluster with a crash, and lecturers a
+/// question with its answers.
 #[rustfmt::skip]
 pub(crate) fn for_audience(audience: Audience) -> Html {
     framed(match audience {

@@ -1,4 +1,4 @@
-//! The cards that show the details of a server, a message or a log entry, and the choice of which kind of card to show.
+//! The cards that show the details of a server, a message or a log entry. This module also chooses which kind of card to show.
 
 use raft::Term;
 
@@ -10,7 +10,7 @@ use crate::ui::{CardFact, facts};
 /// What a tap on a server opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ServerCard {
-    /// A menu with only one or two buttons, for beginners and for the tasks in the story lessons. Playback continues.
+    /// A menu with only one or two buttons, for beginners and for the tasks in the ticket shop lessons. Playback continues.
     Menu,
     /// A card with what the server knows. It opens in the inspector, the area that all cards share.
     Inspector,
@@ -30,7 +30,7 @@ impl Screen {
         self.visible(player).shows(Panel::Card).then_some(kind)
     }
 
-    /// Whether a server's card shows what the server knows. That view needs the part `inside` to be loaded.
+    /// Whether a server's card shows what the server knows. That view needs the lazily loaded chunk `Part::Inside`.
     pub(crate) fn looks_inside(&self, player: &Player) -> bool {
         match self.server_card(player) {
             Some(ServerCard::Inspector) => true,

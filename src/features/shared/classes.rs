@@ -1,4 +1,4 @@
-//! CSS classes that several views use, and how much of a list they render.
+//! CSS classes that several views use, and `Extent`, which says how much of a list to render.
 
 pub(crate) use crate::words::term_class;
 

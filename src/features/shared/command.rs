@@ -22,7 +22,7 @@ pub(crate) trait CommandHandler<S> {
         None
     }
 
-    /// The downloads that must finish before the command runs, besides its own part.
+    /// The downloads that must finish before the command runs, besides the chunk that contains the command's own feature.
     fn needs(&self, cx: &FeatureContext<S>) -> Vec<Need> {
         Vec::new()
     }

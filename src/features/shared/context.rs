@@ -15,7 +15,8 @@ pub(crate) struct ViewContext<'a> {
     pub(crate) screen: &'a Screen,
     /// How much of a list is drawn.
     pub(crate) extent: Extent,
-    /// The narrator's code is loaded with the views of free play, so this is `Some` only in the context that is passed to the guide view.
+    /// The narrator's code is downloaded with the views of free play. So this is `Some` only in the context for the guide, the text and
+    /// buttons beside the cluster picture.
     pub(crate) narrator: Option<Narrator>,
     pub(super) page: &'a Page,
 }
@@ -25,7 +26,7 @@ pub(crate) struct ViewContext<'a> {
 pub(crate) struct Narrator {
     /// Returns the headline, and the line of gray text that goes with it.
     pub(crate) words: fn(&ViewContext) -> (String, String),
-    /// The announcements of the visitor's action and of its outcome.
+    /// Renders the screen reader announcements for the visitor's action and its outcome.
     pub(crate) announcements: fn(&ViewContext) -> Html,
 }
 
@@ -42,8 +43,8 @@ pub(crate) trait FeatureState {
     fn of(page: &Page) -> &Self;
 }
 
-/// A view that belongs to one feature, and that another feature can embed without importing it. Only features in parts use slots,
-/// so the main bundle doesn't contain the code for them.
+/// A view that belongs to one feature, and that another feature can embed without importing it. Only lazily loaded features use slots, so
+/// the main bundle doesn't contain the code for slots.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
     Branches,
@@ -84,7 +85,7 @@ impl<'a> ViewContext<'a> {
         slot.draw(self.page, on)
     }
 
-    /// Renders the loading status, as a placeholder for a view whose part hasn't loaded.
+    /// Renders the loading status, as a placeholder for a view whose code hasn't loaded.
     pub(crate) fn placeholder(&self, on: &Callback<Command>) -> Html {
         self.page.placeholder(on)
     }

@@ -50,7 +50,7 @@ pub(crate) fn ids() -> Vec<(&'static str, Vec<&'static str>)> {
     groups().into_iter().map(|(name, controls)| (name, ids(controls))).collect()
 }
 
-/// The ids of the controls that only lead to hidden panels.
+/// The ids of the controls that have no use, because the panel that they open is hidden.
 pub fn hidden(panels: Panels) -> impl Iterator<Item = &'static str> {
     controls()
         .filter_map(move |(_, control)| control.panel.filter(|panel| !panels.has(panel)).map(|_| control.id))

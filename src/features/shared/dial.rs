@@ -166,8 +166,8 @@ impl WorldSetting {
         read(self.unit(), text).map(Some).ok_or(self.expected())
     }
 
-    /// The values at which this setting's slider can stop. `None` is the first stop if it means *off*. It is the last stop if it
-    /// means *never*, which is the maximum.
+    /// The values at which this setting's slider can stop. If the setting can be *off*, the first stop is `None`. If it can be *never*, the
+    /// last stop is `None`, because *never* is the maximum.
     pub fn stops(self) -> Vec<Option<u64>> {
         let stops = match self {
             WorldSetting::Latency(_) => [vec![0], decades(1_000, 2_000_000)].concat(),

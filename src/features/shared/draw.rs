@@ -44,9 +44,9 @@ impl ViewContext<'_> {
         })
     }
 
-    /// Whether a control gets its own button instead of a menu item. It does if the host page has allowed the control by its id,
-    /// because the host page's text may refer to the button. *Write Raft* is an exception, because it uses ids for all the controls
-    /// that it allows. A presentation is an exception too, because it has no room for the buttons.
+    /// Whether a control gets its own button instead of a menu item. It does if the host page has allowed the control by its id, because
+    /// the host page's text may refer to the button. The *Write Raft* page is an exception, because it lists every allowed control by id,
+    /// so an id there doesn't single out a button. A presentation is an exception too, because it has no room for the buttons.
     pub(crate) fn keeps_button(&self, id: &str) -> bool {
         self.screen.allowed.names(id) && !self.player.shows.to_class && !self.player.has_guests()
     }
@@ -71,7 +71,7 @@ impl ViewContext<'_> {
     }
 }
 
-/// A button for a command, with the reason if it is not available.
+/// Renders a button for a command. If the command is unavailable, `refusal` is the reason, which becomes the tooltip.
 pub(crate) fn button(
     command: impl Into<Command>,
     refusal: Option<Unavailable>,

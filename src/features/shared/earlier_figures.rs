@@ -1,4 +1,4 @@
-//! The figures that the visitor has edited on this site, as a menu.
+//! A menu of the figures (captioned pictures of a run) that the visitor has edited on this site.
 
 use crate::control::icon;
 use crate::features::prelude::*;

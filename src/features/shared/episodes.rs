@@ -1,4 +1,5 @@
-//! The *What happened* list: the episodes of a run, from oldest to newest. The episode that the headline describes is expanded.
+//! The *What happened* list: a run's episodes (such as elections and requests), from oldest to newest. The list expands the episode that
+//! the current headline describes.
 //!
 //! Free play shows a brief version of this list beside the cluster, and *Details* shows the full version.
 
@@ -19,7 +20,8 @@ const MAX_BRIEF: usize = 4;
 
 pub(crate) struct EpisodeList<'a> {
     pub(crate) cx: &'a ViewContext<'a>,
-    /// Whether this is the brief list. It omits the explanations, which the headline already shows, and the earlier key moments.
+    /// Whether this is the brief list. The brief list shows only the latest key moments. It also omits the explanations, which the
+    /// headline already shows.
     pub(crate) is_brief: bool,
     /// `visit` builds the command that jumps to an episode, and `visit_key_moment` the command that jumps to one of its key moments.
     pub(crate) visit: fn(u64, Moment) -> Command,
@@ -29,8 +31,8 @@ pub(crate) struct EpisodeList<'a> {
     pub(crate) on: &'a Callback<Command>,
 }
 
-/// The CSS classes for an episode's marker, in this list and on the timeline. The marker is solid if the episode has succeeded, and
-/// otherwise an outline.
+/// The CSS classes for the marker of an `Episode`, such as an election. This list and the timeline both use them. The marker is solid if
+/// the episode has succeeded, and otherwise an outline.
 pub(crate) fn look_of(episode: &Episode) -> Classes {
     let shape = match episode.kind {
         Kind::Action { .. } | Kind::Message(_) => "acted",

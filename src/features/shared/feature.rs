@@ -22,13 +22,13 @@ pub(crate) trait Feature {
     /// Called after each step of the simulation during playback, up to thousands of times in a frame.
     fn on_step(&mut self, run: &Experiment) {}
 
-    /// Called in each frame, with the wall-clock time since the previous one.
+    /// Called in each animation frame, with the wall-clock time since the previous one.
     fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {}
 
     /// Called after each command and each frame. Anything may have changed: the run, the open panel, the open dialog.
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {}
 
-    /// Whether the feature needs frames to finish its work.
+    /// Whether the feature needs more animation frames to finish its work.
     fn is_busy(&self) -> bool {
         false
     }
@@ -41,7 +41,7 @@ pub(crate) trait Feature {
         false
     }
 
-    /// The visitor's unfinished edits as lines of a session, so that a reload keeps them.
+    /// Returns the visitor's unfinished edits as lines to add to the saved session, so that a reload keeps the edits.
     fn draft(&self) -> Option<&[String]> {
         None
     }

@@ -1,4 +1,4 @@
-//! Requests from lazily loaded features for the layout to draw something outside their own views.
+//! How a lazily loaded feature asks the layout to draw something outside the feature's own view.
 
 use experiment::Feat;
 use raft::Time;
@@ -11,13 +11,14 @@ use crate::features::LazyFeature;
 /// another feature's state.
 #[derive(Clone, Copy)]
 pub(crate) enum FrameRequest<'a> {
-    /// Marks on the timeline for the chances at earlier moments.
+    /// A chart on the timeline that shows how likely an outcome was at earlier moments.
     Chances(&'a [Chance]),
-    /// A mark on the timeline for the time that a panel shows.
+    /// A bracket on the timeline around the time range that a panel shows.
     TimeWindow([Time; 2]),
     /// More space, to show a second run.
     Room,
-    /// Space for the “things to try” checklist while it is open, and a suggestion to try the item that the visitor has `chosen`.
+    /// Space for the “things to try” checklist while it is open. If the visitor has `chosen` an item, the layout also
+    /// suggests trying that item.
     Tries { is_list_open: bool, chosen: Option<Feat> },
     /// A link back to the feature's own page.
     LinkBack,

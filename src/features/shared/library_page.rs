@@ -1,4 +1,4 @@
-//! The pages of the library.
+//! The pages of the lesson library.
 
 use language::{tr, translatable, translated};
 use lessons::Chapter;
@@ -11,9 +11,9 @@ pub enum LibraryPage {
     Map,
     /// A chapter's introduction and its lessons.
     Chapter(Chapter),
-    /// The rules of a chapter.
+    /// A recap of the Raft rules that a chapter teaches.
     Recap(Chapter),
-    /// The rules of all chapters.
+    /// The recaps of all chapters on one page.
     Recaps,
     /// The introduction to the paper.
     Paper,

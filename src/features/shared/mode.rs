@@ -1,4 +1,4 @@
-//! The current mode of the UI. It is computed only here, and determines the text, buttons and style of the playground's frame.
+//! The current mode of the UI. It is computed only here, and determines the text, buttons and style of the whole layout.
 
 use player::{Player, Scene};
 
@@ -12,10 +12,10 @@ use crate::features::Tab;
 pub enum Mode {
     /// On the start page.
     Welcome,
-    /// In free play, with its four actions.
+    /// In free play, where the visitor acts on the cluster with four buttons.
     Playing,
-    /// Watching a run that has no steps or action buttons. It may be a run of the servers that a learner wrote, an opened log file,
-    /// or a run on a host page that shows only a few panels.
+    /// Watching a run that has no steps or action buttons. The run may come from the visitor's own Raft code or from an opened log file, or
+    /// the host page may show only a few panels.
     Watching,
     /// Experimenting with the cluster from a lesson's question, while the lesson is paused.
     Trying,
@@ -51,7 +51,7 @@ pub enum Phase {
 }
 
 impl Mode {
-    /// The value of the frame's `data-mode` attribute in this mode.
+    /// The value of the layout's `data-mode` attribute in this mode.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Mode::Welcome => "welcome",
@@ -122,7 +122,7 @@ impl Screen {
         }
     }
 
-    /// Whether the frame shows the *More* menu.
+    /// Whether the layout shows the *More* menu.
     pub(crate) fn has_more(&self, player: &Player) -> bool {
         let has_items = || {
             self.panels.shows(Panel::Header)
@@ -132,13 +132,13 @@ impl Screen {
         self.plays_by_hand(player) || self.detail(player) == Detail::Tools && has_items()
     }
 
-    /// Whether the buttons for requests and for the network get a separate toolbar. They do when the frame has no other action buttons.
+    /// Whether the buttons for requests and for the network get a separate toolbar. They do when the layout has no other action buttons.
     pub(crate) fn has_toolbar(&self, player: &Player) -> bool {
         self.mode(player) == Mode::Watching && !player.has_guests()
     }
 
     fn offers_actions(&self, player: &Player) -> bool {
-        // A host page that hides the card doesn't want buttons for the actions on a server.
+        // If the host page hides the server's card, assume that it doesn't want any other buttons that act on a server either.
         let has_panels = self.panels.shows(Panel::Card)
             && self.panels.shows(Panel::Tab(Tab::Logs))
             && self.open_panel() != Tab::Logs;

@@ -11,7 +11,7 @@ use crate::features::Part;
 pub enum Need {
     /// A lazily loaded chunk of code.
     Part(Part),
-    /// The views of a kind of screen.
+    /// The code that draws one kind of screen, such as a lesson or free play.
     Views(Views),
     /// The text of a lesson.
     Lesson(&'static Lesson),

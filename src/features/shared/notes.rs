@@ -1,4 +1,5 @@
-//! Renders the texts between the lessons as HTML, for the library and for the site's text-only pages.
+//! Renders the texts that come between lessons, such as chapter introductions and recaps. The lesson library and the site's text-only
+//! pages both use this HTML.
 
 use language::translated;
 use lessons::{ANSWERED, Chapter, PAPER, Stop};
@@ -11,7 +12,7 @@ pub(crate) fn opening(chapter: Chapter) -> Html {
     html! { <><p class="problem">{ styled(chapter.notes().problem) }</p><p>{ styled(chapter.notes().idea) }</p></> }
 }
 
-/// The rules of a chapter.
+/// Renders a recap of the Raft rules that a chapter teaches.
 pub(crate) fn recap(chapter: Chapter) -> Html {
     let notes = chapter.notes();
     html! {

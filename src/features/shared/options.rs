@@ -29,7 +29,7 @@ pub struct Options {
     pub answers: Option<String>,
     /// The text of a scenario to open instead of a lesson. Only the host page can set it; it never comes from a query string.
     pub text: Option<String>,
-    /// A cluster plan to show instead of a run, encoded as in a link. The planner validates the plan once the planner has loaded.
+    /// A cluster plan to show instead of a run, encoded as in a link. It isn't validated until the planner's code has loaded.
     pub plan: Option<String>,
     /// Logs to show in *Draw your own logs* instead of a run, encoded as in a link.
     pub logs: Option<String>,
@@ -253,8 +253,8 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .allowed("en or zh")
         .describe("The interface language: English or Simplified Chinese. The tools for operators are always in English.")
         .read(|_, value| {
-            // The element uses this attribute to choose the instance of the program (www/language/languages.js), so it is only
-            // validated here.
+            // The custom element reads this attribute to choose the program instance for that language (www/language/languages.js), so the
+            // value is only validated here.
             let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();
             if matches!(&*language, "en" | "zh") { Ok(()) } else { Err(None) }
         }),
@@ -267,7 +267,8 @@ const MAX_NOTICES: usize = 5;
 const MIN_LOAD_MS: u64 = 100;
 const MAX_LOAD_MS: u64 = 60_000;
 
-/// The threshold for compacting the logs and the data of the checks, so that memory doesn't keep growing if a page stays open overnight.
+/// The threshold at which the logs are compacted, together with the data that the checkers keep. Without compaction, memory would keep
+/// growing if a page stayed open overnight.
 const COMPACT_AFTER: Option<u32> = Some(250);
 
 impl Options {
@@ -283,7 +284,7 @@ impl Options {
         [scenario, students, self.route.and_then(Route::need)].into_iter().flatten().collect()
     }
 
-    /// Creates a player with the run that these settings open, and with a notice for each of the `errors`. The returned flag is
+    /// Creates a `Player`, opens the run that these settings describe, and posts a notice for each of the `errors`. The returned flag is
     /// false if the scenario in `text` can't be opened.
     pub(crate) fn player(&self, seed: u64, errors: Vec<String>) -> (Player, bool) {
         let (servers, load_interval) = (self.servers, self.load);
@@ -350,7 +351,8 @@ impl Options {
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some(setting) = ATTRIBUTES.iter().find(|setting| setting.name == name) else {
-            // `origin` is read by www/embed/frame.js. Report typos in that name too, because without it any page can send messages.
+            // `origin` is read by www/embed/frame.js. Report typos in that name too, because if `origin` isn't set, any page can send
+            // messages to the playground.
             let names = [&Options::names()[..], &["origin"]].concat();
             let is_ours = names.iter().any(|known| is_typo(name, known));
             return if is_ours { Err(unknown(name, "not a setting", &names, "")) } else { Ok(()) };

@@ -9,8 +9,8 @@ use player::{Player, Speed};
 /// The longest sleep. It is short enough to keep the clock and the timeline moving. Also, the player would treat a much longer
 /// frame as a stall.
 const MAX_REST_US: u64 = 200_000;
-/// Events that are closer together than this, in virtual time, are handled in the same frame. The delay isn't visible, because a
-/// message's label rests for longer than this at both ends of its path.
+/// Events that are closer together than this, in virtual time, are handled in the same animation frame. The resulting delay isn't visible,
+/// because a message's label rests for longer than this at both ends of its path.
 const SHARED_US: u64 = 3_500;
 /// The shortest sleep.
 const MIN_REST_US: u64 = 25_000;
@@ -30,7 +30,7 @@ impl SteadyPace {
     }
 
     /// Returns the pace if playback is steady. `now_ms` is the time of the current state on the document timeline, or `None` if no
-    /// frames are running.
+    /// animation frames are running.
     pub(crate) fn of(
         player: &Player,
         now_ms: Option<f64>,

@@ -42,7 +42,8 @@ pub(crate) enum Follows {
     Time,
     /// Each event.
     Events,
-    /// Actions, the lines of the scenario, and whether any log entry exists. Some settings depend on whether an entry exists.
+    /// Each action and each line of the scenario. The pane is also redrawn when the first log entry appears, because some settings depend
+    /// on whether an entry exists.
     Actions,
 }
 
@@ -118,7 +119,7 @@ fn withheld(why: &'static str) -> Html {
     html! { <p class="answer-first">{ tr!("{}.", translated(why)) }</p> }
 }
 
-/// The description of a panel beside the stage: the type of a feature's `PANEL` constant.
+/// Describes a panel beside the cluster picture. Each feature with a panel has a `PANEL` constant of this type.
 pub(crate) struct PanelEntry {
     /// The panel's name in settings and in a session.
     pub(crate) name: &'static str,
@@ -129,11 +130,11 @@ pub(crate) struct PanelEntry {
     pub(crate) pane: Pane,
 }
 
-/// The rendered content that the frame passes to the *Details* drawer.
+/// The rendered content that the layout passes to the *Details* drawer.
 pub(crate) struct DrawerContents {
     pub(crate) cards: Html,
     pub(crate) panel: Html,
     pub(crate) signs: Html,
-    /// The cluster on another branch, for frames that have no room for it on the stage.
+    /// The cluster on another branch. It goes in the drawer if the layout has no room for it beside the current cluster.
     pub(crate) beside: Html,
 }

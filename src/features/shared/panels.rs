@@ -1,9 +1,9 @@
-//! The visible panels around the stage. The stage itself is always visible.
+//! The visible panels around the stage (the picture of the cluster). The stage itself is always visible.
 
 use super::lists;
 use crate::features::Tab;
 
-/// A region of the page around the stage.
+/// A region of the page outside the picture of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
     /// Title, guarantees, sharing and help.
@@ -26,7 +26,7 @@ pub enum ScenarioTab {
     /// The scenario's text.
     #[default]
     Text,
-    /// Tests that a broken Raft fails.
+    /// *Catch the bug*, in which the visitor writes a test that exposes a bug in Raft.
     Catch,
 }
 
@@ -84,7 +84,7 @@ impl Panels {
     /// Reports the first unknown name. The known names in the list still take effect.
     pub(super) fn read(text: &str) -> (Panels, Result<(), Option<String>>) {
         let names = Panels::ALL.map(|(name, ..)| name);
-        // The stage isn't a panel, but `stage` is a valid name, so that a host page can ask for the stage alone.
+        // The cluster picture isn't a panel, but its name `stage` is accepted, so that a host page can ask for the picture alone.
         let known: Vec<&str> = names.into_iter().chain(["stage"]).collect();
         let mut panels = Panels::default();
         let suggestion = format!(": choose from all, none, stage, {}", names.join(", "));
@@ -120,8 +120,8 @@ impl Panels {
         Panels::ALL.iter().position(matches).is_some_and(|index| self.shown & 1 << index != 0)
     }
 
-    /// The panel beside the stage that is initially open: the first one that the host page has listed, or else the default panel if
-    /// it is visible. The Compare panel is never chosen, because there is nothing to compare at the start.
+    /// The tab that is open at the start. This is the first tab that the host page has listed, or else the default tab if it is visible.
+    /// The Compare panel is never chosen, because there is nothing to compare at the start.
     pub fn first_tab(self) -> Tab {
         let first = self.first.filter(|tab| *tab != Tab::Compare && self.shows(Panel::Tab(*tab)));
         first.unwrap_or_else(|| self.default_tab(|tab| tab != Tab::Compare))

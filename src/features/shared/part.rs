@@ -1,4 +1,4 @@
-//! The boundary between the main bundle and a [part](crate::features::parts).
+//! The boundary between the main bundle and a [part](crate::features::parts), which is a lazily loaded chunk of code.
 
 use std::any::Any;
 use std::rc::Rc;
@@ -12,8 +12,8 @@ use super::need::Need;
 use super::screen::Screen;
 use crate::features::{Command, LazyFeature};
 
-/// Wraps a large value in a command, so that it is cloned and compared by pointer. The main bundle then doesn't need the value's
-/// own `Clone` and `PartialEq` code, which stays in the value's part.
+/// Wraps a large value in a command, so that it is cloned and compared by pointer. The main bundle then doesn't need the value's own
+/// `Clone` and `PartialEq` code, which stays in a lazily loaded chunk.
 #[derive(Debug)]
 pub struct SharedValue<T>(pub Rc<T>);
 
@@ -46,7 +46,7 @@ impl From<wasm_split_helpers::SplitLoaderError> for DownloadError {
     }
 }
 
-/// Creates the state of each feature of one part.
+/// A function that creates a feature's state. Each lazily loaded chunk has one, which returns `None` for features of other chunks.
 pub(crate) type Constructor = fn(LazyFeature) -> Option<Box<dyn Loaded>>;
 
 /// The state of a lazy feature that has loaded, with a type-erased `CommandHandler`. The methods ignore other features' commands.
@@ -57,8 +57,8 @@ pub(crate) trait Loaded: Feature + Any {
     fn run(&mut self, command: Command, player: &mut Player, screen: &mut Screen);
 }
 
-/// Defines an async function that downloads a part, and then runs `body` from that part. Code that is reachable only through the
-/// returned value is placed in the part's files.
+/// Defines an async function that downloads a part (a lazily loaded chunk), and then runs `body` from that part. Code that is reachable
+/// only through the returned value is placed in the part's files.
 ///
 /// ```text
 /// entry! { pub fn name() -> Type, in chunk { body } }

@@ -46,14 +46,15 @@ pub(crate) struct LogsPlan {
     pub(crate) commands: Vec<(u64, usize)>,
     /// The log indexes that at least one step mentions.
     pub(crate) named: Vec<u64>,
-    /// The servers that have a line of pointers below their log.
+    /// The servers that need a line below their log, for pointers to its entries.
     pub(crate) pointed: ServerSet,
-    /// The number of lines below the logs: `foot_lines` for a table that `show` requests, and `mark_lines` for the marks.
+    /// The number of lines below the logs. `foot_lines` is for a table that a scenario's `show` statement requests, and
+    /// `mark_lines` is for the marks.
     pub(crate) foot_lines: usize,
     pub(crate) mark_lines: usize,
     /// Whether some step has a ghost row, whose heading needs a wide first column.
     pub(crate) has_ghost: bool,
-    /// The length of the longest state machine text, in characters.
+    /// The number of characters in the longest text that shows a state machine's contents.
     pub(crate) state_letters: usize,
     /// Whether any step uses values as its mark. If so, the state machines show only those values.
     pub(crate) has_values: bool,
@@ -77,7 +78,7 @@ pub(crate) struct TextPlan {
 }
 
 impl Plan {
-    /// Whether the scenario shows any log entries. If so, a small frame draws each server at the start of its own log.
+    /// Whether the scenario shows any log entries. If so, the layout for small screens draws each server at the start of its own log.
     pub(crate) fn has_logs(&self) -> bool {
         self.logs.last > 0
     }

@@ -34,7 +34,7 @@ pub enum Route {
     Help,
 }
 
-/// The routes that have a fixed path, each with its path and its title. The titles of the library's pages are empty here, because
+/// The path and the title of each route whose path is fixed. The titles of the library's pages are empty here, because
 /// `LibraryPage::title` provides them.
 const NAMED: [(Route, &str, &str); 18] = [
     (Route::Scene(Scene::Welcome), "", ""),

@@ -14,7 +14,7 @@ pub(crate) struct FigureBox {
     lines: &'static [RuleLine],
 }
 
-/// When the lines of a box are shown, and how they are labeled.
+/// Controls when a box's lines appear, and how they are labeled.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Visibility {
     /// The box is always shown, and its lines are numbered as in the paper.
@@ -25,8 +25,8 @@ pub(crate) enum Visibility {
     OneByOne,
 }
 
-/// One line of a box: a rule, or a heading for the lines that follow. Some lines of the paper involve no decision, so they have no
-/// `rule` and never fire.
+/// One line of a box: a rule, or a heading for the lines that follow. Some lines in the paper involve no decision by a server, so their
+/// `rule` is `None` and they never fire.
 #[derive(PartialEq, Debug)]
 pub(crate) struct RuleLine {
     pub(crate) rule: Option<Rule>,

@@ -1,4 +1,4 @@
-//! The UI state that features share, and their queues of side effects and follow-up commands.
+//! The UI state that features share. It includes the queues for side effects and for follow-up commands.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -33,9 +33,9 @@ pub struct Screen {
     pub(crate) scenario_tab: ScenarioTab,
     /// The controls that are not locked.
     pub allowed: Allowed,
-    /// The playground's URL and its position in the site.
+    /// The playground's URL, and which page of the site it shows.
     pub location: Location,
-    /// How the picture moves between two frames.
+    /// How the cluster picture is animated.
     pub(crate) motion: Motion,
     /// Whether full-screen mode has been requested. Browsers allow that request only after a key press or a click.
     pub(crate) has_tried_full_screen: bool,
@@ -58,7 +58,7 @@ pub struct Screen {
     pub(in crate::features) next: VecDeque<Command>,
 }
 
-/// How the picture moves between two frames.
+/// How the cluster picture is animated.
 #[derive(Default)]
 pub(crate) struct Motion {
     /// Whether messages jump instead of moving smoothly.
@@ -69,35 +69,36 @@ pub(crate) struct Motion {
     pub(crate) pace: Option<SteadyPace>,
 }
 
-/// The playground's URL and its position in the site, which are needed to build links.
+/// The playground's URL, and which page of the site it shows. Both are needed to build links.
 #[derive(Default)]
 pub struct Location {
     /// The URL of the page that the playground's links point to.
     pub address: String,
     /// Whether the playground may change the URL in the address bar.
     pub has_address: bool,
-    /// The prefix for the path of a [`Route`] in a link. It is `Some` only if the playground is the site itself, shown below the
-    /// site's header.
+    /// The prefix for the path of a [`Route`] in a link. It is `Some` only if the playground runs as our own site, below the site's header,
+    /// and isn't embedded in another page.
     pub site: Option<String>,
     /// The page of the library that is open, or was open last.
     pub(crate) library_page: LibraryPage,
 }
 
-/// How much the frame shows.
+/// How much detail the page shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Detail {
     /// The values that servers have stored, without terms and logs, because no lesson has explained those yet.
     Values,
     /// Servers with their terms, and the logs.
     Logs,
-    /// Also the drawer with the tools, and the playback.
+    /// Everything that `Logs` shows, plus the playback controls and the drawer with the tools.
     Tools,
 }
 
-/// The line in a saved session that says that the drawer is closed. Scenes other than `Frame` have no drawer, and write their own lines.
+/// A saved session contains this line if the tools drawer was closed. Only `Scene::Frame` has a drawer; the other scenes
+/// write their own lines.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
-/// The prefix of each line of a figure's draft in a saved session.
+/// A saved session can contain unfinished edits to a captioned figure. Each line of those edits starts with this prefix.
 pub(crate) const FIGURE_LINE: &str = "figure ";
 
 /// The visitor's preferences, apart from those that a feature keeps.
@@ -105,8 +106,8 @@ pub(crate) const FIGURE_LINE: &str = "figure ";
 pub(crate) struct Preferences {
     /// Whether the visitor has switched single-character shortcuts off.
     pub(crate) ignores_characters: bool,
-    /// The stored preferences that no feature has claimed yet. They are saved again unchanged, because they may belong to a part
-    /// that isn't loaded during this visit.
+    /// The stored preferences that no feature has claimed yet. They are saved again unchanged, because they may belong to a feature that
+    /// isn't loaded during this visit.
     pub(crate) unclaimed: Vec<String>,
     /// Whether any preference has changed.
     pub(crate) has_changed: bool,
@@ -122,7 +123,7 @@ pub(crate) enum Redraw {
     Panel,
     /// Only what playback has changed in this many microseconds of wall-clock time.
     Played(u64),
-    /// Nothing before the next frame.
+    /// Nothing until the next animation frame.
     Nothing,
 }
 
@@ -188,13 +189,13 @@ impl Screen {
         self.detail(player) == Detail::Tools && Tab::ALL.iter().any(is_shown_tool)
     }
 
-    /// Whether the logs take the place of the open tool when *Details* is shown as a sheet (see `has_sheet`).
+    /// Whether the *Details* sheet, which covers a narrow layout, shows the logs instead of a tool (see `has_sheet`).
     pub(crate) fn has_logs_as_tool(&self, player: &Player) -> bool {
         self.tab == Tab::Logs && self.has_sheet(player)
     }
 
-    /// Whether *Details* opens as a sheet that covers the rest of the frame when the frame is narrow. It doesn't if the host page
-    /// has listed panels, because those must stay visible.
+    /// Whether, in a narrow layout, *Details* opens as a sheet that covers everything else. It doesn't if the host page has listed panels,
+    /// because those must stay visible.
     pub(crate) fn has_sheet(&self, player: &Player) -> bool {
         self.detail(player) == Detail::Tools
             && !player.shows.host_panels
@@ -202,7 +203,7 @@ impl Screen {
             && !player.has_guests()
     }
 
-    /// Whether the visitor can make a figure of the run.
+    /// Whether the visitor can turn the run into a figure (a sequence of captioned pictures).
     pub(crate) fn offers_figure(&self, player: &Player) -> bool {
         self.can_be_figure(player) && self.allowed.allows("make-figure")
     }
@@ -226,7 +227,7 @@ impl Screen {
 
     // ── Panels ──
 
-    /// How much the frame shows. The tools are never shown in a presentation to a class.
+    /// How much detail the page shows. The tools are never shown in a presentation to a class.
     pub fn detail(&self, player: &Player) -> Detail {
         if self.shows_tools && player.scene == Scene::Frame && !player.shows.to_class {
             Detail::Tools
@@ -324,8 +325,9 @@ impl Screen {
         self.is_open(Tab::Why) && self.visible(player).shows(Panel::Tab(Tab::Why))
     }
 
-    /// Whether *What happened* can list episodes. It can't during homework, because an episode's forecast would reveal the answers.
-    /// It also can't for servers that a learner wrote, because they don't report the reasons for their decisions.
+    /// Whether the *What happened* panel can list episodes, such as elections and requests. It can't during homework, because an episode's
+    /// predicted outcome would reveal the answers. It also can't if the servers run the visitor's own Raft code, because such servers don't
+    /// report the reasons for their decisions.
     pub(crate) fn offers_episodes(&self, player: &Player) -> bool {
         player.account().is_some() && !player.hides_forecasts() && !player.has_guests()
     }
@@ -393,7 +395,7 @@ impl Screen {
         self.session_with(self.view(player), player)
     }
 
-    /// The session as text, with the lines of a figure's draft.
+    /// The session as text, including the visitor's unfinished edits to a captioned figure.
     pub(crate) fn session_with_draft(
         &self,
         draft: &[String],

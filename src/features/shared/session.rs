@@ -1,4 +1,4 @@
-//! Opening the text of a session.
+//! Opening a saved session from its text.
 
 use experiment::{Experiment, Session};
 use player::{Player, SessionSource};

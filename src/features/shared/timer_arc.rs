@@ -44,7 +44,7 @@ impl Remaining {
 
 /// What is left of the election timeout, by the server's own clock. Returns `None` for a paused server.
 pub(crate) fn timeout(world: &World, host: &Host) -> Option<Remaining> {
-    // A trace doesn't tell when timers expire.
+    // A replayed log file doesn't record when timers expire.
     if host.is_paused() || world.is_replaying() {
         return None;
     }

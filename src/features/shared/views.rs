@@ -1,7 +1,7 @@
-//! The views for each kind of screen are in a separate lazily loaded part, so that a visit downloads only the views that it shows.
+//! The views for each kind of screen are in a separate lazily loaded chunk, so that a visit downloads only the views that it shows.
 //!
 //! The commands and the state behind these views are in the main bundle, so a run never depends on which views have loaded.
-//! `src/layout/screens.rs` defines what each part draws. `www/element/views.js` requests the views for the first screen in parallel
+//! `src/layout/screens.rs` defines what each chunk draws. `www/element/views.js` requests the views for the first screen in parallel
 //! with the main bundle.
 
 use std::cell::Cell;
@@ -9,13 +9,13 @@ use std::cell::Cell;
 /// The views of one kind of screen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Views {
-    /// Steps, questions and tasks, and the start page that leads to them.
+    /// The views of a lesson: its steps, questions and tasks. This group also includes the start page.
     Lesson,
-    /// The narrator and the actions of free play, the playback, and the verdict.
+    /// The views of free play: the text that describes what happens, the action buttons, the playback controls, and the verdict on the run.
     Playing,
-    /// The views that *Details* needs in addition to `Playing`, except for its drawer.
+    /// The extra views that appear when the visitor opens *Details*. They are used together with `Playing`, and don't include the drawer.
     Details,
-    /// The tabs and the drawer around a tool. *Write Raft* and a host page without tools don't need them.
+    /// The tabs and the drawer around a tool. They aren't needed on the *Write Raft* page, or if the host page shows no tools.
     Drawer,
 }
 
@@ -28,7 +28,7 @@ impl Views {
     /// The views that a screen needs when the tools are open.
     pub(crate) const OF_TOOLS: [Views; 2] = [Views::Playing, Views::Details];
 
-    /// The views in the part with this name.
+    /// The views in the lazily loaded chunk with this name.
     pub(crate) fn named(name: &str) -> Option<Views> {
         match name {
             "lesson" => Some(Views::Lesson),

@@ -1,5 +1,5 @@
-//! Tests for the lessons in which the reader breaks a rule or plays a server. They cover wrong answers that play out, replays, and
-//! properties that every lesson on the core path must have.
+//! Tests for the lessons in which the reader breaks a rule or plays a server. They cover replays, and wrong answers whose consequences are
+//! played out. They also check properties that every lesson on the core path must have.
 
 mod fair_tasks;
 
@@ -15,7 +15,7 @@ use crate::features::{Page, lesson};
 const A: QuizAnswer = QuizAnswer::Choice(0);
 const B: QuizAnswer = QuizAnswer::Choice(1);
 
-/// The lessons between the story and the last challenge.
+/// The lessons on the core path that come after the ticket shop lessons and before the last challenge.
 pub(super) fn path() -> impl Iterator<Item = &'static Lesson> {
     Path::Core.among(LESSONS).filter(|lesson| !lesson.is_story() && lesson.next().is_some())
 }

@@ -1,4 +1,4 @@
-//! Tests the story lessons as a reader plays them: with their buttons, and with their named clients and values.
+//! Tests the ticket shop lessons as a reader plays them: with their buttons, and with their named clients and values.
 
 use lessons::{LESSONS, Lesson};
 use scenario::{Instruction, Statement, Who};

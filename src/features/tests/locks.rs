@@ -453,7 +453,7 @@ fn where_a_crash_is_locked_its_key_does_not_advise_one() {
 const ONLY_TAPS: [&str; 4] =
     ["-crash-synced", "-drop", "-deliver", "send+read+crash+restart+time-out+play+pause+undo"];
 
-/// Returns free play after 40 random taps, many of them made while playback is paused.
+/// Returns a page in free play after 40 random button presses, many of them made while playback is paused.
 fn after_taps(controls: &str, seed: u64) -> Page {
     let mut page = visit(&format!("at=playground/&seed={seed}&controls={controls}"));
     let mut dice = raft::Dice::new(seed);

@@ -15,8 +15,8 @@ fn mode(page: &Page) -> Mode {
     page.screen.mode(&page.player)
 }
 
-/// The phases that a lesson goes through. If it opens with a question, the reader picks the first choice once. For all other
-/// questions and tasks, the reader asks to be shown the answer.
+/// The phases that a lesson goes through. If the lesson opens with a question, the simulated reader picks that question's first choice. For
+/// all other questions and tasks, the reader asks to be shown the answer.
 fn phases(name: &str) -> Vec<Phase> {
     let (mut page, mut all) = (page(&format!("scenario={name}")), Vec::new());
     while all.last() != Some(&Phase::Finished) {

@@ -286,7 +286,7 @@ impl std::fmt::Display for Student {
     }
 }
 
-/// Lets random students do every `stride`th lesson that awards points, and returns the outcomes of the tasks.
+/// Runs simulated students, who act at random, through every `stride`th lesson that awards points. Returns the outcomes of the tasks.
 fn check_students(stride: usize, seeds: std::ops::Range<u64>) -> Vec<Task> {
     let lessons = LESSONS.iter().filter(|lesson| lesson.questions() != 0 || lesson.is_task()).step_by(stride);
     let mut tasks = Vec::new();
@@ -358,7 +358,7 @@ fn show_me_how_is_saved_on_the_click() {
 #[test]
 fn answers_without_a_mark_reopen_the_variant_of_earlier_releases() {
     let lesson = Lesson::named("election-missing-entry").expect("a lesson");
-    // In those releases, this was the right answer for each of these students.
+    // In earlier releases, `S1 S4` was the right answer for each of these students.
     for number in ["31", "4711", "4712", "9080706"] {
         let mut page = open(lesson, number, "S1 S4", false);
         while page.player.has_next_step() {

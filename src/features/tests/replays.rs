@@ -124,7 +124,8 @@ fn a_rule_that_changes_no_decision_has_no_stop() {
     assert!(page.player.is_replaying_moves() && shown(&page).contains("The same."), "{}", shown(&page));
 }
 
-/// Returns free play with `flaw` turned on, after the visitor has performed the actions that expose the flaw in *Catch the bug*.
+/// Returns a page in free play with the deliberate bug `flaw` turned on. The visitor has already exposed the bug, by performing the actions
+/// from its *Catch the bug* solution.
 fn caught(flaw: Flaw) -> Page {
     let mut scenario = Scenario::parse(catch::Level::of(flaw).solution).unwrap();
     scenario.setup.set(Setting::Flaw(flaw, true));

@@ -1,4 +1,4 @@
-//! Tests that every value that the manual lists for a setting has the documented effect on the page.
+//! The manual lists the valid values of each setting. These tests check that each value has the documented effect on the page.
 
 use lessons::{LESSONS, Lesson};
 use player::{Pin, Scene, SessionSource};
@@ -177,7 +177,7 @@ fn check(name: &str, value: &str) {
         ("panels", "panel names") => {
             for (name, panel, _) in Panels::ALL {
                 assert_eq!(panels_in(name), [name]);
-                // At first there is nothing to compare, and the logs aren't in the drawer.
+                // Skip two tabs that never start open: *Compare* has nothing to compare yet, and the logs aren't in the drawer.
                 if let Panel::Tab(tab) = panel
                     && !matches!(tab, Tab::Compare | Tab::Logs)
                 {
@@ -240,7 +240,8 @@ fn check_link(before: &str) {
     assert_eq!(digest(&open(&format!("{QUIZ}&link={before}{}", link_to(&shared)))), digest(&shared));
 }
 
-/// Whether the panel `name` can appear with `panels` set to `list`. It can if hiding the panel changes the text on the page.
+/// Whether the panel `name` can appear when the `panels` setting is `list`. To find out, this checks whether hiding the panel changes
+/// the text on the page.
 fn is_drawn(list: &str, name: &str) -> bool {
     let [with, without] = [list.to_owned(), format!("{list}+-{name}")].map(|list| {
         let mut page = open(&format!("start=1s&panels={list}"));

@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::options::Options;
 use crate::features::{ARRIVED, Page, all, console, help, lesson, look, plan, server, time};
 
-/// Creates a page on which only the main bundle and the views have loaded, and no other parts.
+/// Creates a page on which only the main bundle and the views have loaded, and no other lazy chunks.
 fn first_file(query: &str) -> Page {
     ARRIVED.with(|arrived| arrived.iter().for_each(|part| part.set(None)));
     Page::new(&Options::parse(query).0, 1, Vec::new())
@@ -21,7 +21,7 @@ fn update(page: &mut Page, command: impl Into<Command>) -> Vec<SideEffect> {
     effects
 }
 
-/// Ends the download of a part.
+/// Ends the download of a lazy chunk with `result`.
 fn end(page: &mut Page, part: Part, result: Result<(), DownloadFailure>) {
     if result.is_ok() {
         assert!(pin!(part.load()).poll(&mut Context::from_waker(Waker::noop())).is_ready());

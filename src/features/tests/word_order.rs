@@ -1,8 +1,8 @@
 //! Tests that no glossary term appears on a learning path before the step that teaches it.
 //!
-//! The glossary names a lesson for each term, and the first step in that lesson that uses the term teaches it. Only steps that
-//! every reader sees count, so a hint, a wrong answer, a solution or a lesson's moral teaches nothing. A recap teaches the terms
-//! that it prints in bold.
+//! The glossary names a lesson for each term. The term counts as taught at the first step of that lesson that uses it. Only steps
+//! that every reader sees count, so a hint, a wrong answer, a solution or a lesson's moral teaches nothing. A recap teaches the
+//! terms that it prints in bold.
 
 use lessons::{Lesson, Path, Stop};
 use scenario::{Scenario, Statement};

@@ -27,7 +27,7 @@ commands! {
         NextEvent = button("next-event", "", "Step forward").icon(icon::FORWARD).keys(&["ArrowRight"]);
         /// Step one event back and pause.
         PreviousEvent = button("previous-event", "", "Step back").icon(icon::BACK).keys(&["ArrowLeft"]);
-        /// Go to the next decision of a server, and show it.
+        /// Go to the next moment at which a server makes a decision, and show that decision.
         NextDecision = button("next-decision", "Step", "Step to the next decision").icon(icon::FORWARD).keys(&["."]);
         /// Go to the previous decision, and show it.
         PreviousDecision = button("previous-decision", "", "Step back to the previous decision").icon(icon::BACK).keys(&[","]);
@@ -47,13 +47,13 @@ commands! {
         Slower = button("slower", "Slower", "Slower").keys(&["−", "-", "_"]);
         /// Choose the step size of the step buttons; `None` is one event.
         StepBy(Option<Landmark>) => STEP_SIZES;
-        /// Make the step buttons move from one server decision to the next again.
+        /// Reset the step buttons to their default, which is to move from one server decision to the next.
         StepByDecision = button("step-by-decision", "decision", "Step by decision");
         /// Set the playback speed.
         SetSpeed(Speed) = button("speed", "", "Set the playback speed");
         /// The visitor is dragging the timeline: go to this time on the next frame, and pause.
         Scrub(Time) = button("scrub", "", "Drag the timeline");
-        /// Go to a position in the run that the host page requested, and pause.
+        /// Go to a point that the host page requested, such as a time or a scenario line, and pause.
         Seek(Place) = one_of(&["scrub"]);
         /// Go to a moment in the past and pause.
         GoTo(Moment) = NAVIGATION;

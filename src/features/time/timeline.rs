@@ -22,7 +22,7 @@ use scale::Scale;
 pub(crate) use branches::branches;
 pub(crate) use rows::TimelineView;
 
-/// The cursor and the end of the run, in percent of the timeline. They are rounded to about a pixel, so that smaller
+/// The positions of the cursor and of the run's end, in percent of the timeline's width. They are rounded to about a pixel, so that smaller
 /// changes are not rendered.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct CursorView {
@@ -45,7 +45,7 @@ pub(crate) fn cursor(player: &Player, timeline: &TimelineView, window: Option<[T
     CursorView { now, end, window }
 }
 
-/// The current time, or the time that the timeline was dragged to, and the end of the run.
+/// Returns the cursor's time and the end of the run. The cursor is at the current time, unless the visitor has dragged it elsewhere.
 fn times(player: &Player) -> [Time; 2] {
     let now = player.world().now();
     [player.dragged_to().unwrap_or(now), player.run.end().at.max(now)]
@@ -102,7 +102,8 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
     }
     let here = held.get();
     let CursorView { now, end, window } = *cursor;
-    // Once the cursor is at the end of the run, the overlay for the part ahead would be hidden anyway, so move it out of view.
+    // An overlay covers the timeline to the right of the cursor. Once the cursor is at the end of the run, that overlay would be hidden
+    // anyway, so move it out of view.
     let ahead = if now < end { now } else { 100.0 };
     html! {
         <div class="tape" role="group" aria-label={translated("Timeline")}>
@@ -178,7 +179,7 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
     let shown = &timeline.rows[0];
     html! {
         <>
-            // The part after the end is hidden by an overlay.
+            // The bands needn't be clipped, because an overlay hides everything after the end of the run.
             { bands(timeline, shown, *width, String::new()) }
             for (span, [from, until], has_name) in spans::arrange(&timeline.spans, timeline.scale, shown.end, *width) {
                 <b class={classes!("episode", span.look.clone())} ~style={spanning(from, until)}>{ has_name.then(|| span.name.clone()) }</b>
@@ -222,7 +223,8 @@ fn draw_band(timeline: &TimelineView, band: &Band, row: &RowView, width: u64) ->
     let until = band.until.map_or(100.0, |until| timeline.scale.percent(until));
     let in_sight = band.until.unwrap_or(row.end).min(row.end);
     let pixels = (timeline.scale.percent(in_sight) - from) * width as f64 / 100.0;
-    // On the current branch, episodes are drawn on top of the bands, so label the bands only if there are no episodes.
+    // A band is the bar for a period with a leader. The spans for elections and requests are drawn over the bands and would cover a label,
+    // so label a band only if the timeline has no spans.
     let is_bare = timeline.spans.is_empty();
     let forms = [tr!("term {} · {} leads", band.term, band.leader), band.leader.to_string()];
     let words = forms.into_iter().find(|words| is_bare && band.count == 1 && spans::fits(words, pixels));

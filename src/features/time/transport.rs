@@ -1,4 +1,4 @@
-//! The playback controls: three buttons, and the current time, which opens a menu with all other controls.
+//! The playback controls: three buttons and the current time. A click on the time opens a menu with the remaining playback controls.
 
 use player::Speed;
 
@@ -94,7 +94,7 @@ pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
     }
 }
 
-/// Returns whether the host page has explicitly listed a step size, and the menu for choosing the step size.
+/// Draws the menu for choosing the step size. The returned flag says whether the host page has explicitly listed a step size.
 fn step_sizes(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
     let sizes = STEP_SIZES.iter().map(|(size, _)| time::Command::StepBy(*size));
     let mut sizes: Vec<Command> =
@@ -104,7 +104,7 @@ fn step_sizes(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(boo
         [_, time::Command::NextDecision] => time::Command::StepByDecision,
         _ => time::Command::StepBy(cx.state.step_by),
     };
-    // Omit the menu if only stepping by lesson step is left, because a lesson has its own buttons for that.
+    // Omit the menu if the only available size is one lesson step, because a lesson has its own buttons for that.
     (1 < sizes.len()).then(|| {
         let is_named = sizes.iter().any(|size| cx.view.keeps_button(size.id()));
         let choices = ui::memo(draw_step_sizes, (sizes, chosen, on.clone()));
@@ -117,7 +117,7 @@ fn draw_step_sizes((sizes, chosen, on): &(Vec<Command>, time::Command, Callback<
     draw::menu("step-by", translatable("Step by"), items.collect(), chosen.clone(), on)
 }
 
-/// Returns whether the host page has explicitly listed the speed control, and the menu for choosing the playback speed.
+/// Draws the menu for choosing the playback speed. The returned flag says whether the host page has explicitly listed the speed control.
 fn speeds(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
     cx.screen.allowed.allows("speed").then(|| {
         let choices = ui::memo(draw_speeds, (cx.player.speed(), on.clone()));

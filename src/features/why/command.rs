@@ -1,4 +1,4 @@
-//! The commands of the event list, and of the causes and effects of one event.
+//! The commands for the event list, and for the view that shows an event's causes and effects.
 
 use player::Spotlight;
 
@@ -10,7 +10,7 @@ commands! {
     "look", "View" {
         /// Show or hide heartbeats and other routine events in the list.
         Routine = button("routine", "heartbeats", "Heartbeats").help("Show heartbeats and other routine events");
-        /// Go to the episode with this number, at this moment.
+        /// Go to this moment, and show the episode (such as an election or a request) with this number.
         Visit(u64, Moment) = NAVIGATION;
         /// Go to a key moment of the episode with this number, and show the decision that a server made there.
         VisitKeyMoment(u64, Moment) = NAVIGATION;

@@ -29,7 +29,8 @@ enum Move {
     Watch(Condition),
 }
 
-/// Converts a task's solution to the moves that a reader would make. An action becomes a tap on the button whose first action it is.
+/// Converts a task's solution to the moves that a reader would make. Each action in the solution becomes a tap on the button that
+/// starts with that action.
 fn solution(task: &Scenario) -> Vec<Move> {
     let as_move = |line: &scenario::Line| {
         if let Statement::Until { condition, .. } = &line.statement {

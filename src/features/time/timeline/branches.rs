@@ -51,7 +51,7 @@ fn Branches(BranchesProps { timeline, on }: &BranchesProps) -> Html {
     }
 }
 
-/// A thin timeline, connected to the branch that it splits off from.
+/// Draws one branch as a thin timeline, with a line that connects it to the branch that it splits off from.
 fn lane(timeline: &TimelineView, row: &RowView, width: u64, on: &Callback<Command>) -> Html {
     let scale = timeline.scale;
     let branch = row.branch;

@@ -1,4 +1,4 @@
-//! The content of each branch on the timeline: leaders and marks.
+//! What the timeline shows for each branch: a band for each leader, and marks for events.
 
 use experiment::{MarkKind, Timeline, TimelineMark};
 use raft::Term;
@@ -13,7 +13,7 @@ use crate::features::time::timeline::spans::{self, Span};
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct TimelineView {
     pub(crate) scale: Scale,
-    /// The probability of the outcome that the visitor is investigating, at earlier moments, in thousandths.
+    /// How likely the outcome that the visitor is investigating was at earlier moments. Each probability is in thousandths.
     pub(crate) chances: Vec<(Time, u64)>,
     /// The current branch, then the others, oldest first.
     pub(crate) rows: Vec<RowView>,
@@ -37,7 +37,7 @@ pub(crate) struct RowView {
     pub(crate) from: Time,
     /// The end of the branch. For the current branch it is rounded down, because the exact end changes all the time.
     pub(crate) end: Time,
-    /// The distance, in rows, up to the branch that this branch splits off from.
+    /// How many rows above this one the parent branch is drawn.
     pub(crate) rise: usize,
     pub(crate) bands: Vec<Band>,
     pub(crate) marks: Vec<MarkView>,
@@ -239,7 +239,8 @@ impl MarkView {
     }
 }
 
-/// A branch and all its ancestors. Each ancestor comes with the time at which the path forks off from it; the branch itself has `None`.
+/// A branch and all its ancestors. Each ancestor comes with the time at which its child in this list splits off; the
+/// branch itself has `None`.
 fn path(branches: &[Branch], branch: BranchId) -> Vec<(&Branch, Option<Time>)> {
     let (mut path, mut next, mut left) = (Vec::new(), Some(branch), None);
     while let Some(branch) = next.and_then(|id| branches.iter().find(|branch| branch.id() == id)) {
@@ -262,7 +263,7 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
     };
     let parent = branch.parent().filter(|_| leaves.is_none());
     let above = |id: BranchId| order[..index].iter().rposition(|above| above.id() == id);
-    // The shared part is drawn on the current branch.
+    // History that a branch shares with the current branch is drawn only in the current branch's row.
     let is_on_path = |id: &BranchId| {
         shown_path.iter().any(|(along, left)| along.id() == *id && left.is_none_or(|left| from <= left))
     };

@@ -1,4 +1,4 @@
-//! Positions on the timeline.
+//! Converts between times and horizontal positions on the timeline.
 
 use raft::{Duration, Time};
 
@@ -15,7 +15,7 @@ pub(crate) struct Scale {
 
 /// The shortest time range that the timeline covers, in microseconds.
 const MIN_US: u64 = 500_000;
-/// A period without events is compressed to this length, so that it doesn't crowd out the visitor's actions.
+/// A period without events is compressed to this length, so that the visitor's actions still get enough room on the timeline.
 const MAX_CALM_US: u64 = 1_000_000;
 const MAX_CALMS: usize = 8;
 
@@ -44,7 +44,7 @@ impl Scale {
         us - self.calms.into_iter().flatten().map(skipped).sum::<u64>()
     }
 
-    /// The position of a time, in percent.
+    /// The horizontal position of a time, in percent of the timeline's width.
     pub(super) fn percent(self, at: Time) -> f64 {
         100.0 * self.counted_us(at) as f64 / self.length.as_micros() as f64
     }
@@ -55,7 +55,7 @@ impl Scale {
         self.from + Duration::from_micros(at.since(self.from).as_micros() / step_us * step_us)
     }
 
-    /// The time at a position.
+    /// The time at `fraction` of the timeline's width.
     pub(super) fn time(self, fraction: f64) -> Time {
         let mut us = (fraction.clamp(0.0, 1.0) * self.length.as_micros() as f64) as u64;
         for (start, length) in self.calms.into_iter().flatten() {

@@ -10,7 +10,8 @@ use crate::features::shared::episodes::look_of;
 const MIN_WIDTH: f64 = 16.0;
 const PADDING: f64 = 6.0;
 
-/// An episode that has a duration. Actions and broken guarantees have no duration, and are drawn as marks instead.
+/// An election, a request or another episode that has a duration. Actions and broken guarantees have no duration, and are
+/// drawn as marks instead.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Span {
     pub(super) from: Time,
@@ -56,8 +57,8 @@ pub(super) fn fits(words: &str, pixels: f64) -> bool {
     words.chars().map(|letter| if letter.is_ascii() { 7.2 } else { 12.0 }).sum::<f64>() + PADDING <= pixels
 }
 
-/// For each span, returns its start and end in percent of a timeline of this width, and whether its name fits. Later spans are drawn on top
-/// of earlier ones. `end` is the time that the run has reached.
+/// Lays out the spans on a timeline that is `width` pixels wide. Returns each span's start and end in percent, and whether its name fits.
+/// Later spans are drawn on top of earlier ones. `end` is the time that the run has reached.
 pub(super) fn arrange<'a>(
     spans: &'a [Span],
     scale: Scale,

@@ -124,7 +124,7 @@ fn a_branch_starts_at_its_first_difference_and_is_connected() {
     assert_eq!(lanes(&page), [shown("A"), lane("B", 2_000, 1), lane("C", 3_000, 1)]);
     let names: Vec<String> = timeline(&page).rows.into_iter().map(|row| row.name).collect();
     assert_eq!(names, ["the first run", "crash S1 instead", "crash S2 instead"]);
-    // The shared part is drawn only once.
+    // History that several branches share is drawn only once.
     let rows = timeline(&page).rows;
     for row in &rows[1..] {
         assert!(row.marks.iter().all(|mark| row.from <= mark.until), "{row:?}");
