@@ -4,7 +4,7 @@
 //! # Invariants
 //!
 //! - The editor works on a copy of the run (`recording`), so the visitor's run never changes.
-//! - A figure is exported as an ordinary scenario (`script`), so its readers don't need the code in this lazy chunk.
+//! - A figure is exported as an ordinary scenario (`script`), so its readers don't need to download this module's code.
 //! - Each edit is written to the `draft` immediately. On the playground's own site, it is also saved in the browser's storage. The editor
 //!   itself exists only while it is shown.
 
@@ -37,7 +37,7 @@ use command::Paper;
 pub struct State {
     /// The editor, or the reason why it can't be opened. `None` while *Make a figure* isn't shown.
     editor: Option<Result<Editor, &'static str>>,
-    /// The visitor's edits as lines of a session. They outlast the editor.
+    /// The visitor's edits, in the line format of a saved session. They are kept after the editor closes.
     draft: Vec<String>,
     outputs: outputs::Outputs,
     /// The message diagram, while the author has chosen that kind of picture. It is cached because building it replays the run.
@@ -94,8 +94,8 @@ impl Feature for State {
     }
 }
 
-/// Renders all steps of the open figure or lesson for printing. Returns `None` for a lesson on the playground's own site, which prints the
-/// lesson's text instead.
+/// Renders all steps of the open figure or lesson for printing. Returns `None` for a lesson on the playground's own site, because the site
+/// prints the lesson's text instead.
 fn for_print(player: &Player, screen: &Screen, paper: Paper) -> Option<Html> {
     let is_embedded = paper == Paper::Frame || screen.location.site.is_none();
     let has_steps = player.shows.steps && player.sentences().nth(1).is_some() && player.practice().is_none();

@@ -1,4 +1,4 @@
-//! Opening files: sessions, scenarios, progress, and the logs of a cluster or of another implementation.
+//! Opens files: sessions, scenarios, saved progress, logs from a real cluster, and logs from another Raft implementation.
 
 mod cluster_logs;
 mod command;

@@ -1,11 +1,12 @@
-//! The functions that `homework.js`, `check.js` and *Write Raft* call to look up lessons and to create and check completion codes.
+//! Functions that look up lessons, and that create and check the completion codes that students hand in. They are called by `homework.js`,
+//! `check.js` and *Write Raft*.
 
 use homework::{Assignment, Class, Code, Number, Past, Review, RunVerdict, SavedAnswers};
 use lessons::{LESSONS, Lesson, Path, Stop};
 
 use crate::features::shared::part::entry;
 
-/// The implementations of the exports with the same names in `element`, where they are documented.
+/// Each field implements the WebAssembly export of the same name. The exports are declared and documented in the `element` module.
 pub(crate) struct HomeworkCode {
     pub(crate) check_codes: CheckCodes,
     pub(crate) course: fn() -> String,

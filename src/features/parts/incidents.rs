@@ -34,7 +34,7 @@ impl State {
     }
 }
 
-/// One Raft group from the logs, and what the visitor has selected in it.
+/// The analysis of one Raft group in the logs, and the visitor's current selection in that analysis.
 struct OpenIncident {
     logs: ClusterLogs,
     groups: Vec<RaftGroup>,
@@ -42,18 +42,19 @@ struct OpenIncident {
     incident: Rc<Incident>,
     /// The index of the insight (a finding about the logs) that the headline shows.
     insight: usize,
-    /// The index of the selected episode (an event in the picture). If set, its log lines are shown instead of the insight's lines.
+    /// The index of the selected event on the timeline (`Episode`). If set, the page shows that event's log lines instead of the lines that
+    /// support the headline.
     episode: Option<usize>,
     /// Whether the picture spans the whole time range of the logs.
     is_whole: bool,
-    /// The time at which the cluster is drawn.
+    /// The time in the logs for which the cluster's state is shown.
     moment: Millis,
     /// The simulated results of settings that might have prevented the incident. Empty until the visitor asks for them.
     remedies: Vec<RemedyResult>,
 }
 
 impl OpenIncident {
-    /// Opens `group`, or the first group if that is `None`, and selects the group's most serious insight.
+    /// Opens `group`, or the first group if that is `None`, and selects the group's most serious finding (`Insight`).
     fn new(logs: ClusterLogs, group: Option<RaftGroup>, naming: Naming) -> Option<OpenIncident> {
         let groups = logs.groups();
         let group = group.or_else(|| logs.group())?;
@@ -94,7 +95,8 @@ impl OpenIncident {
         self.incident.window((!self.is_whole).then_some(self.insight))
     }
 
-    /// The index of the visible episode after the selected episode, or before it if `is_next` is false.
+    /// The index of the next visible event on the timeline, counting from the selected event. If `is_next` is false, returns the previous
+    /// visible event instead.
     fn neighbor(&self, is_next: bool) -> Option<usize> {
         let (window, episodes) = (self.window(), &self.incident.episodes);
         let mut visible = (0..episodes.len()).filter(|index| window.shows(&episodes[*index]));

@@ -1,4 +1,4 @@
-//! The list of lessons, the scenario text, the console, and the picture of the roles.
+//! The list of lessons, the scenario text, the console, and the diagram of Raft's three roles.
 
 pub mod console;
 pub mod roles;

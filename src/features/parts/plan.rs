@@ -10,25 +10,25 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// The number of events to simulate per frame. This takes about 10 ms on a laptop.
+/// The number of events to simulate per animation frame. This takes about 10 ms on a laptop.
 const EVENTS_PER_FRAME: u64 = 8_000;
-/// The prefix of the line in the preferences that stores the plan.
+/// The planned cluster is stored as one line of the visitor's preferences. That line starts with this prefix.
 const PREFERENCE_PREFIX: &str = "plan ";
 
-/// The visitor's plan.
+/// The cluster that the visitor is planning, and the forecast for it.
 #[derive(Default)]
 pub struct State {
     form: PlanForm,
     /// Whether the visitor or a link has filled in the form. If so, the plan from an earlier visit isn't restored.
     is_set: bool,
-    /// The forecast for the most recent valid form. It is kept while a field is invalid.
+    /// The forecast for the most recent valid input in the form. It is kept while a field is invalid.
     forecast: Option<Forecast>,
     error: Option<(FormField, String)>,
     /// The alternative plan that is being compared: its index in `what_ifs`, its name and its forecast.
     other: Option<(usize, String, Forecast)>,
     /// The latest report. After the plan changes, the old report is kept until the new one is ready, so that the layout doesn't jump.
     report: Option<Rc<planner::PlanReport>>,
-    /// A scenario that replays the simulated crash with the median outage in `report`.
+    /// A scenario that replays a typical crash. Of the crashes simulated for `report`, it is the one with the median outage.
     typical_crash: Option<String>,
     /// The alternative plans that the visitor can compare with, each with its name.
     what_ifs: Vec<(String, PlanForm)>,

@@ -4,7 +4,7 @@ use lessons::Practice;
 
 use crate::features::prelude::*;
 
-/// Practice questions. They have no state: the player keeps the progress.
+/// The feature that asks practice questions. It has no state, because `Player` stores the reader's progress.
 #[derive(Default)]
 pub struct State;
 
@@ -21,7 +21,7 @@ commands! {
         /// Ask the questions of a finished lesson again.
         AskAgain = button("ask-again", "Ask me again", "Ask me again")
             .help("Repeat a question with different servers").always();
-        /// Ask the next question that is due.
+        /// Ask the next question that is due for review.
         Review = button("review", "Next question", "Answer earlier questions again").always();
         /// Ask a question about a new cluster.
         Practice(Practice) = button("practice", "", "Answer a question about a new cluster").always();

@@ -1,5 +1,5 @@
-//! The code that runs in the sandbox of *Write Raft*. It runs servers written in JavaScript in the simulated world and checks their
-//! behavior. `www/write/judge` provides those servers and decides what to run.
+//! The code that runs in the sandbox of *Write Raft*. It runs the learner's JavaScript servers in the simulator and checks their behavior.
+//! `www/write/judge` provides those servers and decides what to run.
 
 use check::{Property, Verdict};
 use guests::{Attempt, Programs, Wrong};
@@ -42,7 +42,8 @@ entry! {
 pub(crate) type ShowGuests = fn(&mut Player, &str, Option<Time>, bool) -> Result<(), String>;
 
 entry! {
-    /// Returns the function that shows a run of the learner's servers. It is in this lazy chunk, which the sandbox needs anyway.
+    /// Returns the function that shows a run of the learner's servers. That function is part of this lazily downloaded module, because the
+    /// sandbox downloads the module anyway.
     pub(crate) fn show_guests() -> ShowGuests, in sandbox { Player::show_guests }
 }
 
@@ -53,9 +54,10 @@ fn failed(_: JsValue) -> String {
     "the code has failed".to_owned()
 }
 
-/// Extracts the time and the message number from an input line for a server. The number is 0 if the line has no message from another
-/// server. Nearly all lines contain nothing else, and passing numbers to JavaScript is much faster than passing a string. Returns `None`
-/// for a client's request.
+/// Extracts the time and the message number from an input line for a server. The message number is 0 if the line has no message from
+/// another server. Returns `None` for a client's request.
+///
+/// Nearly all lines contain only these two numbers, and passing numbers to JavaScript is much faster than passing the line as a string.
 fn numbers_in(line: &str) -> Option<(u64, u32)> {
     let rest = line.strip_prefix("{\"now\":")?.trim_end_matches('}');
     let Some((now, message)) = rest.split_once(',') else { return Some((rest.parse().ok()?, 0)) };
@@ -199,7 +201,7 @@ fn finding(wrong: &Wrong, log: &str) -> Value {
     })
 }
 
-/// The servers whose logs are involved in a mistake, apart from the server that made the mistake.
+/// The other servers whose logs are involved in a mistake. The caller adds the server that made the mistake.
 fn other_servers(mistake: Mistake) -> ServerSet {
     match mistake {
         Mistake::GrantedVote { candidate: other, .. }

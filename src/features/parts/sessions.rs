@@ -28,7 +28,7 @@ impl CommandHandler<State> for Command {
         if let Some(lesson) = Player::lesson_in_session(text) {
             needs.extend([Need::Lesson(lesson), Need::Views(Views::Lesson)]);
         }
-        // Practice questions are generated, so only the lazy chunk that generates them can translate them.
+        // Practice questions are generated at run time, so only the code that generates them can translate them. Download that code too.
         if language::tag() != "en" && text.lines().any(|line| line.starts_with("practice ")) {
             needs.push(Need::Part(Part::Practice));
         }

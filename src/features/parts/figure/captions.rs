@@ -26,8 +26,9 @@ pub(super) enum Told {
 }
 
 impl Told {
-    /// Describes the action that was just performed in `run`. Returns `None` if the picture or the server's decision already explains the
-    /// action better, or if the action is only a side effect of a button or a scenario statement.
+    /// Describes the action that was just performed in `run`. Returns `None` if the action needs no sentence of its own. This is the case
+    /// if the picture or the server's decision explains the action better, or if the action is only a side effect of a button or a scenario
+    /// statement.
     pub(super) fn of(timed: &TimedAction, run: &Experiment) -> Option<Told> {
         let only = |server| ServerSet::from_iter([server]);
         let sides = sides(run.world());
@@ -159,8 +160,8 @@ pub(super) fn sentences(happened: impl IntoIterator<Item = Told>) -> Vec<String>
 /// The maximum number of sentences in a proposed caption.
 pub(super) const MAX_SENTENCES: usize = 3;
 
-/// Builds a caption from the sentences about what `happened` since the previous step, followed by the most important sentences about the
-/// `picture`. A sentence about the picture is skipped if the `previous` caption already contains it.
+/// Builds a step's caption. It starts with what `happened` since the previous step, and continues with the most important sentences about
+/// the `picture`. A sentence about the picture is skipped if the `previous` caption already contains it.
 pub(super) fn caption(happened: &[String], picture: &[String], previous: &str) -> String {
     let is_new = |sentence: &&str| !sentences_in(previous).contains(sentence);
     let mut own: Vec<String> =
@@ -215,7 +216,8 @@ fn in_one_sentence(sentences: &[String]) -> String {
     tr!("{}.", latest.iter().enumerate().map(clause).collect::<Vec<_>>().join(translated("; ")))
 }
 
-/// Proposes a title for the run so far, given its `actions`. The title is shown above every question, so it must not reveal an answer.
+/// Proposes a title for the run so far, given its `actions`. The title stays visible while the reader answers the figure's questions, so it
+/// must not reveal an answer.
 pub(super) fn title(run: &Experiment, actions: &[Action]) -> String {
     let has_crash = actions.iter().any(|action| matches!(action, Action::Server(_, ServerAction::Crash)));
     let has_cut = actions.iter().any(|action| {

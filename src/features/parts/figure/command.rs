@@ -23,7 +23,7 @@ pub(super) const MAX_CAPTION: usize = 2_000;
 pub enum Edit {
     /// Change the step's caption.
     Caption(String),
-    /// Switch between showing the whole cluster and showing only what is known to the server that just made a decision.
+    /// Switch the step's picture between the whole cluster and one server's view of it. That server is the one that just made a decision.
     ToggleKnown,
     /// Ask the question with this key. If the step already asks that question, stop asking it.
     Ask(String),
@@ -42,9 +42,9 @@ pub enum Edit {
 /// How much space a playground has for its steps when it is printed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Paper {
-    /// The playground's element can grow downward on its host page, so the steps keep their size.
+    /// The playground's element can grow downward on the page that embeds it, so the steps are printed at their normal size.
     Page,
-    /// An iframe can't grow, so the steps shrink.
+    /// The playground is in an iframe, which can't grow, so the steps are scaled down to fit.
     Frame,
 }
 
@@ -56,7 +56,7 @@ commands! {
         Close;
         /// Change the title.
         Title(String);
-        /// Continue editing a stored figure. The string is the figure's session.
+        /// Continue editing a stored figure. The string is the saved session that contains the figure's run and edits.
         Reopen(String);
         /// Change a step.
         Edit(usize, Edit);
@@ -281,8 +281,8 @@ impl Edit {
     }
 }
 
-/// Returns the edits as lines of a session. On the playground's own site, also saves the figure and its run in the browser's storage,
-/// because starting another run would replace the figure's run.
+/// Serializes the edits as lines for a saved session. On the playground's own site, also saves the figure and its run in the browser's
+/// storage. Otherwise, the figure's run would be lost when the visitor starts another run.
 fn keep(editor: &mut Editor, player: &Player, screen: &mut Screen) -> Vec<String> {
     let mut lines = editor.draft.write(&editor.figure, &mut editor.recording);
     if screen.location.site.is_some()
@@ -305,7 +305,8 @@ fn typed(text: &str, player: &mut Player) -> String {
         .collect()
 }
 
-/// Builds a one-step sheet of the current moment. If a question is open, the sheet includes the question and its choices.
+/// Builds a `Sheet` with a single picture, which shows the current moment. If a question is waiting for an answer, the sheet includes the
+/// question and its choices.
 fn sheet_of_moment(player: &Player) -> Sheet {
     let mut caption = match player.current_line().and_then(|line| line.statement.prose()) {
         Some(text) if player.is_at_step() => lesson_line(text.as_str()),

@@ -1,8 +1,9 @@
 //! Stores the author's edits as lines in the author's session, so that the edits survive closing the editor and reloading the page.
 //!
-//! A line has the format `figure SOURCE EVENTS MICROSECONDS DIGEST KIND STOP QUESTION TEXT`. It applies to every run of the scenario
-//! `SOURCE` whose world has the digest `DIGEST` at the given moment. So a line stays valid when the run continues, and is kept for later
-//! while another branch or run is shown. `docs/sessions.md` lists the values of `KIND`.
+//! A line has the format `figure SOURCE EVENTS MICROSECONDS DIGEST KIND STOP QUESTION TEXT`. `EVENTS` and `MICROSECONDS` identify a moment.
+//! The line applies to any run of the scenario `SOURCE` in which the simulation state at that moment has the hash `DIGEST`. So a line stays
+//! valid when the run continues. While another branch or run is shown, the line is kept for later. `docs/sessions.md` lists the values of
+//! `KIND`.
 
 use super::model::{Figure, Step};
 use super::own_question::OWN;
@@ -12,12 +13,14 @@ use crate::features::shared::screen::FIGURE_LINE;
 
 /// Replaces a line break in stored text. This is unambiguous, because captions contain no other control characters.
 const BREAK: &str = "\u{1f}";
-/// The size limit for lines that belong to other runs, well below the size limit of a session. The oldest lines are dropped first.
+/// The limit on the total size of the draft lines that belong to other runs. It is well below the size limit of a session. The oldest lines
+/// are dropped first.
 const MAX_OTHER_BYTES: usize = 50_000;
 
 /// The data in a draft that isn't part of the `Figure`.
 pub(super) struct Draft {
-    /// The hash of the scenario. It is the `SOURCE` field of a line, unless the scenario is a lesson, which uses its name (`lesson`).
+    /// The hash of the scenario, which is written in the `SOURCE` field of each line. For a lesson, the lesson's name (`lesson`) is written
+    /// instead.
     hash: String,
     lesson: Option<&'static str>,
     /// The lines that belong to other runs.
@@ -116,8 +119,8 @@ impl Draft {
 
     /// Serializes a figure as lines. The figure must have at least one step.
     pub(super) fn write(&mut self, figure: &Figure, recording: &mut Recording) -> Vec<String> {
-        // A lesson is identified by its name, because rewording the lesson would change its hash. The number of stops is included because
-        // the `STOP` field is an index into the stops.
+        // A lesson is identified by its name, because rewording the lesson would change its hash. The number of lesson steps (`stops`) is
+        // included because the `STOP` field is an index into them, and a later version of the lesson may have more or fewer steps.
         let source =
             self.lesson.map_or_else(|| self.hash.clone(), |name| format!("{name}/{}", recording.stops.len()));
         let mut print = |Line { moment, kind, stop, key, text }: Line| {
@@ -151,8 +154,8 @@ impl Draft {
                 add("removed", &index.to_string(), "");
             }
         }
-        // The `id` line uses the moment of the last step, so it doesn't apply to another branch. A figure made from another branch
-        // therefore gets its own ID.
+        // The `id` line is tied to the moment of the last step, so it doesn't apply to a branch of the run that diverges before that step.
+        // A figure made from such a branch therefore gets its own ID.
         let id = self.id.get_or_insert_with(|| hash(&lines.concat())).to_string();
         lines.extend(figure.steps.last().map(|last| print(Line { key: &id, ..bare(last.moment, "id") })));
         lines
@@ -186,8 +189,8 @@ fn hash(text: &str) -> u32 {
     text.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }
 
-/// Maps a stored stop index to an index in the current scenario. If the lesson has gained or lost stops since the draft was written, picks
-/// the stop at the same `moment` whose index is closest to the stored index.
+/// Converts the stored index of a scenario step (`stop`) to an index into `recording.stops`. The lesson may have gained or lost steps since
+/// the draft was written. In that case, considers only the steps at `moment`, and picks the index that is closest to the stored index.
 fn todays_stop(stop: usize, stops_then: usize, moment: Moment, recording: &Recording) -> Option<usize> {
     let stops = &recording.stops;
     if stops.len() == stops_then {

@@ -8,7 +8,7 @@ use super::script;
 use super::step_names::StepNames;
 use crate::features::prelude::*;
 
-/// One step for each letter of the alphabet.
+/// The limit is 26 because steps are labeled with the letters of the alphabet.
 const MAX_STEPS: usize = 26;
 /// The maximum number of steps that the editor proposes. Eight steps fill two pages with four steps each.
 pub(super) const MAX_PROPOSED: usize = 8;
@@ -51,7 +51,8 @@ impl Editor {
                 .max()
                 .unwrap_or(recording.opening);
             let room = (MAX_PROPOSED - 1).min(MAX_STEPS.saturating_sub(figure.steps.len()));
-            // If the author paused after all activity had ended, the pause doesn't single out the last reply, so don't force a step there.
+            // Normally, the last change before the author's pause becomes a step. If the author paused after all activity had ended, that
+            // change is just the run's last reply, which the author didn't mean to select. So don't force a step there.
             let change = recording.changes[cursor].moment;
             let is_after_story = cursor + 1 == recording.changes.len() && change < player.run.moment();
             let frozen = (has_frozen && !is_after_story).then_some(change);
@@ -76,8 +77,8 @@ impl Editor {
         Ok(editor)
     }
 
-    /// The outcomes that have no step, except those whose step the author removed. Empty if the scenario defines its own steps and the
-    /// author hasn't changed the run.
+    /// The important moments of the run (`Outcome`) that have no step in the figure. A moment isn't listed if the author removed its step.
+    /// The list is empty if the scenario defines its own steps and the author hasn't changed the run.
     pub(super) fn left_out(&self) -> Vec<&Outcome> {
         if self.recording.is_written() {
             return Vec::new();

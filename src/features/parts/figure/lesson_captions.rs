@@ -10,7 +10,7 @@ use scenario::{Scenario, Statement, Text};
 use super::captions::sentences_in;
 use crate::features::prelude::*;
 
-/// Which parts the pictures of a figure include.
+/// Whether the pictures of a figure show the cluster, and whether they show the logs.
 #[derive(Clone, Copy)]
 pub(super) struct Drawn {
     pub(super) cluster: bool,
@@ -32,7 +32,8 @@ pub(super) fn caption(text: &Text, line: u32, lesson: &Scenario, comments: &Comm
     sentences.join(language::gap())
 }
 
-/// The figure title for a lesson. In the title of a task, the part before the colon addresses the reader, so it is replaced with *Task*.
+/// The title for a figure that is made from a lesson. If the lesson is a task for the reader, the words before the colon in its title
+/// address the reader, so they are replaced with *Task*.
 pub(super) fn title(title: &Text, lesson: &Scenario) -> String {
     let words = lesson_line(title.as_str());
     let has = |is_such: fn(&Statement) -> bool| lesson.statements().any(is_such);
@@ -58,7 +59,8 @@ pub(super) fn not_drawn(text: &Text, line: u32, comments: &Comments, drawn: Draw
         .collect()
 }
 
-/// The labels of the task between `line` and the next step: first those of the `goal` statements, then those of the `never` statements.
+/// The descriptions of the goals that the lesson sets between `line` and its next step. The labels of `goal` statements come first,
+/// followed by the labels of `never` statements.
 fn goals_after(line: u32, lesson: &Scenario) -> Vec<&Text> {
     let later = lesson.lines.iter().skip_while(|other| other.number <= line).map(|line| &line.statement);
     let task: Vec<&Statement> = later.take_while(|statement| !statement.is_step()).collect();
@@ -74,8 +76,8 @@ fn goals_after(line: u32, lesson: &Scenario) -> Vec<&Text> {
     goals
 }
 
-/// Splits the translated text of a step into sentences, each with what must be visible for the sentence to make sense. If the translation
-/// has a different number of sentences than the original, it is returned unsplit.
+/// Splits the translated text of a step into sentences. Each sentence is paired with its `Need`, if any: what must be visible for the
+/// sentence to make sense. If the translation has a different number of sentences than the original, it is returned unsplit.
 fn sentences_of(text: &Text, line: u32, comments: &Comments) -> Vec<(Option<Need>, String)> {
     let translation = lesson_line(text.as_str());
     let sentences = sentences_in(&translation);

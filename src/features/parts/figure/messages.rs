@@ -16,7 +16,7 @@ use record::Record;
 
 /// A sequence diagram of what happens from the first chosen step to the last.
 pub(super) struct Diagram {
-    /// One stretch for each step. The first step's stretch has no rows.
+    /// For each step, the rows that lead up to it. The first step has no rows.
     stretches: Vec<Stretch>,
     /// How many servers there are at the end.
     servers: usize,
@@ -33,7 +33,7 @@ pub(super) struct DiagramStep {
 
 /// The rows between a step and the step before it.
 struct Stretch {
-    /// The roles before the first row.
+    /// The servers' roles before the first row.
     roles: Roles,
     rows: Vec<Row>,
 }

@@ -36,7 +36,7 @@ pub(super) struct Step {
     /// The author's rewordings of ready-made questions, as pairs of question key and text.
     pub(super) wordings: Vec<(String, String)>,
     pub(super) own: OwnQuestion,
-    /// Whether the picture shows only what is known to the server that just made a decision.
+    /// Whether the picture shows only one server's view of the cluster. That server is the one that just made a decision.
     pub(super) is_as_known: bool,
 }
 
@@ -75,7 +75,8 @@ impl Step {
         (self.question.as_deref() == Some(OWN)).then_some(&self.own)
     }
 
-    /// The chosen ready-made question. `None` if it is no longer on offer because the next step doesn't answer it.
+    /// The generated question that the author chose for this step, if any. Also `None` if the steps have changed so that the next step
+    /// doesn't answer that question.
     pub(super) fn ready_question<'a>(&self, facts: &'a Facts) -> Option<&'a Question> {
         facts.questions.iter().find(|question| Some(&question.key) == self.question.as_ref())
     }
@@ -132,8 +133,8 @@ impl Facts {
         next: Option<Moment>,
         recording: &mut Recording,
     ) -> Facts {
-        /// If describing the actions before the next step takes more sentences than this, no ready-made questions are offered, because the
-        /// reader could only guess.
+        /// A generated question starts by describing the actions before the next step. If that takes more sentences than this limit, no
+        /// generated questions are offered, because the reader could only guess the answer.
         const MAX_PREMISES: usize = 6;
         let moment = step.moment;
         let previous = before.map(|(moment, _)| moment);
@@ -180,7 +181,7 @@ impl Facts {
         }
     }
 
-    /// The default wording of a ready-made question: the premise, followed by the question.
+    /// The default wording of a generated question: a description of the upcoming actions (`premise`), followed by the question itself.
     pub(super) fn with_premise(&self, question: &Question) -> String {
         [&self.premise, language::gap(), &question.text].concat()
     }
@@ -200,7 +201,8 @@ fn proposed_caption(
     captions::caption(&happened, &picture, before.map_or("", |(_, caption)| caption))
 }
 
-/// The actions between two steps, merged chronologically with the lasting outcomes that have no step of their own.
+/// Lists what happened between two steps, in chronological order: the actions, plus any leader changes and commits that have no step of
+/// their own.
 fn between(previous: Moment, moment: Moment, recording: &Recording) -> impl Iterator<Item = Told> {
     let skipped = recording
         .outcomes

@@ -34,7 +34,7 @@ pub(super) struct Outputs {
 
 impl Outputs {
     /// What the pictures show. By default, the logs are hidden if they are identical on all servers in all steps, because they would only
-    /// waste space. They stay visible if the scenario has its own steps, whose text may refer to them.
+    /// waste space. The logs stay visible if the scenario has its own steps, because the text of those steps may refer to the logs.
     pub(super) fn show(self, editor: &Editor) -> Show {
         let are_logs_idle = editor.recording.stops.is_empty() && pictures::are_logs_idle(&editor.stills());
         self.show.unwrap_or(if are_logs_idle { Show::Cluster } else { Show::ClusterAndLogs })
@@ -67,7 +67,7 @@ impl Outputs {
         Some(Rc::new(Diagram::new(editor.recording.at(steps[0].moment), &steps)))
     }
 
-    /// The sentences of a step's caption that refer to something the chosen kind of picture doesn't show.
+    /// Finds the sentences in a step's caption that don't fit the chosen kind of picture, because they refer to something that isn't drawn.
     pub(super) fn not_drawn(self, step: &Step, facts: &Facts, editor: &Editor) -> Vec<String> {
         let Some(stop) = editor.stop(step) else { return Vec::new() };
         let Some(text) = stop.line.statement.prose() else { return Vec::new() };

@@ -1,8 +1,8 @@
 //! A multiple-choice question whose text and answers the author writes.
 //!
-//! The scenario language has no statement that marks an answer as correct, and versions of the playground that are already released must be
-//! able to read a figure. So the correct choice gets a condition that is always true, and every other choice gets a condition that is
-//! always false.
+//! The scenario language has no statement that marks an answer as correct. A new statement isn't an option, because versions of the
+//! playground that are already released must be able to read an exported figure. So the correct choice gets a condition that is always
+//! true, and every other choice gets a condition that is always false.
 
 use scenario::{Condition, Decision, QuizAnswer, QuizQuestion};
 
@@ -51,7 +51,8 @@ impl OwnQuestion {
         Some(OwnQuestion { text: asked.text.as_str().to_owned(), answers, right: Some(right), reason })
     }
 
-    /// The number of answer fields in the form. The last field is empty so that another answer can be added, up to `MAX_ANSWERS`.
+    /// The number of answer fields in the form. Until there are `MAX_ANSWERS` answers, the last field is empty so that the author can add
+    /// another answer.
     pub(super) fn fields(&self) -> usize {
         let used = self.answers.iter().rposition(|answer| !answer.is_empty()).map_or(0, |last| last + 1);
         (used + 1).clamp(USUAL_ANSWERS, MAX_ANSWERS)

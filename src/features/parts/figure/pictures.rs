@@ -20,8 +20,8 @@ struct Captured {
     roles: String,
     roles_and_links: String,
     logs: StillLogs,
-    /// Whether the logs show anything that the cluster picture doesn't. In the view for beginners, the values are already shown at the
-    /// servers.
+    /// Whether the logs show anything that the cluster picture doesn't. In the view for beginners, the cluster picture already shows each
+    /// server's values, so the logs may add nothing.
     needs_logs: bool,
 }
 
@@ -65,7 +65,7 @@ impl Still {
     }
 }
 
-/// Draws a picture for each still. All pictures have the same size, and their logs have the same columns.
+/// Draws a picture for each captured moment in `stills`. All pictures have the same size, and their logs have the same columns.
 pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
     let (is_alone, has_logs) = (show == Show::Logs, has_logs(stills, show));
     let tables = StillLogs::draw(&logs(stills), is_alone);

@@ -33,11 +33,12 @@ impl Question {
     }
 }
 
-/// Generates questions about what happens between the world `before` and the current moment of `run`. The most instructive question comes
-/// first.
+/// Generates questions about what happens between the simulation state `before` and the current moment of `run`. The most instructive
+/// question comes first.
 pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
     const MAX_WRITES: usize = 2;
-    // Committed entries count too, because at the moment of the commit the client hasn't received its answer yet.
+    // Select the client requests whose outcome has changed since `before`. Also select requests with a committed entry, because at the
+    // moment of the commit the client hasn't received its answer yet.
     let is_news = |receipt: &&Receipt| {
         receipt.changed > Moment::of(before) || receipt.entries.iter().any(|entry| entry.is_committed)
     };
@@ -62,8 +63,8 @@ pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
         .collect()
 }
 
-/// Asks what becomes of a write. The conditions of the choices only inspect the server that accepted the write, so this returns `None`
-/// unless that server's state reflects the write's real outcome.
+/// Generates a question about what becomes of a write. Each choice is checked against only one server: the server that accepted the write.
+/// So this returns `None` if that server's state doesn't reflect the write's real outcome.
 fn fate(receipt: &Receipt, before: &World, run: &Experiment) -> Option<Question> {
     let (&[entry], server) = (&receipt.entries[..], receipt.server) else { return None };
     let (host, index, term) = (run.world().host(server)?, entry.index, entry.term);

@@ -21,10 +21,10 @@ use crate::features::stage::still::StillPlaces;
 const MAX_EVENTS: u64 = 300_000;
 /// The number of actions is limited because each action takes two lines in the exported scenario.
 const MAX_ACTIONS: usize = 2_000;
-/// The number of stops is limited because a `repeat` block can produce thousands of them.
+/// The number of scenario steps (`Stop`) is limited because a `repeat` block can produce thousands of them.
 const MAX_STOPS: usize = 200;
-/// The maximum virtual time that is recorded after the last action, in case the visitor left the page playing. The last action has taken
-/// full effect by then.
+/// The recording ends at most this much virtual time after the last action. The limit matters if the visitor left the simulation playing,
+/// and it is long enough for the last action to take full effect.
 const MAX_AFTERMATH: Duration = Duration::from_millis(20_000);
 const TOO_LONG: &str =
     translatable("This run is too long for a figure. Start again, and play only what you want to show.");
@@ -44,13 +44,13 @@ pub(super) struct Recording {
     pub(super) deeds: Vec<Deed>,
     /// The questions of the `source` scenario, with the answers that the run produced.
     pub(super) questions: Vec<QuizQuestion>,
-    /// The moments on the editor's timeline: the start, each action, each decision, and the moment at which the author paused if messages
-    /// were in flight then.
+    /// The moments on the editor's timeline: the start, each action and each decision by a server. The moment at which the author paused is
+    /// included too, but only if messages were in flight then.
     pub(super) changes: Vec<Change>,
     /// The moment at which the run ends.
     end: Moment,
-    /// The role and the last log position of each server. `last_visible_change` is the last moment at which these changed or an action was
-    /// performed.
+    /// Each server's role, and the term and index of its last log entry. `last_visible_change` is the last moment at which one of these
+    /// values changed or an action was performed.
     look: Vec<(Status, (Term, LogIndex))>,
     pub(super) last_visible_change: Moment,
     /// The moments after `opening` that are important enough for a step, in chronological order.
@@ -61,7 +61,7 @@ pub(super) struct Recording {
     pub(super) rules_off: Vec<String>,
     /// The first moment at which a Raft rule is switched off.
     pub(super) flawed_since: Option<Moment>,
-    /// The positions of the servers, which are the same in all pictures.
+    /// Where each server is drawn. The layout is the same in all pictures.
     pub(super) places: StillPlaces,
     /// The cache for `digest_at`.
     digests: Vec<(Moment, u64)>,
@@ -77,7 +77,7 @@ pub(super) struct Stop {
     pub(super) still: Option<Still>,
     /// Whether the step's `# focus` comments highlight the heartbeats.
     pub(super) has_heartbeats: bool,
-    /// Whether this step comes from a figure and shows only what one server knows.
+    /// Whether the step shows only what one server knows. Always false in a built-in lesson.
     pub(super) is_as_known: bool,
 }
 
@@ -87,7 +87,7 @@ pub(super) struct Deed {
     pub(super) told: Option<Told>,
 }
 
-/// A moment of the run that is important enough for a step.
+/// A moment of the run that is important enough to become a step of the figure.
 #[derive(Clone)]
 pub(super) struct Outcome {
     pub(super) moment: Moment,
@@ -96,7 +96,7 @@ pub(super) struct Outcome {
     pub(super) is_lasting: bool,
 }
 
-/// A moment on the editor's timeline. Its picture differs from the picture of the previous change.
+/// A moment on the editor's timeline. Its picture differs from the picture of the previous moment on that timeline.
 pub(super) struct Change {
     pub(super) moment: Moment,
     pub(super) leader: Option<(ServerId, Term)>,
@@ -105,8 +105,8 @@ pub(super) struct Change {
 }
 
 impl Recording {
-    /// Records the visitor's current branch up to its end. A lesson is recorded as written, with its solution and without the visitor's
-    /// actions.
+    /// Records the visitor's current branch up to its end. A lesson is recorded as its author wrote it: the lesson's solution is included,
+    /// and the visitor's actions are ignored.
     pub(super) fn of(player: &Player) -> Result<Recording, &'static str> {
         let mut reader = Player::new(sim::Setup::default());
         if let Some((lesson, whole)) = player.current_lesson().zip(player.whole_scenario()) {
@@ -196,8 +196,8 @@ impl Recording {
         if run.moment() != moment {
             run.seek(moment);
         }
-        // Seeking to a keyframe doesn't restore the events of the last simulation step, which include the message that caused a decision.
-        // Go back and replay the step to get those events.
+        // Seeking to a keyframe (a saved simulation state) doesn't restore the events of the last simulation step. Those events are needed
+        // because they include the message that caused a decision, so go back and replay the step.
         if run.happened().is_empty() && is_step && run.go(Destination::Back).is_ok() {
             while run.moment().events < moment.events && run.step() {}
         }
@@ -210,7 +210,7 @@ impl Recording {
             .is_some_and(|change| change.moment == moment && change.is_step)
     }
 
-    /// Seeks to the end of the run. Returns the `Account` that describes the entire run, and the run itself.
+    /// Seeks to the end of the run. Returns a summary of the entire run (`Account`), and the run itself.
     pub(super) fn whole(&mut self) -> (&Account, &Experiment) {
         let run = &self.at(self.end).run;
         (Account::of(run).expect("the copy has got one"), run)
@@ -221,8 +221,8 @@ impl Recording {
         if self.is_step(moment) { Decision::latest(&self.at(moment).run) } else { None }
     }
 
-    /// The digest of the world at `moment`, or `None` if the run has no such moment. Results are cached, because every keystroke of the
-    /// author needs them.
+    /// The hash of the simulation state at `moment`, or `None` if the run has no such moment. Results are cached, because the draft
+    /// contains these hashes and is rewritten on every keystroke.
     pub(super) fn digest_at(&mut self, moment: Moment) -> Option<u64> {
         if let Some((_, digest)) = self.digests.iter().find(|(known, _)| *known == moment) {
             return Some(*digest);
@@ -280,7 +280,7 @@ impl Recording {
         let is_state =
             |deed: &&Deed| matches!(deed.timed.action, Action::Server(_, ServerAction::SetState(_)));
         let sets_scene = |deed: &&Deed| match deed.timed.action {
-            // The first caption mentions the flaw, so switching it on counts as setup.
+            // Switching on a flaw (a deliberate bug) counts as setup, because the first caption already mentions the flaw.
             Action::Set(Flaw(..)) | Action::Server(_, ServerAction::Set(Flaw(..))) => true,
             // Free play starts with writes that the page sends automatically.
             Action::Cluster(
@@ -354,7 +354,8 @@ impl Recording {
     }
 }
 
-/// Whether the latest simulation step is one at which the *Step* button stops, or is a key moment of an episode.
+/// Whether the latest simulation step belongs on the editor's timeline. It does if the *Step* button would stop there, or if it is a key
+/// moment of an `Episode`, such as an election or a request.
 fn has_something_to_see(run: &Experiment) -> bool {
     let now = run.moment();
     let is_key_moment = |account: &Account| {
@@ -367,12 +368,12 @@ fn has_something_to_see(run: &Experiment) -> bool {
         || Account::of(run).is_some_and(is_key_moment)
 }
 
-/// The scenario's `name` statements. The text of its steps relies on these names.
+/// The scenario's `name` statements. They must be copied, because the text of the scenario's steps uses the names that they define.
 pub(super) fn names(scenario: &Scenario) -> Vec<Statement> {
     scenario.names().map(|(subject, name)| Statement::Name(subject, name.clone())).collect()
 }
 
-/// Plays a run from its start to the end of its scenario. `capture` is called at each stop.
+/// Plays a run from its start to the end of its scenario. `capture` is called at each of the scenario's steps.
 fn play_scenario(
     reader: &mut Player,
     capture: &mut dyn FnMut(&Player) -> Option<Still>,

@@ -51,7 +51,8 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
         }
     }
     lines.extend(decision.map(QuizLine::Decide).map(Statement::Quiz));
-    // Declare the safety violations as expected. Otherwise, the scenario of a figure about a switched-off rule would be reported as failed.
+    // Declare the safety violations as expected. Otherwise, if the figure shows what happens without a Raft rule, its exported scenario
+    // would be reported as failed.
     let violations = recording.at(now).run.judges().violations();
     for (index, _) in player::broken(violations) {
         lines.push(Statement::Expect(Condition(vec![Claim {
@@ -63,8 +64,8 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
     player::printed_with(&scenario, &comments, &lessons::translated_known(&recording.text))
 }
 
-/// The `# focus` comments of the scenario step that `step` comes from. Comments that refer to sentences by number are left out, because the
-/// numbers don't match the caption.
+/// The `# focus` comments of the scenario step that `step` comes from. Comments that refer to sentences by number are left out, because
+/// they count the sentences of the original text, not of the caption.
 fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> impl Iterator<Item = &'a str> {
     let line = step.stop.and_then(|stop| recording.stops.get(stop)).map(|stop| stop.line.number);
     let source = recording.source.lines.iter();
@@ -74,11 +75,12 @@ fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> imp
     own.map(|comment| &*comment.words).filter(|words| !words.starts_with("sentence "))
 }
 
-/// Builds a figure from the steps of the scenario that was played. From a lesson, only questions that match a ready-made question are kept,
-/// because all answers in a lesson are determined by the run.
+/// Builds a figure from the steps of the scenario that was played. A lesson's question is kept only if the editor generates the same
+/// question. It isn't converted to an `OwnQuestion`, which has a fixed answer, because all answers in a lesson are determined by the run.
 pub(super) fn read(recording: &mut Recording) -> Figure {
     let Recording { source, stops, questions, comments, .. } = &*recording;
-    // An author's scenario may be in any language, so steps without text get an empty caption instead of a proposed one.
+    // An author's scenario may be in any language, but a proposed caption would be in the page's language. So steps without text get an
+    // empty caption.
     let no_caption = || (recording.lesson.is_none() && !stops.is_empty()).then(String::new);
     let title = |title: &Text| match recording.lesson {
         Some(_) => lesson_captions::title(title, source),
@@ -129,11 +131,13 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
             ..Step::at(*moment)
         });
     }
-    // A lesson's page names the flaw next to the text, but a figure doesn't. So add the flaw to the first caption.
+    // If a lesson switches off a Raft rule, the lesson's page says so next to the text. A figure has no such notice, so say it in the first
+    // caption.
     if let (Some(_), Some(Step { caption: Some(first), .. })) = (recording.lesson, figure.steps.first_mut()) {
         *first = [recording.rules_off.as_slice(), std::slice::from_ref(first)].concat().join(language::gap());
     }
-    // The solution of a task may have no text and therefore no step. Add a final step that shows the result.
+    // A lesson may end with the solution to a task. If that solution has no text, it produces no step, so add a final step that shows the
+    // result.
     let end = recording.source_end;
     if figure
         .steps

@@ -41,7 +41,8 @@ pub(super) struct Step {
 /// Everything that is needed to draw a sheet.
 pub(super) struct Sheet {
     pub(super) title: String,
-    /// All steps of the figure, including those that aren't `shown`, so that the logs have the same columns on every sheet of the figure.
+    /// All steps of the figure, including the steps outside the `shown` range. Those steps are needed so that the logs have the same
+    /// columns, whichever steps are exported.
     pub(super) steps: Vec<Step>,
     pub(super) shown: Range<usize>,
     pub(super) show: Show,
@@ -83,7 +84,8 @@ impl Sheet {
         save_offprint(self.draw(), self.file_name(), format)
     }
 
-    /// The name of the sheet: its title or, if that is empty, the caption or description of the last shown step.
+    /// The name of the sheet, which is normally its title. If the title is empty, uses the caption of the last shown step. If that is empty
+    /// too, uses a description of the servers' roles in that step.
     fn name(&self) -> &str {
         let of_last = self.steps[self.shown.clone()]
             .last()

@@ -214,8 +214,8 @@ fn homework_and_locked_pages_have_no_figure() {
     }
 }
 
-/// Checks that the exported scenario reaches the same world as the `original` run at each step, produces the answers that the author saw,
-/// and reopens as the same figure. Returns the number of questions.
+/// Checks three things about the exported scenario. At each step, it reaches the same simulation state as the `original` run. Its questions
+/// have the answers that the author saw. It reopens as the same figure. Returns the number of questions.
 fn check_figure(page: &mut Page, mut original: Experiment) -> usize {
     let text = editor(page).text();
     let mut run = Experiment::new(Scenario::parse(&text).expect(&text)).unwrap();

@@ -52,7 +52,8 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Shows what the figure leaves out: a menu of outcomes that the author can add with a click, and the number of omitted scenario questions.
+/// Shows what the figure leaves out. A menu lists the run's important moments that have no step, so that the author can add them. A note
+/// says how many of the scenario's questions are missing.
 fn left_out(editor: &Editor, on: &Callback<Command>) -> Html {
     const MAX_LISTED: usize = 100;
     let outcomes = editor.left_out();
@@ -94,7 +95,8 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
         let current = (editor.recording.change_at(step.moment) == editor.cursor).then_some("figure-current");
         let oninput = on.reform(move |event| Do::Edit(index, Edit::Caption(typed(event))).into());
         let (questions, fields) = question::question(index, step, facts, editor.asking == Some(index), on);
-        // Select a proposed caption on focus, so that typing replaces it. A caption that the author wrote is never selected.
+        // When the field gets the focus, select the text of an automatically proposed caption, so that typing replaces it. Don't select a
+        // caption that the author wrote.
         let onfocus = step.caption.is_none().then(|| {
             Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select())
         });

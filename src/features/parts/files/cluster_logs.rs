@@ -16,7 +16,8 @@ pub(super) struct PartlyRead {
     size: u64,
 }
 
-/// Shows the logs as an incident, or reports why they can't be read. Returns false if they may be another kind of file, such as a trace.
+/// Shows the logs on the incident page, or reports why they can't be read. Returns false, and does nothing, if the input may be another
+/// kind of file, such as a trace from a Raft implementation.
 fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
     // The incident page asks for logs, so any text that is opened there is treated as a log.
     let is_meant = player.scene == Scene::Incident || !logs.groups().is_empty() || logs.advice().is_some();
@@ -37,7 +38,8 @@ fn show_any(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Scr
     true
 }
 
-/// Shows a file of no recognized kind as a cluster log if it contains error messages. Returns whether the file was handled.
+/// Handles a file whose format wasn't recognized. If the file contains error messages, it is shown as a cluster log. Returns whether the
+/// file was handled.
 pub(super) fn show_errors(file: &FileChunk, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
     let mut logs = ClusterLogs::default();
     logs.add(&file.name, &file.bytes);

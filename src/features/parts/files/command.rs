@@ -35,7 +35,7 @@ commands! {
 }
 
 impl Command {
-    /// Creates the command that reads these files. The commands that open their contents are then sent to `on`.
+    /// Creates the command that reads these files. As the files are read, `on` receives further commands that open their contents.
     pub(crate) fn read(files: Vec<web_sys::File>, on: Callback<crate::features::Command>) -> Command {
         Command::Read(ChosenFiles { files, on })
     }
@@ -46,7 +46,8 @@ impl CommandHandler<State> for Command {
         if matches!(self, Command::OnlyProgress(_) | Command::SaveProgress) {
             return Vec::new();
         }
-        // Any file may turn out to be a session that contains a log or a lesson, so load the code for both.
+        // Any file may turn out to be a session that contains a log or a lesson. So download both the code that reads logs and the lesson
+        // texts.
         vec![Need::Part(Part::Traces), Need::Part(Part::Texts)]
     }
 

@@ -17,7 +17,8 @@ pub(crate) struct UnmappedLog {
     problem: String,
 }
 
-/// The known field names that a log's own fields can be mapped to. The rest of `Names::KNOWN`, from `follower` onward, are field values.
+/// The standard field names to which the visitor can map a log's fields. The entries of `Names::KNOWN` from `follower` onward are left out,
+/// because they are field values, not field names.
 fn known_fields() -> impl Iterator<Item = &'static str> {
     Names::KNOWN.into_iter().take_while(|name| *name != "follower")
 }
@@ -103,7 +104,7 @@ fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static st
     fields.into_iter().map(meaning).collect()
 }
 
-/// The name and content of each readable file, and an error message for each other file.
+/// The name and content of each readable file, and an error message for each unreadable file.
 type Contents = (Vec<(String, trace::File)>, Vec<String>);
 
 /// Parses the files. Fails only if none of them can be read.

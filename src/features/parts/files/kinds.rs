@@ -84,7 +84,7 @@ pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut P
             Ok(())
         }
         text if Session::is_meant(text) => open_text(SessionSource::File, text, player, screen),
-        // An empty text is a valid scenario, but it would start a default cluster and surprise the visitor.
+        // Reject an empty text. It is a valid scenario, but it would start a default cluster and surprise the visitor.
         text if text::says_nothing(text) => Err(format!("it is empty. {OPENABLE}")),
         text => open_scenario(name, text, player, screen),
     });

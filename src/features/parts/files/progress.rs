@@ -1,4 +1,4 @@
-//! Saving and loading the file with all of a learner's work, in *Learn* and in *Write Raft*.
+//! Saves and loads the progress file, which holds all of a learner's work from *Learn* and *Write Raft*.
 
 use player::{FileChunk, LearningProgress};
 

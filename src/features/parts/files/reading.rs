@@ -1,4 +1,5 @@
-//! Reads the files that the visitor has chosen. Only this lazy chunk can open them, so this code stays out of the main bundle.
+//! Reads the files that the visitor has chosen. Opening the files needs this lazily downloaded module anyway, so the code that reads them
+//! is here too, and stays out of the main bundle.
 
 use experiment::SessionError;
 use js_sys::Uint8Array;

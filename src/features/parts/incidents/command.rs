@@ -26,11 +26,11 @@ commands! {
         Next = button("incident-next", "", "Show the next event").icon(icon::FORWARD).always();
         /// Show the cluster at this time.
         ShowMoment(Millis);
-        /// Switch between the full time range of the logs and the time around the headline's finding.
+        /// Switch the timeline between two ranges: the whole time that the logs cover, and only the time around the selected finding.
         Whole = button("incident-whole", "Whole logs", "Show the full time range of the logs").always();
         /// Simulate the same situation with and without settings that might have prevented the incident.
         Prevent = button("incident-prevent", "What would have prevented this?", "Simulate this situation with other settings").always();
-        /// Switch between invented server names and the real names.
+        /// Switch between the real server names and placeholders such as *server-1*.
         InventNames = button("incident-names", "Invent names", "Hide the names of your servers so you can share the picture or the summary").always();
         /// Save the headline and the timeline as an SVG file.
         Save = button("incident-save", "Save picture", "Save the headline and the picture as an SVG file").always();
@@ -98,7 +98,8 @@ impl CommandHandler<State> for Command {
                 open
             }
             (Command::CopySummary, Some(open)) => {
-                // Quoted log lines contain the real server names, so leave them out while names are invented.
+                // With *Invent names* on, the visitor wants to hide the real server names. Quoted log lines contain those names, so leave
+                // the quotes out.
                 let logs = (!state.invents_names).then_some(&open.logs);
                 screen.effects.push(SideEffect::Copy(open.incident.markdown(open.insight, logs)));
                 Some(open)

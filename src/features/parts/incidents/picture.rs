@@ -29,7 +29,7 @@ pub(super) fn Lanes(Props { incident, window, moment, chosen, on }: &Props) -> H
     }
 }
 
-/// Converts an SVG node to HTML. A click on an episode selects it.
+/// Converts an SVG node to HTML. If the node shows an event on the timeline (`node.episode`), a click selects that event.
 pub(super) fn element(node: SvgNode, chosen: Option<usize>, on: &Callback<Command>) -> Html {
     let mut tag = VTag::new(node.tag);
     let paints = node

@@ -11,7 +11,7 @@ use crate::features::{files, incidents, lesson, opening};
 use crate::ui::input_value;
 
 const PRIVACY_NOTE: &str = "Nothing leaves this browser.";
-/// The maximum number of insights in the list. The most serious are kept.
+/// The maximum number of findings in the list. The most serious findings are kept.
 const MAX_LISTED: usize = 50;
 /// The maximum number of Raft groups in the menu. The groups with the most elections are kept.
 const MAX_GROUPS: usize = 500;
@@ -70,7 +70,8 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
 fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command>) -> Html {
     let (incident, insight) = (&open.incident, &open.incident.insights[open.insight]);
     let (files, lines, useful) = open.logs.size();
-    // Quoted log lines contain the real server names, so leave them out while names are invented.
+    // If the visitor has turned on *Invent names*, the findings use placeholders such as *server-1* to hide the real server names. Quoted
+    // log lines would reveal those names, so leave the quotes out.
     let [key_lines, errors] =
         incident.citations(open.insight, (!cx.state.invents_names).then_some(&open.logs));
     let read = format!(
@@ -167,7 +168,7 @@ fn slider(open: &OpenIncident, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Draws the log lines of the selected episode or, if no episode is selected, the lines that support the headline.
+/// Draws the log lines of the event that is selected on the timeline. If no event is selected, draws the lines that support the headline.
 fn proof(open: &OpenIncident) -> Html {
     let episode = open.episode.map(|index| &open.incident.episodes[index]);
     let title = episode.map_or(
@@ -216,7 +217,7 @@ fn citation(citation: &Citation<'_>) -> Html {
     html! { <li><code>{ citation.text }</code><small>{ &citation.note }</small></li> }
 }
 
-/// Draws the simulated result of each remedy. Each row has a button that plays the simulated run.
+/// Draws the simulated result of each setting that might have prevented the incident. Each row has a button that plays the simulated run.
 fn remedies(cx: &ViewContext, insight: &Insight, results: &[RemedyResult], on: &Callback<Command>) -> Html {
     let Some(first) = results.first() else { return Html::default() };
     let row = |RemedyResult { name, result, scenario, without_leader, .. }: &RemedyResult| {

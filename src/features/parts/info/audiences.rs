@@ -1,4 +1,5 @@
-//! A short landing page for each kind of visitor who already knows Raft. A new feature gets an entry here instead of on the start page.
+//! A short landing page for each kind of visitor who already knows Raft. When you add a feature, list it on one of these pages instead of
+//! on the start page.
 
 use player::Audience;
 
@@ -11,7 +12,8 @@ use crate::features::shared::earlier_figures::EarlierFigures;
 use crate::features::shared::route::page_href;
 use crate::features::{Command as AnyCommand, embed, incidents, opening};
 
-/// The feature that shows the audience pages. It has no state, because the player's `Scene` determines which page is shown.
+/// The feature that shows the landing pages for implementers, operators and lecturers. It has no state, because the player's `Scene`
+/// determines which page is shown.
 #[derive(Default)]
 pub struct State;
 
@@ -141,7 +143,8 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
 struct Screenshot {
     /// The base name of the image files in `www/site/pictures`.
     name: &'static str,
-    /// Whether there is also a version for the dark theme. A saved figure has none, because it is white in every theme.
+    /// Whether there is also a version for the dark theme. A screenshot of an exported figure has none, because such a figure has a white
+    /// background in every theme.
     has_dark: bool,
     /// The approximate width and height, which reserve space for the image while it loads.
     size: (u16, u16),
@@ -223,12 +226,13 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
     }
 }
 
-/// Draws the audience's screenshot. Only the playground's own site has the screenshots, so the embedding kit, the single HTML file and host
-/// pages show a small drawing instead.
+/// Draws the audience's screenshot. Only the playground's own site has the screenshots. Everywhere else (the embedding kit, the single HTML
+/// file and pages that embed the playground), a small drawing is shown instead.
 fn picture(audience: Audience, cx: &ViewContext) -> Html {
     let Some(root) = cx.screen.root() else { return art::for_audience(audience) };
     let Screenshot { name, has_dark, size: (width, height), alt, caption } = screenshot(audience);
-    // The style sheet hides either the light or the dark image, and the browser doesn't download a hidden image that is loaded lazily.
+    // Only one of the light and dark images is downloaded. The style sheet hides the other image, and browsers don't fetch a hidden image
+    // that has `loading="lazy"`.
     let image = |theme: &'static str| {
         let src = page_href(&format!("site/pictures/{name}-{theme}.png"), root, &cx.screen.location.address);
         html! { <img class={has_dark.then_some(theme)} loading="lazy" {src} {alt} width={width.to_string()} height={height.to_string()} /> }

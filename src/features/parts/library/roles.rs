@@ -1,6 +1,7 @@
 //! The state diagram of the three roles (Figure 4 of the Raft paper), with each server shown in its current role.
 //!
-//! The Roles panel shows the visitor's run. The recap of the elections chapter has no run, so it shows a demo cluster (`sample`).
+//! The diagram appears in two places. In the Roles panel, it shows the visitor's run. On the recap page of the elections chapter, there is
+//! no run, so it shows a demo cluster (`sample`).
 
 mod change;
 mod command;
@@ -36,7 +37,7 @@ pub struct State {
 }
 
 impl Feature for State {
-    /// Draws the diagram for the open recap, if that recap has one.
+    /// Draws the diagram and its buttons on the recap page of the elections chapter. Draws nothing on other pages.
     fn view(&self, cx: &ViewContext, on: &On) -> Html {
         let Some(sample) = &self.sample else { return Html::default() };
         let picture = Picture::of(sample.run.world(), &sample.tracker, cx.player, cx.screen);

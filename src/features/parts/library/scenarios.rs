@@ -33,7 +33,7 @@ pub struct State {
     /// The text whose `# focus` comments were checked most recently. `warnings` holds the result of that check.
     checked: Option<Rc<str>>,
     warnings: Vec<Failure>,
-    /// The visitor's earlier text, which is kept after another text replaced it so that it can be restored.
+    /// A backup of the visitor's edited text, made when another text replaced it. The visitor can restore the backup.
     pub(in crate::features) kept: Option<Rc<str>>,
     /// The wall-clock time since the last edit. `None` once the errors have been announced to screen readers.
     typed_us: Option<u64>,

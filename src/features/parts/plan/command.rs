@@ -11,17 +11,17 @@ use crate::link::query;
 
 commands! {
     "plan", "Plan a cluster" {
-        /// Show the plan that is encoded in this string, which comes from the `plan` parameter of a link.
+        /// Show the planned cluster that this string encodes. The string comes from the `plan` parameter of a link.
         Open(String);
         /// Change a field.
         Enter(FormField, String);
-        /// Compare the plan with the alternative at this index, or stop comparing if it is already selected.
+        /// Compare the planned cluster with the alternative at this index. If that alternative is already selected, stop comparing.
         WhatIf(usize);
         /// Replace the plan with the alternative that it is being compared with.
         Adopt = button("plan-adopt", "Use this plan", "Replace your plan with this one").always();
-        /// Play the crash with the median outage.
+        /// Play a typical crash: the simulated crash whose outage has the median length.
         Watch = one_of(&["run-text"]);
-        /// Copy the recommended settings at this index of the report.
+        /// Copy one line of recommended settings. The number is an index into `PlanReport::settings`.
         CopySettings(usize);
         /// Copy a link to the plan.
         CopyLink = button("plan-link", "Copy link", "Copy a link to this plan").always();
@@ -70,7 +70,7 @@ impl CommandHandler<State> for Command {
                 Err(why) => player.warn(format!("plan={}: {why}", text::short(&line))),
             },
             Command::Enter(field, text) => {
-                // Clear the flags when the product changes, because one product's flags mean nothing to another.
+                // Clear the flags when the visitor chooses another product, such as etcd, because each product has its own flags.
                 let form = if field == FormField::Product {
                     state.form.clone().with(FormField::Flags, "")
                 } else {

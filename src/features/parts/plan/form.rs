@@ -69,7 +69,8 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         ("region", PlanForm::MOST_CLIENTS)
     };
     let all = &*REGIONS;
-    // Keep the name that was entered for a city or another cloud's region, so that the report can say which region it was mapped to.
+    // The visitor may have entered a city or a region of another cloud, which the planner maps to an Azure region. Keep the entered name,
+    // so that the report can show this mapping.
     let mut list = state.form.list(field);
     for (region, entered) in list.iter_mut().zip(state.form.names(field)) {
         if !region.replace(' ', "").eq_ignore_ascii_case(&entered.replace(' ', "")) {

@@ -20,7 +20,7 @@ const DIALOG: &str = "embed";
 #[derive(Default)]
 pub struct State {
     settings: EmbedSettings,
-    /// The progress of the search for the starting moment. `Some` only while the dialog is open.
+    /// The progress of the search for the moment at which the embedded playground starts. `Some` only while the dialog is open.
     start_search: Option<StartSearch>,
     /// The scenario to embed instead of the visitor's run.
     figure: Option<String>,

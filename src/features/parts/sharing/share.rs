@@ -23,13 +23,14 @@ pub struct State {
     pub(in crate::features) session: Option<Result<String, SessionError>>,
     /// The link to the session, or `None` until the link is ready.
     link: Option<String>,
-    /// The short URL of the current page. `Some` only if that URL opens the same thing, because the visitor hasn't changed the run.
+    /// The short URL of the current page. `None` if that URL wouldn't open what the visitor sees, for example because the visitor has
+    /// changed the run.
     place: Option<String>,
     /// The sender's note for the reader.
     note: String,
     /// The session that the browser is encoding as a link. Only one session is encoded at a time, so that the links come back in order.
     packing: Option<String>,
-    /// Whether the session is a figure.
+    /// Whether the session that is being shared was exported from *Make a figure*.
     is_figure: bool,
     /// Whether the link is copied as soon as it is ready.
     copies: bool,
@@ -66,7 +67,7 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
                 && setup.servers == Setup::default().servers
         }
     };
-    // Links are the same in all languages, so build this link from the site's root instead of the folder for the visitor's language.
+    // A shared link must not depend on the sender's language. So build it from the site's root, not from the folder for that language.
     let link = || {
         screen.root().map_or_else(
             || screen.href(route),

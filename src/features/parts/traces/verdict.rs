@@ -1,4 +1,5 @@
-//! The verdict on a log from another Raft implementation: the first decision that Raft doesn't allow, and a menu of the log's other runs.
+//! Shows the result of checking a log from another Raft implementation. The result names the first decision that Raft doesn't allow. If the
+//! log contains several runs, a menu switches between them.
 
 use ::trace::{Remark, Run};
 use experiment::Timeline;
@@ -11,7 +12,7 @@ use crate::features::shared::draw::{labeled_button, menu};
 use crate::features::{cluster, evidence, evidence_card, lesson, traces};
 use crate::ui::memo;
 
-/// Draws the bar above the cluster that shows the verdict for a run from a log.
+/// Draws the bar above the cluster. The bar shows the result of checking the logged run against Raft's rules.
 pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let in_file = cx.player.log().and_then(|(log, shown)| *log.suspicions.get(shown)?);
     let suspicious = || Some(suspicious(&in_file?, |line| line_of(cx.player, line), Some((cx.player, on))));
@@ -42,7 +43,7 @@ pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Draws information about the log file: a menu of its runs, its names for the servers, and the number of skipped lines.
+/// Draws information about the log file: a menu of its runs, the server names that it uses, and the number of skipped lines.
 fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     let item = |(index, (run, is_wrong)): (usize, &(Run, bool))| {
         let symbol = match is_wrong {
@@ -74,7 +75,8 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Whether everything in the run was checked. `TraceCoverage` is only computed if it is needed to judge the answers to clients.
+/// Whether everything in the run was checked. `TraceCoverage` is only needed to tell whether the answers to clients were checked, so it
+/// isn't computed if the log records no faults or client events (`surroundings`).
 fn is_all_checked(run: &Run) -> bool {
     let trace = &run.trace;
     trace.has_decisions()
@@ -149,7 +151,8 @@ fn reopened(Reopened { trace, until }: &Reopened) -> Html {
     let run = ::trace::reread(trace);
     let names = run.as_ref().map(own_names).filter(|names| !names.is_empty());
     let line = |line| format!("line {line}");
-    // The page's world has only replayed the log up to the current moment. Replay the whole log in a new world to get later findings too.
+    // The simulation on the page has only replayed the log up to the current moment. Replay the whole log in a new `World` to get later
+    // findings too.
     let world =
         run.as_ref().filter(|_| until.is_some()).and_then(|run| World::new(scenario::replayed(run)).ok());
     let finding = world.and_then(|mut world| {
@@ -224,7 +227,7 @@ fn suspicious(
     }
 }
 
-/// A mistake that has the same effect as a lost message.
+/// Reports a harmless mistake, which has the same effect as a lost message.
 fn harmless(made: &HarmlessMistake, name_line: impl Fn(u32) -> String) -> Html {
     let Sentence { headline, .. } = narrate_mistake(made.server, made.mistake);
     let sentence = format!(
@@ -254,7 +257,8 @@ fn broken(player: &Player, on: &Callback<Command>) -> Option<Html> {
     })
 }
 
-/// Returns a prefix such as “Up to 1 s, ” if the playground's own servers have taken over from the log, and an empty string otherwise.
+/// Returns a prefix for the verdict, such as “Up to 1 s, ”, if the visitor has acted on the cluster. From that moment, simulated servers
+/// replace the logged servers, so the verdict only covers the time before it. Otherwise, returns an empty string.
 fn until(player: &Player) -> String {
     let taken_over = player::taken_over(&player.run);
     taken_over.map_or_else(String::new, |end| format!("Up to {} s, ", text::seconds(end.at)))

@@ -18,12 +18,13 @@ const HEAD: f64 = 32.0;
 const ARROW_Y: f64 = 18.5;
 const LABEL_HEIGHT: f64 = 13.0;
 const NOTE_HEIGHT: f64 = 18.0;
-/// The maximum number of rows in a piece. This many fit on a slide together with the title, the server names and the legend.
+/// The maximum number of rows in one piece of the diagram. This many rows fit on a slide together with the title, the server names and the
+/// legend.
 const MAX_ROWS: usize = 13;
 
 impl Diagram {
-    /// Draws a `<figure>` for each piece. `caption` is called with the step's index among the chosen steps, and with whether this is the
-    /// step's first piece.
+    /// Splits the diagram into pieces that fit on a slide, and draws each piece as a `<figure>`. `caption` is called for each piece with
+    /// two arguments: the step's index among the chosen steps, and whether the piece is the step's first.
     pub(in super::super) fn draw(&self, caption: &dyn Fn(usize, bool) -> Html) -> Html {
         let mut pieces = Vec::new();
         for (step, stretch) in self.stretches.iter().enumerate() {
@@ -43,8 +44,8 @@ impl Diagram {
         pieces.into_iter().collect()
     }
 
-    /// Draws one piece as three SVGs: the server names, which are only visible at the top of a page; the rows; and a continuation of the
-    /// lifelines, for a caption that is taller than the rows.
+    /// Draws one piece of the diagram as three SVGs. The first has the server names, and is only visible at the top of a page. The second
+    /// has the rows. The third extends the lifelines downward, in case the caption is taller than the rows.
     fn piece(&self, before: &Roles, rows: &[Row], after: &Roles) -> Html {
         let height = rows.len() as f64 * ROW;
         let told: Vec<String> = rows.iter().map(in_words).collect();

@@ -65,15 +65,16 @@ pub(super) struct Trip {
     has_seen_network_change: bool,
     /// Whether the message arrived or was lost. `None` if it is still in flight when the figure ends.
     pub(super) end: Option<End>,
-    /// Whether the message arrives exactly at a step. If so, the step's caption is about this message.
+    /// Whether the message arrives exactly at the moment of one of the figure's steps. If so, that step's caption is about this message.
     pub(super) ends_at_step: bool,
     /// For a reply, the index in `trips` of the request that it answers.
     pub(super) request: Option<usize>,
     pub(super) is_heartbeat: bool,
-    /// Whether the message belongs to an episode or changes something. A reply also matters if its request matters.
+    /// Whether the message is relevant enough to draw: it changes something, or is part of an activity such as an election or a write. If a
+    /// request matters, its reply usually matters too.
     pub(super) matters: bool,
-    /// Whether the message is slow, or a fault, a timeout or an election win happens while it is in flight. If so, the diagram needs
-    /// separate rows for the sending and for the arrival or loss.
+    /// Whether the diagram needs two rows for the message: one where it is sent, and one where it arrives or is lost. This is true if the
+    /// message is slow. It is also true if a fault, a timeout or an election win happens while the message is in flight.
     pub(super) is_late: bool,
 }
 
@@ -116,7 +117,8 @@ impl Record {
         self.marks.push(Mark { what, roles: self.roles.clone() });
     }
 
-    /// Adds the messages that are already in flight at the first step. They can only be relevant if an episode has already begun.
+    /// Adds the messages that are already in flight at the first step. They can only be relevant if an `Episode`, such as an election or a
+    /// write, is in progress.
     fn begin_with_flights(&mut self, run: &Experiment) {
         let has_episode =
             Account::of(run).is_some_and(|account| account.open_episodes().any(|one| !one.is_by_page()));
@@ -151,8 +153,8 @@ impl Record {
         }
         for event in run.happened() {
             match &event.kind {
-                // Usually the reply shows that the server stored the entries. At a step, the reply would only come after the step's
-                // caption, so add a note.
+                // Usually the server's reply shows that it stored the entries. But if the figure has a step at this moment, the reply is
+                // drawn after that step's caption, so add a note here.
                 &EventKind::Explained { server, reason: Reason::AppendedEntries { first, last, .. } }
                     if is_at_step =>
                 {
@@ -174,7 +176,7 @@ impl Record {
         }
     }
 
-    /// Marks the latest heartbeat on each link as relevant. Only considers the trips from index `first` onward.
+    /// Marks the latest heartbeat on each link as relevant. Only considers the messages in `trips` from index `first` onward.
     fn keep_latest_heartbeats(&mut self, first: usize) {
         let mut links = Vec::new();
         for trip in self.trips[first..].iter_mut().rev().filter(|trip| trip.is_heartbeat) {
@@ -229,7 +231,7 @@ impl Record {
 
     /// Finds the request that a reply answers, and removes it from `unanswered`. A follower confirms entries in the order in which they
     /// arrived, so a confirmation answers the oldest matching request. Other replies, such as refusals, are sent immediately, so they
-    /// answer the newest.
+    /// answer the newest matching request.
     fn take_request(&mut self, reply: &Message) -> Option<usize> {
         let fits = |trip: &usize| {
             let Packet::Raft(request) = &self.trips[*trip].packet else { return false };
@@ -294,8 +296,9 @@ impl Record {
         true
     }
 
-    /// Marks the requests in flight to `server`, and the replies in flight from it, as late. Normally, a request is drawn only where it is
-    /// sent and a reply only where it arrives. That would be misleading if `server` has a fault, times out or wins in between.
+    /// Sets `is_late` on the in-flight requests to `server` and on the in-flight replies from `server`, so that each gets two rows.
+    /// Normally, a request is drawn only where it is sent, and a reply only where it arrives. That would be misleading if `server` has a
+    /// fault, times out or wins an election while the message is in flight.
     fn overtake(&mut self, server: ServerId) {
         for index in self.under_way.values() {
             let trip = &mut self.trips[*index];

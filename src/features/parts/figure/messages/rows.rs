@@ -69,18 +69,18 @@ fn idle_terms(marks: &[Mark]) -> Vec<Term> {
 struct Chooser<'a> {
     record: &'a Record,
     names_clients: bool,
-    /// For each trip in the record, whether the diagram shows it.
+    /// For each message in `record.trips`, whether the diagram shows it.
     is_shown: Vec<bool>,
-    /// The terms of the failed elections that the current stretch omits.
+    /// The terms of the failed elections that are left out between the previous step and the current step.
     idle_terms: Vec<Term>,
     /// The messages that were shown since the situation last changed (see `changes_situation`).
     seen: Vec<Seen>,
-    /// The rows of the current stretch.
+    /// The rows that have been chosen since the previous step.
     rows: Vec<Row>,
 }
 
-/// A message that already has a row. A later message that is equal to it counts as a repeat. If the earlier message arrived, the later
-/// message is a repeat whatever its `ending` is.
+/// A message that already has a row. A later message counts as a repeat if all of these fields are equal. If the earlier message arrived,
+/// `ending` is ignored in this comparison.
 #[derive(PartialEq)]
 struct Seen {
     link: (Endpoint, Endpoint),
@@ -106,8 +106,8 @@ impl Chooser<'_> {
         }
     }
 
-    /// Handles the sending of a message. A request gets its row here, so that copies sent to several servers can share one row. A late
-    /// message gets one row here and another where it arrives or is lost.
+    /// Handles the sending of a message. A request gets its row here, so that copies sent to several servers can share one row. A message
+    /// with `is_late` set gets one row here and another where it arrives or is lost.
     fn add_start(&mut self, index: usize, mark: &Mark) {
         let trip = &self.record.trips[index];
         let subject = trip.request.map_or(trip, |request| &self.record.trips[request]);
@@ -160,7 +160,8 @@ impl Chooser<'_> {
         true
     }
 
-    /// If `sender` has just sent the same message to other receivers with the same ending, returns that row's list of receivers.
+    /// Looks for a row that this message can share, and returns that row's list of receivers. The row must show the same message, just sent
+    /// by `sender`, and its `ending` (arrived, lost or in flight) must be `wanted`.
     fn broadcast(&mut self, sender: Endpoint, words: &str, wanted: Ending) -> Option<&mut Vec<Endpoint>> {
         for row in self.rows.iter_mut().rev() {
             match &mut row.content {
@@ -195,7 +196,7 @@ fn ending_of(trip: &Trip) -> Ending {
     }
 }
 
-/// Replaces the middle rows of a long stretch with a banner that says how many rows are left out.
+/// If there are more than `MAX_ROWS` rows, replaces the middle rows with a banner that says how many rows are left out.
 fn shorten(rows: &mut Vec<Row>) {
     if rows.len() > MAX_ROWS {
         let middle = MAX_ROWS / 2..rows.len() + 1 - MAX_ROWS / 2;

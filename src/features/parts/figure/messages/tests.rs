@@ -94,7 +94,8 @@ fn the_key_lists_only_what_occurs() {
     assert_eq!(key("crash S1; timeout S2; wait 200ms")[..3], [true; 3]);
 }
 
-/// The rows that are impossible at their position: a crashed server sends or receives a message, or a server votes without being asked.
+/// The rows that show something impossible. In such a row, a crashed server sends or receives a message, or a server votes although no
+/// earlier row asks for its vote.
 fn false_rows(rows: &[&Row]) -> Vec<String> {
     let is_down = |end: &Endpoint, row: &Row| match end {
         Endpoint::Server(server) => row.roles[usize::from(server.number()) - 1].0 == Status::Crashed,

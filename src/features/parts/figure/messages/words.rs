@@ -74,7 +74,7 @@ fn between_servers(message: &Message, refusal: Option<Reason>, run: &Experiment)
     }
 }
 
-/// Whether a reply confirms entries that the leader doesn't yet know the follower has.
+/// Whether a follower's reply confirms entries for the first time, so that the leader learns something new.
 fn is_news(reply: &Message, matched: LogIndex, world: &World) -> bool {
     matched.0 > 0 && !player::traffic::is_routine_reply(&Packet::Raft(reply.clone()), world)
 }

@@ -54,7 +54,7 @@ fn the_key_lists_only_what_occurs() {
 #[test]
 fn an_overwritten_command_has_one_row_for_the_servers_that_had_it_one_step_before() {
     let pieces = [CALM, SPLIT, HEALED, "wait 1ms"];
-    // Build each step without a `say` line, because a recorded run has none.
+    // Don't use `played` here, because it appends a `say` line, and the runs from which real figures are drawn have no such lines.
     let step = |count: usize| {
         let mut run =
             Experiment::new(scenario::Scenario::parse(&pieces[..count].join("\n")).unwrap()).unwrap();

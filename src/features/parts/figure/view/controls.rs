@@ -1,4 +1,5 @@
-//! The editor's buttons and fields. Their labels aren't declared in `commands!`, because that would put the labels into the main bundle.
+//! The editor's buttons and fields. Their labels aren't declared in `commands!`, because that would put the labels into the main bundle,
+//! which every visitor downloads.
 
 use web_sys::HtmlTextAreaElement;
 

@@ -15,8 +15,8 @@ pub(crate) struct Prompt {
     /// Whether the suggestions are open.
     open: bool,
     chosen: Option<usize>,
-    /// Whether the visitor selected the `chosen` suggestion with the arrow keys. False if it was preselected because they typed its first
-    /// letters.
+    /// Whether the visitor selected the `chosen` suggestion with the arrow keys. False if the suggestion was preselected when the visitor
+    /// typed its first letters.
     is_selected_by_hand: bool,
     history: Vec<String>,
     /// How many lines the visitor has gone back in the history. `draft` holds the unfinished line that they were typing before.

@@ -72,7 +72,7 @@ impl Change {
         Arrow::ALL.into_iter().find(|arrow| arrow.ends() == [from, to]).map(|arrow| Change { arrow, cause })
     }
 
-    /// The transition that a decision (`reason`) causes for a server in the role `from`, if any.
+    /// The role change, if any, that happens when a server in the role `from` makes the decision that `reason` describes.
     pub(super) fn of(reason: Reason, from: Status) -> Option<Change> {
         let (to, cause) = match reason {
             Reason::Started { .. } => return Some(Change { arrow: Arrow::Start, cause: Cause::Plain }),
@@ -95,7 +95,8 @@ impl Change {
         Change::between(from, to, cause)
     }
 
-    /// The arrow's label while it is highlighted for `servers`. The label is in the past tense, so it stays true as the run continues.
+    /// The label of a highlighted arrow, which says why `servers` made this transition. The label is in the past tense, so it stays true as
+    /// the run continues.
     pub(super) fn words(self, servers: ServerSet) -> String {
         let who = if servers.len() <= 2 { text::servers(servers) } else { tr!("{} servers", servers.len()) };
         match (self.cause, self.arrow) {

@@ -12,7 +12,7 @@ commands! {
     "look", "View" {
         /// Save the picture of this moment.
         Save(PictureFormat);
-        /// Cause or end a fault in the recap's cluster.
+        /// Cause or end a fault in the demo cluster on the chapter's recap page.
         Try(Fault);
     }
 }

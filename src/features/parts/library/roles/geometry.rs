@@ -11,20 +11,21 @@ use crate::ui::point::{Rect, Vector, vector};
 pub(super) const EM: f64 = 12.0;
 /// At this width or more, the cards are side by side instead of stacked.
 const WIDE: f64 = 580.0;
-/// The minimum distance between the centers of two seats. At `FULL_PITCH`, the word *term* fits in a seat. `MAX_PITCH` is the maximum.
+/// The pitch is the distance between the centers of two neighboring servers on a card. It ranges from `MIN_PITCH` to `MAX_PITCH`. At
+/// `FULL_PITCH` or more, the word *term* fits in a server's circle.
 pub(super) const MIN_PITCH: f64 = 37.0;
 pub(super) const FULL_PITCH: f64 = 50.0;
 const MAX_PITCH: f64 = 64.0;
 const PADDING: f64 = 3.0;
 
-/// The positions of the cards and seats in a diagram.
+/// The positions of the three role cards, and of the servers on those cards.
 pub(super) struct Geometry {
     pub(super) size: Vector,
     pub(super) is_wide: bool,
-    /// The width and height that each seat can use.
+    /// The width and height that each server can use on a card.
     pub(super) pitch: f64,
     cards: [Rect; 3],
-    /// Each server's seat as an offset from the center of a card, so that a server has the same seat in every card.
+    /// Each server's position, as an offset from the center of a card. A server has the same position on every card.
     seats: Vec<Vector>,
 }
 
@@ -49,7 +50,8 @@ impl Geometry {
             (room.x - 18.0, 20.0, 18.0, 1.0)
         };
         let inner = width - 2.0 * PADDING;
-        // Stacked cards use narrower seats, because a second row of seats would push the leader's card out of view.
+        // When the cards are stacked, put the servers closer together, because a second row of servers would push the leader's card out of
+        // view.
         let narrowest = if is_wide { FULL_PITCH } else { MIN_PITCH };
         let rows = servers.div_ceil(((inner / narrowest) as usize).max(1));
         let least = heading + (rows as f64 * narrowest).max(FULL_PITCH) + PADDING;
@@ -178,7 +180,8 @@ fn down(arrow: Arrow, [follower, candidate, leader]: [Rect; 3]) -> Course {
     }
 }
 
-/// Arranges the seats in a ring, as in the main cluster view. Returns the pitch and the seats, or `None` if a ring doesn't fit in `floor`.
+/// Arranges the servers in a ring, as in the main cluster view. Returns the space for each server and the servers' positions, or `None` if
+/// a ring doesn't fit in an area of size `floor`.
 fn ring(floor: Vector, servers: usize) -> Option<(f64, Vec<Vector>)> {
     let (side, sine) = (floor.x.min(floor.y), (PI / servers as f64).sin());
     let largest = side * sine / (1.0 + sine);

@@ -23,7 +23,7 @@ const ROLES: [(Status, &str); 3] = [
 /// The default size of the diagram. In a larger area, the text is scaled up too. Saved pictures use this layout as well.
 const USUAL_ROOM: Vector = vector(740.0, 290.0);
 
-/// The roles at one moment.
+/// Everything that the roles diagram shows at one moment.
 #[derive(Clone, PartialEq)]
 pub(super) struct Picture {
     servers: Vec<Seated>,
@@ -125,12 +125,13 @@ impl Picture {
         }
     }
 
-    /// The most recent highlighted arrow that this server has followed.
+    /// Of the highlighted arrows, the one that this server followed most recently.
     fn taken_by(&self, id: ServerId) -> Option<Arrow> {
         self.lit.iter().rfind(|(_, servers)| servers.contains(id)).map(|(change, _)| change.arrow)
     }
 
-    /// Draws a server's seat on a card: an outline if the server has just left this role, and a dot otherwise.
+    /// Marks a server's position on the card for `role`. The marker is an outline if the server has just left this role, and a dot
+    /// otherwise.
     fn seat(&self, role: Status, index: usize, geometry: &Geometry) -> Html {
         let Seated { id, role: now, .. } = self.servers[index];
         let has_left = role != now && self.taken_by(id).is_some_and(|arrow| arrow.ends()[0] == role);
@@ -217,8 +218,8 @@ pub(super) struct FittedProps {
     pub(super) on: Option<Callback<Command>>,
 }
 
-/// Draws the diagram to fit the area that the style sheet gives it. A separate empty element measures that area, because the diagram itself
-/// may overflow it.
+/// Draws the diagram to fit the area that the style sheet gives it. The area is measured on a separate, empty element, because the diagram
+/// itself may overflow the area.
 #[component]
 pub(super) fn Fitted(FittedProps { picture, on }: &FittedProps) -> Html {
     const MIN_WIDTH: u32 = 276;

@@ -8,11 +8,12 @@ use crate::features::prelude::*;
 
 /// The demo cluster runs this many times slower than wall-clock time.
 const SLOWDOWN: u64 = 8;
-/// A frame that takes longer than this means that the browser stalled. Its duration is capped so that the demo doesn't skip an election.
+/// The maximum duration that counts for one animation frame. A longer frame means that the browser stalled, and without this cap the demo
+/// could skip an election.
 const MAX_FRAME_US: u64 = 100_000;
 
-/// The faults that the reader can cause in the demo cluster. Together they demonstrate every arrow, and a majority always remains
-/// available.
+/// The faults that the reader can cause in the demo cluster. Together they demonstrate every transition in the diagram. A majority of the
+/// servers always remains available.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fault {
     /// Crash the leader, or restart the crashed server.
@@ -125,7 +126,7 @@ impl Sample {
     }
 }
 
-/// The servers that have no link to any other.
+/// The servers that have no working link to any other server.
 pub(super) fn cut_off(world: &World) -> ServerSet {
     world.servers_where(&|host| player::servers::is_cut_off(world, host.id()))
 }

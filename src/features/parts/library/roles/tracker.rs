@@ -1,7 +1,7 @@
 //! Tracks the role changes in a run, to determine which arrows are highlighted and which servers are moving along an arrow.
 //!
-//! Most visitors never open the roles diagram, so the tracker isn't attached to the experiment as a permanent watcher. After a jump in
-//! time, it catches up by replaying the latest role changes.
+//! Most visitors never open the roles diagram, so the tracker doesn't observe the run permanently. After a jump in time, the tracker
+//! catches up by replaying the latest role changes.
 
 use experiment::{Destination, Landmark};
 use raft::Rule;
@@ -16,7 +16,8 @@ pub(super) const TRAVEL_US: u64 = 800_000;
 pub(super) const MIN_LIT_US: u64 = 1_500_000;
 /// Servers that make the same transition within this much virtual time share one label.
 const TOGETHER: Duration = Duration::from_millis(50);
-/// The maximum virtual time that is replayed after a jump. A jump that skips more than this also ends all animations.
+/// When the run jumps to another moment, the tracker replays at most this much virtual time to catch up. A jump that skips more than this
+/// also ends all animations.
 const MAX_REPLAY: Duration = Duration::from_millis(1_000);
 
 /// The latest changes of roles.

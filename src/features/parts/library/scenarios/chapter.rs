@@ -1,4 +1,4 @@
-//! The pages between lessons: a chapter's introduction, its recap, the page with all recaps, and the introduction to the Raft paper.
+//! The pages between lessons: each chapter's introduction and recap, the page with all recaps, and the introduction to the Raft paper.
 
 use lessons::{Chapter, Effort, Lesson, Stop};
 use player::ReviewItem;
@@ -60,7 +60,8 @@ pub(super) fn recap(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) 
     };
     html! {
         <div class="spread long-notes">
-            // Offer the choice of learning paths here too, because a reader who came from the start page hasn't seen it on the course map.
+            // Offer the choice of learning paths here too. A reader who came straight from the start page has skipped the course map, which
+            // normally offers this choice.
             <div class="notes">{ picture }{ chapter.is_story().then(|| map::paths(cx, on)) }{ notes::recap(chapter) }</div>
             <div class="beside-notes">
                 if !missed.is_empty() {

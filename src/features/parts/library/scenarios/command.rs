@@ -36,9 +36,10 @@ commands! {
         Search(String);
         /// Edit the text.
         Type(String);
-        /// Put a text into the panel and show it.
+        /// Put a scenario text into the Scenario panel, and open the panel.
         Write(String);
-        /// Put a text with errors into the panel and show it, even if that means leaving the current view or presentation.
+        /// Put a scenario text that has errors into the Scenario panel. To show the panel, leave the current view or presentation if
+        /// necessary.
         Correct(String);
         /// Save the visitor's progress, code and homework as a file.
         SaveProgress = button("save-progress", "Save progress", "Save your progress, code and homework as a file").always();

@@ -22,7 +22,8 @@ expect one leader
 say The others elect a new leader.
 ";
 
-/// The title and the sentences of `INITIAL_TEXT`, which the visitor sees while it plays. They are listed here so that they get translated.
+/// The title and the sentences of `INITIAL_TEXT`. The visitor sees them while that scenario plays, and they are listed here so that they
+/// get translated.
 const INITIAL_LINES: [&str; 4] = translatable([
     "My scenario",
     "Five servers have just started. Which one becomes the leader?",

@@ -23,7 +23,7 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
         (Some(count), _) => (tr!("Search"), count.clone()),
         (None, page) => (page.title(), page.about().to_owned()),
     };
-    // Pages on a learning path hide the search field, so that they have only one thing to read and one button.
+    // Pages on a learning path hide the search field, so that nothing distracts the reader from the page's text and its one button.
     let is_stop = matches!(
         page,
         LibraryPage::Chapter(_) | LibraryPage::Recap(_) | LibraryPage::Paper | LibraryPage::End

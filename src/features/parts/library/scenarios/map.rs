@@ -11,8 +11,8 @@ use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::{PAGES, page_href};
 use crate::features::{lesson, opening, practice, scenarios};
 
-/// The learning path that the map shows. The start page offers newcomers the introductory story, so the map shows `Path::Story` until the
-/// reader chooses a path or reads beyond the story.
+/// The learning path that the map shows. The start page sends newcomers to the introductory ticket shop lessons (`Path::Story`). So the map
+/// shows that path until the reader chooses a path or goes beyond those lessons.
 fn shown_path(cx: &ViewContext) -> Path {
     let progress = &cx.player.progress;
     let has_read_more = LESSONS.iter().any(|lesson| !lesson.is_story() && progress.has_done(lesson));
@@ -43,7 +43,7 @@ pub(super) fn paths(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The map, below the heading and the search.
+/// Draws the course map, which is below the library's heading and search field.
 pub(super) fn map(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     let path = shown_path(cx);

@@ -1,4 +1,4 @@
-//! The Scenario panel: the text or *Catch the bug*, and the console.
+//! The Scenario panel. It shows either the scenario text with the console, or the *Catch the bug* exercise.
 
 use super::{State, text};
 use crate::features::prelude::*;

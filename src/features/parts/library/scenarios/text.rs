@@ -5,7 +5,7 @@ use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::editor::{Editor, TextError, text_errors};
 
-/// The parse errors of the edited text or, if the text is unchanged, the failures and warnings of the running scenario.
+/// If the visitor has edited the text, returns its parse errors. Otherwise, returns the failures and warnings of the running scenario.
 fn errors(cx: &FeatureContext<State>) -> Vec<TextError> {
     if cx.state.edited.is_some() {
         return text_errors(&cx.state.errors);
@@ -39,8 +39,8 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             // The errors for screen readers. This announcement is updated after a pause in typing, not on every keystroke.
             <p class="unseen" data-say="">{ &cx.state.announcement }</p>
             if !errors.is_empty() {
-                // Unedited text always parses, so its errors come from running it and link to a line. Parse errors link to their exact
-                // position.
+                // A parse error links to its exact line and column. Other errors link only to a line. Unedited text always parses, so all
+                // of its errors come from running the scenario.
                 <ul class="errors" id="text-errors" aria-label={translated("Errors")}>
                     for (index, (line, _, message)) in errors.iter().enumerate() {
                         { error(if is_edited && index < first_warning { ToError(index) } else { ToLine(*line) }, *line, message, on) }

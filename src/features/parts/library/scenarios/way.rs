@@ -7,7 +7,7 @@ use crate::features::prelude::*;
 /// Draws the reader's progress on their learning path, and the *Continue* button.
 pub(super) fn resume(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
-    // The lessons of the introductory story are counted separately from the rest of the path, as in the header above a lesson.
+    // The introductory ticket shop lessons (the story) are counted separately from the rest of the path, as in the header above a lesson.
     let is_story = progress.path == Path::Story || progress.next().is_some_and(Lesson::is_story);
     let lessons = || progress.path.among(LESSONS).filter(|lesson| lesson.is_story() == is_story);
     let name = if is_story {

@@ -85,8 +85,8 @@ impl CommandHandler<State> for Command {
             }
             Command::SetSettings(settings) => {
                 let before = std::mem::replace(&mut state.settings, *settings);
-                // `has_tools` changes what the beginning is: with the tools, a scenario starts before its first step, and without them, at
-                // its first step.
+                // The meaning of `Beginning` depends on `has_tools`. If the tool panels are shown, a scenario starts before its first step.
+                // If they are hidden, it starts at its first step.
                 let is_other_beginning =
                     before.start == StartChoice::Beginning && before.has_tools != state.settings.has_tools;
                 if before.start != state.settings.start || is_other_beginning {

@@ -63,7 +63,8 @@ fn start(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         ("Beginning", StartChoice::Beginning),
         ("Another moment or line", StartChoice::At(other.to_owned())),
     ];
-    // Don't offer the current moment for a figure, because the figure isn't the run that the page is showing.
+    // When an exported figure is embedded, don't offer to start at the current moment. That moment belongs to the visitor's run, and the
+    // figure is a separate scenario.
     let starts =
         starts.into_iter().filter(|(_, start)| cx.state.figure.is_none() || *start != StartChoice::Here);
     let starts = starts.map(|(name, start)| (name, EmbedSettings { start, ..settings.clone() }));
@@ -252,7 +253,8 @@ fn preview(snippet: &Snippet) -> Html {
     }
 }
 
-/// Draws the instructions for embedding on the author's own site, and a single-file download for authors who have no site.
+/// Draws the instructions for embedding the playground on the author's own site. For authors who have no site, also offers a download as a
+/// single HTML file.
 fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let code = |form, label| snippet_with_button(snippet, form, label, cx, on);
     let download = |command: embed::Command, lead: &str, about: &str| {

@@ -1,5 +1,5 @@
-//! Downloads the embedding kit and the single HTML file. Only the custom element knows the URLs of the playground's files, so the element
-//! performs these downloads (`www/element/downloads.js`).
+//! Downloads the embedding kit and the single HTML file. Only the `<raft-playground>` element's JavaScript has the URLs of the playground's
+//! files, so that code performs these downloads (`www/element/downloads.js`).
 
 use js_sys::{Array, Promise};
 use wasm_bindgen_futures::JsFuture;
@@ -20,7 +20,7 @@ pub(super) fn save_from_site(name: &str, kind: &'static str, player: &mut Player
     start(Download { name: name.to_owned(), kind, text: String::new() }, player, screen);
 }
 
-/// Saves a self-contained HTML page with this embedded playground and the code that runs it.
+/// Saves a self-contained HTML page. The page contains both this embedded playground and the code that runs it.
 pub(super) fn save_page(snippet: &Snippet, player: &mut Player, screen: &mut Screen) {
     let name = text::file_stem(&snippet.title) + ".html";
     start(Download { name, kind: "text/html", text: snippet.document() }, player, screen);

@@ -8,7 +8,7 @@ pub use crate::link::query;
 /// Web servers reject URLs that are longer than this, and some programs truncate them.
 pub(super) const MAX_URL_LENGTH: usize = 7_500;
 
-/// The path of the kit's script, relative to a page that is next to the kit's folder.
+/// The path of the playground's script in the embedding kit. The path assumes that the author puts the kit's folder next to the page.
 const SCRIPT: &str = "raft-playground/raft-playground.js";
 
 const NEEDS_KIT: &str =
@@ -56,7 +56,7 @@ pub enum Reproduction {
 }
 
 impl Reproduction {
-    /// Creates a reproduction from a scenario text. The link is filled in later.
+    /// Creates a `Reproduction::Text` for a scenario text. Its `link` is filled in later.
     pub(super) fn of_text(text: String) -> Reproduction {
         Reproduction::Text { text, settings: Vec::new(), link: String::new() }
     }
@@ -222,8 +222,8 @@ fn attribute(name: &str, value: &str) -> String {
     if value.is_empty() { format!(" {name}") } else { format!(" {name}=\"{}\"", escape_html(value)) }
 }
 
-/// Escapes text for HTML content or an attribute. Also escapes `{`, `[` and backticks, because site generators would treat braces as
-/// template syntax and, in an indented block, would treat the other two as Markdown links and code.
+/// Escapes text for HTML content or an attribute. Also escapes `{`, because site generators would treat it as template syntax. `[` and
+/// backticks are escaped because, in an indented block, site generators would treat them as Markdown links and code.
 fn escape_html(text: &str) -> String {
     let entities = [
         ('&', "&amp;"),

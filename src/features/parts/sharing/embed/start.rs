@@ -13,7 +13,8 @@ use crate::features::shared::screen::WITHOUT_TOOLS;
 
 /// The progress of the search for the starting moment.
 pub(super) enum StartSearch {
-    /// A second player is seeking to the moment. The flag is true if the moment is the scenario's first step.
+    /// A separate `Player`, which isn't shown, is seeking to the starting moment. The flag is true if the moment is the scenario's first
+    /// step.
     Seeking(Box<Player>, Reproduction, bool),
     /// The moment was found, and the browser is still creating its link.
     Packing(StartingMoment),
@@ -27,13 +28,13 @@ pub(super) enum StartSearch {
 #[derive(Clone)]
 pub(super) struct StartingMoment {
     reproduction: Reproduction,
-    /// The `pin` attribute, which identifies the world's state at this moment. `None` when starting at the first step, because the author
-    /// may edit the scenario later.
+    /// The `pin` attribute, which identifies the simulation state at this moment. `None` when starting at the first step, because the
+    /// author may edit the scenario later, and the pin would then no longer match.
     pin: Option<String>,
     title: String,
 }
 
-/// A reproduction by a link, whose fragment is filled in later.
+/// Means that a share link is needed to reproduce the starting moment. The link's URL fragment is filled in later.
 const BY_LINK: Reproduction = Reproduction::Link(String::new());
 
 impl State {
@@ -84,7 +85,7 @@ impl State {
         })
     }
 
-    /// Advances the player that is seeking the starting moment by one frame.
+    /// Continues the search for the starting moment, by doing one animation frame's worth of work.
     pub(super) fn continue_seeking(&mut self, screen: &mut Screen) {
         let Some(StartSearch::Seeking(probe, reproduction, is_first_step)) = &mut self.start_search else {
             return;
@@ -170,7 +171,8 @@ fn title_of(player: &Player) -> String {
     player.scenario_title().map_or(format!("Raft cluster with {servers}"), lesson_line)
 }
 
-/// Uses the player's current moment as the starting moment. Requests a link if the reproduction needs one.
+/// Uses the player's current moment as the starting moment. Unless settings alone can reproduce that moment, asks the browser to create a
+/// share link.
 fn describe_start(
     reproduction: Reproduction,
     is_first_step: bool,
@@ -183,7 +185,7 @@ fn describe_start(
     }
     let pin = (!is_first_step).then(|| Pin::of(player.world()).to_string());
     let start = StartingMoment { pin, reproduction, title };
-    // Leave the current view out of the session, because the embed settings determine the panel and the speed.
+    // Don't save the visitor's open panel and playback speed in the session, because the embed settings determine both.
     match (&start.reproduction, screen.session_with(vec![WITHOUT_TOOLS.to_owned()], player)) {
         (Reproduction::Settings(_), _) => StartSearch::Found(start),
         (_, Ok(session)) => {
@@ -225,7 +227,8 @@ fn settings_of(player: &Player) -> Vec<AttributeValue> {
     let setup = player.world().setup();
     let seed = ("seed", setup.seed.to_string());
     let Some(name) = player.lesson() else {
-        // Always write `load`, even if it is zero, because the playground's own page generates client load by default.
+        // Always write `load`, even if it is zero. Without this setting, the playground's own page would generate client requests by
+        // default.
         let load = setup.load_interval.map_or(0, Duration::as_millis);
         return vec![seed, ("servers", setup.servers.to_string()), ("load", format!("{load}ms"))];
     };

@@ -11,7 +11,8 @@ commands! {
     "share", "Sharing" {
         /// Open the dialog for the current moment.
         Open = button("share", translatable("Share"), translatable("Share this moment, save it, or open a file")).icon(icon::SHARE).keys(&["s"]);
-        /// Open the dialog for a figure's session. If the flag is true, also copy the link.
+        /// Open the dialog to share a figure from *Make a figure*. The string is the figure's session text. If the flag is true, also copy
+        /// the link.
         OpenFigure(String, bool);
         /// Close the dialog.
         Close = button("close-share", "", "Close").icon(icon::CLOSE).always();

@@ -50,8 +50,8 @@ pub(super) struct Props {
     pub children: Html,
 }
 
-/// Shows the best-matching sections of the manual together with the lesson results. A section is listed above the lessons only if it is a
-/// better match.
+/// Shows the best-matching sections of the manual together with the lesson results. A section is listed above the lessons only if it
+/// matches the query better than the lessons do.
 #[component]
 pub(super) fn ManualResults(Props { words, root, lessons, children }: &Props) -> Html {
     let redraw = use_force_update();

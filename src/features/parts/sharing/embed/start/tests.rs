@@ -24,7 +24,8 @@ fn step(page: &mut Page, events: usize) {
     }
 }
 
-/// Advances by at least `events` events, to a moment with no more events pending at the same time. A time alone identifies such a moment.
+/// Advances by `events` events, and then past any other events with the same timestamp. The resulting moment can be identified by its time
+/// alone.
 fn step_to_a_time(page: &mut Page, events: usize) {
     step(page, events);
     while page.player.run.next_at() == Some(page.player.world().now()) {
@@ -54,7 +55,7 @@ fn pack(page: &mut Page, out: &[SideEffect]) -> String {
     session.expect("a link is to be made")
 }
 
-/// Opens a snippet as a host page does, and returns the digest of its starting moment.
+/// Opens a snippet as the embedding page would, and returns the hash of the simulation state at its starting moment.
 fn opened(snippet: &Snippet) -> u64 {
     host_page(snippet).player.world().digest()
 }
