@@ -16,7 +16,7 @@ pub enum Action {
     Message(MessageId, MessageAction),
     /// An action on the cluster as a whole, or a request to it.
     Cluster(ClusterAction),
-    /// Change a setting on all servers, including those with a value of their own.
+    /// Change a setting on all servers, including servers that override the setting.
     Set(Setting),
 }
 
@@ -100,7 +100,7 @@ pub enum ClusterAction {
     /// Restart these servers as the voters of one new cluster. Each server gets a copy of the most up-to-date log among them. A
     /// witness has no data, so its log is never chosen, and the witness becomes an ordinary voter.
     ForceNewCluster(ServerSet),
-    /// Restart these servers as the voters of one new cluster, each with the backup instead of its own data.
+    /// Restart these servers as the voters of one new cluster. The latest backup replaces each server's own data.
     Restore(ServerSet),
 }
 
@@ -120,7 +120,7 @@ impl Links {
     pub const ALL: Links =
         Links { from: ServerSet::first(MAX_SERVERS), to: ServerSet::first(MAX_SERVERS), both_ways: false };
 
-    /// The pairs of distinct servers that these links connect, each pair once.
+    /// The sender and receiver of each link. No link is listed twice, and no server is linked to itself.
     pub fn iter(self) -> impl Iterator<Item = (ServerId, ServerId)> {
         let has = move |from, to| self.from.contains(from) && self.to.contains(to);
         let ends = self.from.union(self.to);

@@ -46,9 +46,9 @@ pub struct Call {
 /// it has detected a loop, so that stored runs without a loop replay unchanged.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct ClientTrail {
-    /// When the client sent the first of these requests.
+    /// When the client sent its first request since its last answer.
     begun: Option<Time>,
-    /// The redirects that the client followed, as pairs of the redirecting server and the leader that it named.
+    /// The redirects that the client followed. Each pair holds the redirecting server and the leader that this server named.
     redirects: Vec<(ServerId, ServerId)>,
     /// The servers that the client has asked since it detected a loop, or `None` if it has detected no loop. The client asks every
     /// server once before it asks any server again.
@@ -158,7 +158,8 @@ impl Client {
         self.call.is_some_and(|call| call.serial == serial && call.attempts == attempts)
     }
 
-    /// Whether an answer with this serial number is for the operation in progress, or for the session that the operation needs.
+    /// Whether the client is waiting for an answer with this serial number. The answer can be for the operation in progress, or for
+    /// the client's request to open a session (serial number 0).
     pub(crate) fn asked(&self, serial: u64) -> bool {
         self.call.is_some_and(|call| serial == call.serial || serial == 0 && self.session.is_none())
     }
@@ -173,7 +174,7 @@ impl Client {
     /// information about the most recent leader it has heard from" (§8).
     ///
     /// Returns false if the client should ignore the redirect and try another server. That happens once the client has been in a
-    /// redirect loop for `election`, which is long enough for the servers to elect another leader if they can.
+    /// redirect loop for the duration `election`. That duration is long enough for the servers to elect another leader if they can.
     pub(crate) fn follow(&mut self, from: ServerId, leader: ServerId, now: Time, election: Duration) -> bool {
         let ClientTrail { begun, redirects, asked } = &mut self.trail;
         // Only a redirect from the server being asked counts as a loop. A redirect from another server is a late answer.

@@ -1,5 +1,5 @@
-//! The single source of each setting's name, unit, range and description. The scenario language, its reference manual and the web
-//! page all use it.
+//! Defines each setting's name, unit, range and description in one place. The scenario language, its reference manual and the web
+//! page all use these definitions.
 
 use raft::Duration;
 
@@ -38,7 +38,7 @@ pub enum SettingUnit {
     Switch,
 }
 
-/// The value of a setting in its unit, as a range. For a single value, `min` equals `max`.
+/// A setting's value, as a range of numbers in the setting's `SettingUnit`. For a single value, `min` equals `max`.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct SettingValue {
     /// The lower end.
@@ -47,8 +47,8 @@ pub struct SettingValue {
     pub max: u64,
 }
 
-/// Defines `SettingKind` and the description of each setting. The web page shows only the sentences of on/off switches, so only
-/// those sentences are marked `translatable`.
+/// Defines `SettingKind` and the description of each setting. The web page shows a setting's `sentence` only if the setting is an
+/// on/off switch, so only those sentences are marked `translatable`.
 macro_rules! describe {
     ($(
         $kind:ident($type:ty) = $name:literal, $unit:ident, $range:expr, $source:literal,

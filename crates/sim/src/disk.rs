@@ -19,8 +19,8 @@ pub struct Disk {
     pub(crate) corrupt: Option<LogIndex>,
 }
 
-/// The contents of a disk before a write. Most writes only append entries, so the earlier number of entries is enough to restore the
-/// log.
+/// The contents of a disk before a write. Most writes only append entries. To undo such a write, it is enough to know how many
+/// entries the log had before.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum BeforeWrite {
     Fewer { current_term: Term, voted_for: Option<ServerId>, entries: usize },
@@ -51,7 +51,7 @@ impl Disk {
         self.writing.len()
     }
 
-    /// The mark that identifies the last pending write.
+    /// The sequence number (`Mark`) of the last pending write.
     #[must_use]
     pub fn last_writing(&self) -> Option<Mark> {
         self.writing.last().map(|(mark, _)| *mark)
@@ -131,7 +131,7 @@ impl Disk {
         self.writing.push((mark, write));
     }
 
-    /// Completes all writes up to `mark`.
+    /// Completes all writes up to the sequence number `mark`.
     pub(crate) fn sync(&mut self, mark: Mark) {
         self.before = Some(self.before_writing(mark));
         let done = self.writing.partition_point(|(written, _)| *written <= mark);

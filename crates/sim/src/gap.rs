@@ -1,17 +1,17 @@
-//! The information that can be missing from another implementation's log file, and that is needed to prove a mistake.
+//! The kinds of information that another implementation's log file may lack. A replay needs this information to prove a mistake.
 
 /// A reason why a log file doesn't show everything that a server has seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Gap {
     /// No event has a sequence number.
     Numbers,
-    /// No server handles a RequestVote.
+    /// No line shows a server handling a RequestVote.
     VoteRequests,
-    /// No server handles a reply to RequestVote.
+    /// No line shows a server handling a reply to RequestVote.
     VoteReplies,
-    /// No server handles an AppendEntries without entries.
+    /// No line shows a server handling a heartbeat (an AppendEntries without entries).
     Heartbeats,
-    /// No server handles a reply to AppendEntries.
+    /// No line shows a server handling a reply to AppendEntries.
     AppendReplies,
     /// The log file reports the cluster's membership, so the membership may change during the run.
     Members,
@@ -29,7 +29,7 @@ pub enum Gap {
     Term,
     /// An event lacks the vote.
     Vote,
-    /// An event lacks the terms of the server's log entries, or the index at which the listed entries begin.
+    /// An event doesn't list the terms of the server's log entries, or doesn't say at which index its list begins.
     Log,
     /// An event lacks the commit index.
     Commit,

@@ -1,9 +1,9 @@
 //! A deterministic simulation of Raft servers with virtual time, a network, disks and clients.
 //!
-//! [`World`] is a discrete-event simulation. [`World::step`] processes the next event, and [`World::act`]
-//! applies an action from outside. Both append what happened to a record of [`Event`]s, which checkers and
-//! views read. The same [`Setup`] with the same [`Action`]s at the same moments produces the same record,
-//! byte for byte, on every machine. [`World::digest`] is its fingerprint.
+//! [`World`] is a discrete-event simulation. [`World::step`] processes the next event, and [`World::act`] applies an action from
+//! outside. Both functions append what happened to the *record*, a list of [`Event`]s that checkers and views read. The same
+//! [`Setup`] with the same [`Action`]s at the same moments produces the same record, byte for byte, on every machine.
+//! [`World::digest`] is its fingerprint.
 //!
 //! ```
 //! use sim::{Setup, World};

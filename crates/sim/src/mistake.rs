@@ -99,12 +99,12 @@ pub enum Mistake {
     ChangedLogOnRefusal { leader: ServerId, from: LogIndex },
     /// The server correctly refused a vote, but recorded the vote as granted.
     RecordedRefusedVote { candidate: ServerId, term: Term, because: Refusal },
-    /// The server installed a snapshot that ends at this index and term, but kept later entries that don't follow the snapshot's
-    /// last entry (Figure 13).
+    /// The server installed a snapshot that ends at this index and term, and kept its own later entries. It should have discarded
+    /// those entries, because its log didn't contain the snapshot's last entry (Figure 13).
     KeptAfterSnapshot { index: LogIndex, term: Term },
 }
 
-/// The first mistake of its kind that [is harmless](Mistake::is_harmless).
+/// A mistake that [is harmless](Mistake::is_harmless). A replay keeps only the first harmless mistake of each kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HarmlessMistake {
     /// The virtual time of the server's decision.
@@ -134,13 +134,13 @@ pub struct Suspicion {
     pub excuse: Excuse,
 }
 
-/// Something that the log file doesn't show and that, if it happened, would clear a [`Suspicion`].
+/// A possible explanation for a [`Suspicion`]. The log file doesn't show that it happened, but if it did, the decision was correct.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "a field whose name says all has no line that repeats it")]
 pub enum Excuse {
-    /// The server crashed before it actually sent the reply that this line logs.
+    /// The server logged a reply at `line`, but crashed before it actually sent the reply.
     UnsentReply { line: u32 },
-    /// The server crashed before it saved the state that this line logs, and before it told any other server about that state.
+    /// The server logged a state at `line`, but crashed before it saved that state or told any other server about it.
     UnsavedState { line: u32 },
     /// An event of this server is missing after the line `since`. Adding sequence numbers to the log file would be enough to rule
     /// that out.
@@ -151,7 +151,7 @@ pub enum Excuse {
     /// Like `MissingEvent` if `since` is set, and otherwise like `MissingSupport`. Sequence numbers alone wouldn't rule this out,
     /// because the log file has these `gaps`.
     Incomplete { server: ServerId, since: Option<u32>, gaps: Gaps },
-    /// The logged list of entries begins after a snapshot, although no line mentions a snapshot.
+    /// The server logs only the entries that follow its snapshot, although no line mentions a snapshot.
     HiddenSnapshot,
 }
 
@@ -195,12 +195,12 @@ impl Mistake {
     }
 
     /// Whether the mistake has the same effect as a lost message, which Raft tolerates (§5.1). A replay records no event for such a
-    /// mistake and judges the run as if the message had been lost. [`World::harmless_mistakes`](crate::World::harmless_mistakes)
+    /// mistake and checks the run as if the message had been lost. [`World::harmless_mistakes`](crate::World::harmless_mistakes)
     /// lists the mistake instead.
     ///
     /// Refusing a request for no reason isn't harmless: the sender acts on the refusal, and a cluster that always refuses makes no
-    /// progress. Refusing a repeated RequestVote is harmless, because the first request was granted, and a candidate ignores a
-    /// refusal from its own term.
+    /// progress. Refusing a repeated RequestVote is harmless: the first request was granted, and a candidate ignores a refusal that
+    /// carries its current term.
     #[must_use]
     pub const fn is_harmless(self) -> bool {
         matches!(self, Mistake::IgnoredReply { .. } | Mistake::RefusedVoteAgain { .. })

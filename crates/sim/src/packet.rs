@@ -77,8 +77,8 @@ pub enum Answer {
     },
     /// The command was applied, but its result is unknown. Guests (servers of another implementation) don't report results.
     Accepted,
-    /// The command had no effect and never will. A guest (a server of another implementation) sends this answer itself. A one-shot
-    /// client, which doesn't retry, infers it from a `NotLeader` answer.
+    /// The command had no effect and never will. Only a guest (a server of another implementation) actually sends this answer. A
+    /// one-shot client, which doesn't retry, can also end with this result after a `NotLeader` answer.
     Refused,
     /// The client's session is open.
     SessionOpened {

@@ -1,10 +1,10 @@
-//! The record of events.
+//! The events that a simulation records.
 
 use raft::{ClientId, DiskWrite, Entry, LogIndex, Mark, Reason, ServerId, ServerSet, Time};
 
 use crate::{Action, Answer, Interception, MessageId, Mistake, Operation, Packet};
 
-/// An event in the record.
+/// Something that happened in the simulation, and when it happened.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Event {
     /// When the event happened.
@@ -59,11 +59,11 @@ pub enum EventKind {
         /// The write.
         write: DiskWrite,
     },
-    /// All writes up to a mark are durable.
+    /// A server's disk writes up to the sequence number `mark` have become durable.
     Synced {
         /// The server.
         server: ServerId,
-        /// The latest durable write.
+        /// The sequence number of the latest durable write.
         mark: Mark,
     },
     /// A server applied an entry to its state machine.
@@ -113,7 +113,7 @@ pub enum EventKind {
         /// The operation.
         operation: Operation,
     },
-    /// A starting server found a torn record at the end of its disk and discarded it.
+    /// While starting, a server found a torn (half-written) record at the end of its disk and discarded it.
     CutOff {
         server: ServerId,
         /// The write that was torn.
@@ -151,7 +151,7 @@ pub enum EventKind {
     CouldNotRead { server: ServerId, index: LogIndex, is_snapshot: bool },
     /// The new cluster, which was started from the data of `server`, lacks the committed entries from `first` to `last`.
     LostCommitted { server: ServerId, first: LogIndex, last: LogIndex },
-    /// A witness got the data of its new cluster, and is an ordinary voter again.
+    /// A witness (a voter without data) got a copy of its new cluster's data, and is an ordinary voter again.
     WitnessGotData { server: ServerId },
     /// A server refused a message from another cluster. Each server records this only once per sender, until another new cluster is
     /// started.

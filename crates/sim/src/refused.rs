@@ -41,7 +41,7 @@ pub enum Refused {
     NothingToChange,
     /// The duration exceeds [`Setup::LONGEST`](crate::Setup::LONGEST).
     TooLong(Duration),
-    /// The disk has no pending write that could be torn.
+    /// The disk has no pending write that a crash could leave half written.
     NothingToTear(ServerId),
     /// The disk has no completed write that a crash could undo.
     NothingToLose(ServerId),
@@ -67,7 +67,7 @@ pub enum Refused {
     NoSuchMembership(ServerId),
     /// The servers can't work with this setting.
     BadSetting(SetupError),
-    /// The setting must be the same on all servers, so it can't change after the first entry.
+    /// All servers must apply each entry under the same value of this setting, so it can't change once any server has a log entry.
     TooLate,
     /// The maximum number of branches is reached.
     TooManyBranches,

@@ -33,11 +33,11 @@ pub enum Setting {
     CheckQuorum(bool),
     /// [`Config::leader_stickiness`](raft::Config::leader_stickiness).
     LeaderStickiness(bool),
-    /// [`Config::sessions`](raft::Config::sessions). It must be the same on all servers, so it can only change before the first
-    /// entry.
+    /// [`Config::sessions`](raft::Config::sessions). All servers must apply each entry under the same value, so the value can't
+    /// change once any server has a log entry.
     Sessions(bool),
-    /// [`Config::max_sessions`](raft::Config::max_sessions). It must be the same on all servers, so it can only change before the first
-    /// entry.
+    /// [`Config::max_sessions`](raft::Config::max_sessions). All servers must apply each entry under the same value, so the value
+    /// can't change once any server has a log entry.
     MaxSessions(u32),
     /// [`Config::lease_reads`](raft::Config::lease_reads).
     LeaseReads(bool),

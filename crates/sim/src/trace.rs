@@ -53,29 +53,30 @@ pub struct Trace {
     /// The events outside the servers: faults, and the clients' calls and answers.
     surroundings: Arc<[(Time, EventKind)]>,
     commands: Arc<[SeenCommand]>,
-    /// For each command, the position of the report that shows it.
+    /// For each item of `commands`, the index in `reports` of the report that shows the command.
     command_positions: Arc<[Option<usize>]>,
     lines: Option<Arc<[LogLine]>>,
-    /// For each report, its line numbers as if each event had a line of its own. Empty if the real line numbers already are like
-    /// that.
+    /// For each report, the line numbers that it would have if no two events shared a line. Empty if the reports' own line numbers
+    /// can be used, because each event already has a line of its own.
     ordinals: Arc<[Ordinals]>,
-    /// See [`Trace::with_short_restart()`]. The restart is given by the position of its report.
+    /// See [`Trace::with_short_restart()`]. Holds the index in `reports` of the restart's report, and the number of entries that the
+    /// server lists after the restart.
     pub(crate) short_restart: Option<(usize, LogIndex)>,
     event_count: usize,
     is_partly_checked: bool,
     pub(crate) code: &'static TraceCode,
 }
 
-/// [`Report::line`] and [`Report::settled`], as if each event had a line of its own. Reports with the same ordinal come from
-/// the same event.
+/// The values that [`Report::line`] and [`Report::settled`] would have if no two events shared a line. Reports with the same `event`
+/// number come from the same event.
 #[derive(Clone, Copy, Debug)]
 struct Ordinals {
     event: u32,
     settled: u32,
 }
 
-/// The function table for traces. The functions are reached only through a [`Trace`], so the linker leaves them out of a program
-/// that never creates a trace.
+/// Function pointers to the code that replays and compares traces. These functions are reached only through a [`Trace`], so the
+/// linker leaves them out of a program that never creates a trace.
 ///
 /// The first argument of `begin` and `report` is the `World`. It is passed as `dyn Any` because this module doesn't depend on that
 /// type.
@@ -92,14 +93,15 @@ pub(crate) struct TraceCode {
 pub struct LogLine {
     /// The line number, starting from 1.
     pub number: u32,
-    /// The text of the event, without any prefix that the line has before it.
+    /// The part of the line that describes the event. Any prefix is removed.
     pub text: Box<str>,
 }
 
 /// An event at a server, and the server's state after that event. Anything that the log file doesn't say is left unset.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Report {
-    /// When the event happened, counted from the beginning of the run, and adjusted so that causes come before their effects.
+    /// When the event happened, counted from the beginning of the run. The time is adjusted so that causes come before their
+    /// effects.
     pub at: Time,
     /// When the event happened according to the log file's own timestamps, which can be earlier than `at`. An event is only certain
     /// to follow another event if its `clock` is greater.
@@ -180,7 +182,7 @@ pub enum Says {
 /// The entries in a message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Sent {
-    /// The number of entries. They are taken from the sender's log.
+    /// Only the number of entries is known. A replay takes the entries themselves from the sender's log.
     Count(u32),
     /// The terms of the entries.
     Terms(Arc<[Term]>),
@@ -295,8 +297,8 @@ impl Trace {
         &self.commands
     }
 
-    /// Marks a restart after which a server lists too few entries. The server has lost committed entries, unless its list begins
-    /// after a snapshot that the log file never mentions.
+    /// Records that a server's logged list of entries is too short after a restart. The server has lost committed entries, unless
+    /// its list begins after a snapshot that the log file never mentions.
     ///
     /// The argument holds the line of the restart and the length of the list. The length is passed here because the restart's own
     /// report has no Raft log.
@@ -309,8 +311,9 @@ impl Trace {
         Trace { short_restart, ..self }
     }
 
-    /// Sets the real line numbers of a trace that was built as if each event had a line of its own. Events that share a
-    /// line stay separate events. Call it after [`Trace::with_commands()`] and [`Trace::with_short_restart()`].
+    /// Sets the real line numbers. The trace must have been built with a separate line number for each event, and `line_of` maps
+    /// those numbers to the real ones. Events that share a real line stay separate events. Call this function after
+    /// [`Trace::with_commands()`] and [`Trace::with_short_restart()`].
     #[must_use]
     pub fn with_line_numbers(mut self, line_of: &dyn Fn(u32) -> u32) -> Trace {
         self.ordinals = (0..self.reports.len()).map(|position| self.ordinals(position)).collect();
@@ -329,7 +332,7 @@ impl Trace {
         self.ordinals.get(position).copied().unwrap_or(Ordinals { event: line, settled })
     }
 
-    /// Whether the reports at these positions come from one event, such as a request and its reply.
+    /// Whether the reports at the indexes `one` and `other` come from the same event, such as a request and its reply.
     fn is_same_event(&self, one: usize, other: usize) -> bool {
         self.ordinals(one).event == self.ordinals(other).event
     }

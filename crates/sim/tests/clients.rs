@@ -10,7 +10,7 @@ use sim::{Action, Answer, ClusterAction, Event, EventKind, Operation, Packet, Se
 /// timeouts for the client to detect a redirect loop, and one attempt at each of nine servers.
 const SOON: Duration = Duration::from_millis(3_000);
 
-/// A cluster that has a leader, with the options of the paper or of a production system.
+/// Creates a cluster that has a leader. An even seed uses the paper's options, and an odd seed uses those of a production system.
 fn cluster(servers: u8, seed: u64) -> World {
     let config = if seed.is_multiple_of(2) { Config::default() } else { Config::complete() };
     let load_interval = Some(Duration::from_millis(250));
@@ -64,7 +64,7 @@ fn everyone_gets_an_answer(world: &mut World, case: &str) {
 }
 
 /// A random partition into two or three groups, one of which is a majority. Servers with adjacent numbers often share a group, as
-/// they do when a line is drawn across the cluster.
+/// they do when a line is drawn across the picture of the cluster.
 fn groups(dice: &mut Dice, servers: u8) -> Vec<ServerSet> {
     loop {
         let mut groups = vec![ServerSet::EMPTY; 2 + dice.below(2) as usize];
@@ -153,7 +153,7 @@ fn a_client_with_few_attempts_finds_the_leader_with_a_later_operation() {
     }
 }
 
-/// Loop detection must not change stored runs, except those in which a client is caught in a redirect loop.
+/// A client's detection of redirect loops must not change how a stored run replays, unless that run has such a loop.
 #[test]
 fn without_a_circle_a_client_follows_each_redirect_or_tries_the_next_server() {
     let mut circles = 0;

@@ -44,7 +44,8 @@ impl TraceRecorder {
                 _ => {}
             }
         }
-        // Any other event may have changed the state of any server, so report each state that differs from the last report.
+        // Events other than messages and starts may also have changed the state of any server, so report each state that differs
+        // from the last report.
         if let Some(event) = happened.last() {
             for host in world.hosts().iter().filter(|host| host.server().is_some()) {
                 let after = seen(world, host.id());

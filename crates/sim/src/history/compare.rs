@@ -31,7 +31,7 @@ pub enum Difference {
     GaveUp,
 }
 
-/// What happened on a branch since it diverged from the other.
+/// What happened on one of the two compared branches after they diverged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Side {
     /// The branch.
@@ -71,8 +71,8 @@ impl<O: Observer> History<O> {
         Ok(Comparison { parted, difference, sides })
     }
 
-    /// The last moment that two branches have in common: the earliest moment at which either branch leaves their shared path or
-    /// ends.
+    /// The last moment that two branches have in common. This is the moment at which they diverge, or at which one of them ends if
+    /// that comes first.
     fn parted(&self, branches: [&Branch; 2]) -> Moment {
         let [one, other] = branches.map(|branch| self.tree.path(branch.id()));
         let next = one.part(&other);

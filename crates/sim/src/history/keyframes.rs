@@ -20,14 +20,14 @@ impl<O> Keyframe<O> {
     }
 }
 
-/// The density of a branch's keyframes, which determines how long going back takes.
+/// How closely a branch's keyframes (saved copies of the world) are spaced. This determines how long it takes to seek backwards.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Detail {
     /// The number of keyframes on all branches.
     pub keyframes: usize,
-    /// The maximum number of events that a seek must replay in the parts of the branch where no keyframe was dropped.
+    /// The maximum number of events that a seek must replay. This limit holds only where no keyframes were dropped.
     pub spacing: u64,
-    /// The part of the branch where keyframes were dropped because there were too many, if any.
+    /// The part of the branch where keyframes were dropped to stay within the limit. `None` if no keyframe was dropped.
     pub thinned: Option<Thinned>,
 }
 
@@ -73,14 +73,14 @@ impl<O: Clone> Keyframes<O> {
         }
     }
 
-    /// The last keyframe on a path that is not after the target.
+    /// The last keyframe on `path` at or before `target`.
     pub(super) fn latest(&self, path: &Path, target: Target) -> &Keyframe<O> {
         let fits = self.on(path).filter(|keyframe| !target.is_before(keyframe.moment()));
         fits.max_by_key(|keyframe| keyframe.world.events()).unwrap_or(&self.first)
     }
 
-    /// The last keyframe on a path, after `after` events and no later than `end`, at which `predicate`
-    /// still holds.
+    /// The last keyframe on `path` whose observer satisfies `predicate`. A keyframe is considered only if its event count is greater
+    /// than `after` and its moment is no later than `end`.
     pub(super) fn last_while(
         &self,
         path: &Path,
@@ -93,7 +93,7 @@ impl<O: Clone> Keyframes<O> {
         not_yet.max_by_key(|keyframe| keyframe.world.events())
     }
 
-    /// Removes and returns the first keyframe on a path that comes after `events` events.
+    /// Removes and returns the first keyframe on `path` whose event count is greater than `events`.
     pub(super) fn take_first_after(&mut self, path: &Path, events: u64) -> Option<Keyframe<O>> {
         let later = |k: &Keyframe<O>| path.holds(k.branch, k.world.events()) && events < k.world.events();
         let indexes = (0..self.stored.len()).filter(|index| later(&self.stored[*index]));

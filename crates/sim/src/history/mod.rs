@@ -1,8 +1,8 @@
 //! Records the actions applied to a world, so that any earlier moment of the run can be restored.
 //!
-//! A history stores the setup, the [`TimedAction`]s and, at intervals, a copy of the world: a keyframe. To go
-//! back, it takes the last keyframe before the target and replays from there. That is exact, because the same
-//! actions at the same moments produce the same world.
+//! A history stores the setup and the [`TimedAction`]s. At intervals, it also stores a copy of the world, called a *keyframe*. To go
+//! back, the history takes the last keyframe before the target and replays from there. That is exact, because the same actions at
+//! the same moments produce the same world.
 
 mod compare;
 mod keyframes;
@@ -27,8 +27,8 @@ use tree::{Path, Tree};
 /// Each keyframe contains a copy of the observer, and a replay shows that copy the same events again. The observer's state must
 /// therefore depend only on what it is shown.
 pub trait Observer: Clone {
-    /// Called after every event with the world and what the event added to the record. `happened` is empty if
-    /// the observer requested this call through [`Observer::looks_at`].
+    /// Called after every step of the simulation. `happened` holds the events that the step recorded, and is empty if the observer
+    /// requested this call through [`Observer::looks_at`].
     fn observe(&mut self, world: &World, happened: &[Event]);
 
     /// The next time at which the observer wants to be called even if nothing happens then. That time must be later than the
@@ -63,7 +63,7 @@ pub struct History<O> {
     tree: Tree,
     keyframes: Keyframes<O>,
     max_actions: usize,
-    /// The cursor's branch, the path to it, and the world on that path.
+    /// The branch that the cursor is on. `path` leads to this branch, and `track` holds the world at the cursor.
     current: BranchId,
     path: Path,
     track: Track,
@@ -77,8 +77,7 @@ pub struct History<O> {
 /// The limits on memory use.
 #[derive(Clone, Copy, Debug)]
 struct HistoryLimits {
-    /// The number of events between keyframes, which is the most that going back must replay while all
-    /// keyframes are kept.
+    /// The number of events between keyframes. As long as no keyframe is dropped, a seek replays at most this many events.
     spacing: u64,
     /// The maximum number of keyframes.
     keyframes: usize,
@@ -190,7 +189,8 @@ impl<O: Observer> History<O> {
         self.keyframes.first().moment()
     }
 
-    /// How long going back takes, and where it takes longer because keyframes were dropped.
+    /// The spacing of the keyframes on the cursor's branch, which determines how long a seek takes. Also says where seeking is
+    /// slower because keyframes were dropped.
     #[must_use]
     pub fn detail(&self) -> Detail {
         self.keyframes.detail(&self.path, self.end())
@@ -350,8 +350,8 @@ impl<O: Observer> History<O> {
         true
     }
 
-    /// Ends the cursor's branch at `end` and drops everything after it, for example after a search ahead that
-    /// found nothing. `end` must not be before the cursor, and no branch may have split off after it.
+    /// Ends the cursor's branch at `end` and drops everything after that moment. Use this, for example, when a search has run ahead
+    /// and found nothing. `end` must not be before the cursor, and no branch may have split off after it.
     pub fn shorten(&mut self, end: Moment) {
         debug_assert!(self.moment() <= end, "the cursor is at {:?}", self.moment());
         self.tree.shorten(self.current, end);
@@ -464,8 +464,8 @@ impl<O: Observer> History<O> {
         self.tree.extend(self.current, Moment::of(self.track.world()));
     }
 
-    /// Drops the start of the history, which holds about half of the actions before the cursor. Branches that split off in the
-    /// dropped part are deleted.
+    /// Drops the oldest part of the history. That part holds about half of the actions before the cursor. Branches that split off in
+    /// the dropped part are deleted.
     fn drop_start(&mut self) {
         let later = self.keyframes.take_first_after(&self.path, self.track.middle());
         let first = later.unwrap_or_else(|| self.keyframe());

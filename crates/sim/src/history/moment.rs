@@ -4,7 +4,7 @@ use raft::Time;
 
 use crate::{Action, Suspicion, World};
 
-/// A point in a run, given by the number of events so far and a time that is no later than the next event.
+/// A point in a run. It consists of the number of events so far and a time. The time is never later than the next event.
 ///
 /// The time alone is not enough, because several events and actions can share a microsecond.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -14,8 +14,8 @@ const TIGHT: HistoryLimits = HistoryLimits { spacing: 16, keyframes: 24, recent:
 #[derive(Clone, PartialEq, Debug, Default)]
 struct Seen {
     all: Digest,
-    /// The number of the last event that the observer was shown, the time of its next requested call, and the number of requested
-    /// calls so far.
+    /// The number of the last event that the observer was shown. `looks_at` is when the observer wants its next extra call, and
+    /// `looks` counts the extra calls so far.
     events: u64,
     looks_at: Option<Time>,
     looks: u32,
@@ -127,7 +127,7 @@ fn wander(history: &mut History<Seen>, dice: &mut Dice, steps: u32) -> Vec<Obser
     sights
 }
 
-/// Runs a branch without a history, and returns the world at its end and everything that happened.
+/// Reruns a branch in a plain `World`, without a `History`. Returns the final world and all recorded events.
 fn straight_run(history: &History<Seen>, branch: BranchId) -> (World, Vec<Event>) {
     let mut world = World::new(history.setup().clone()).expect("a valid setup");
     let mut out = Vec::new();
@@ -354,7 +354,7 @@ fn keyframes_are_bounded_and_detail_reports_the_cost() {
         assert_eq!(keyframes, 1 + TIGHT.keyframes);
         let thinned = thinned.expect("some keyframes must have been dropped");
         assert!(TIGHT.recent as u64 * spacing <= history.end().events - thinned.before.events + spacing);
-        // The older keyframes are spread evenly enough: the widest gap is at most four times the gap of an even spread.
+        // The older keyframes are spread evenly enough: the widest gap is at most four times what it would be with equal spacing.
         let old = (TIGHT.keyframes - TIGHT.recent) as u64;
         assert!(thinned.spacing <= 4 * thinned.before.events / old, "{thinned:?}");
         // Seeking creates keyframes, so each case gets its own copy of the history.
@@ -376,7 +376,7 @@ fn seeking_restores_dropped_keyframes() {
     run_events(&mut history, 20_000);
     assert!(TIGHT.spacing < cost(&mut history, 3_000));
     assert!(cost(&mut history, 2_999) < TIGHT.spacing);
-    // A keyframe on the part that two branches share serves both.
+    // A keyframe from before a fork is used by both branches.
     let first = history.branch().id();
     history.seek(Target::Moment(Moment { events: 19_000, at: Time::ZERO }));
     history.act(Action::Server(S1, ServerAction::Crash), &mut Vec::new()).expect("the server is running");

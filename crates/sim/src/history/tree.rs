@@ -182,13 +182,13 @@ impl Path {
         self.0.iter().any(|&(along, until)| along == branch && events <= until)
     }
 
-    /// The branch that the path follows after `events` events. The moment of a fork belongs to the parent branch.
+    /// The branch that the path is on when the event count is `events`. The moment of a fork belongs to the parent branch.
     pub(super) fn owner(&self, events: u64) -> BranchId {
         let owner = self.0.iter().find(|&&(_, until)| events <= until);
         owner.expect("the last branch of a path has no limit").0
     }
 
-    /// The next branch of each path after the last one they share.
+    /// For each of the two paths, its first branch that the other path doesn't share. `None` if the path has no such branch.
     pub(super) fn part(&self, other: &Path) -> [Option<BranchId>; 2] {
         let shared = self.0.iter().zip(&other.0).take_while(|(one, other)| one.0 == other.0).count();
         [self, other].map(|path| path.0.get(shared).map(|(branch, _)| *branch))

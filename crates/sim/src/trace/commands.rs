@@ -8,7 +8,7 @@ use raft::{LogIndex, ServerId, Term};
 use super::{Report, Trace};
 use crate::Mistake;
 
-/// The command of a log entry, taken from the first line that shows the server holding that command in that entry.
+/// The command that a server has in one log entry. Each such command is taken from the first line that shows it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct SeenCommand {
     /// The line in the log, starting from 1.
@@ -23,7 +23,7 @@ pub struct SeenCommand {
     pub digest: u64,
 }
 
-/// For each command, the position of the report that shows it.
+/// For each command, finds the report that shows the command, and returns that report's index in `reports`.
 pub(super) fn positions(reports: &[Report], commands: &[SeenCommand]) -> Vec<Option<usize>> {
     if commands.is_empty() {
         return Vec::new();
@@ -35,8 +35,8 @@ pub(super) fn positions(reports: &[Report], commands: &[SeenCommand]) -> Vec<Opt
     commands.iter().map(|command| positions.get(&(command.line, command.server)).copied()).collect()
 }
 
-/// Finds the entries whose command differs from that of an earlier entry with the same index and term. Each mistake is keyed by the
-/// position of the report that shows it.
+/// Finds the entries that have the same index and term as an entry seen earlier, but a different command. The key of each mistake is
+/// the index in `Trace::reports` of the report that shows the mistake.
 pub(super) fn other_commands(trace: &Trace, servers: u8) -> BTreeMap<usize, Mistake> {
     let mut mistakes = BTreeMap::new();
     // A single-server cluster isn't checked. If that server crashes before it has saved its term, it can lead the same term again

@@ -33,8 +33,8 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
     complete
 }
 
-/// Whether each server that sends or receives a message also reports its state. If not, a log file that begins in the middle of a
-/// run may name a server that had already left, or an address that a server no longer has.
+/// Whether each server that sends or receives a message also reports its state. If not, some of the named servers may not be
+/// members. A log file that begins in the middle of a run may name a server that has already left, or a server's old address.
 pub(super) fn all_named_report(reports: &[Report]) -> bool {
     let ends = |report: &Report| report.sent().map(|letter| [report.server, letter.to]);
     let named: ServerSet = reports.iter().filter_map(ends).flatten().collect();
@@ -42,7 +42,7 @@ pub(super) fn all_named_report(reports: &[Report]) -> bool {
     named.difference(reporting).is_empty()
 }
 
-/// The first report of each server that shows its state.
+/// For each server, the first report that shows the server's state.
 pub(super) fn first_states(reports: &[Report]) -> impl Iterator<Item = &Report> {
     let mut seen = ServerSet::EMPTY;
     reports.iter().filter(move |report| {
@@ -92,7 +92,7 @@ pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
     gaps
 }
 
-/// Tracks the events of one server, to find the gaps in them.
+/// Tracks the events of one server, to find out what information (`Gap`) the log file lacks about that server.
 #[derive(Clone, Default)]
 struct ServerLines<'a> {
     last: Option<&'a Report>,
@@ -151,8 +151,8 @@ impl<'a> ServerLines<'a> {
             None if names_only_members => self.inherited = Some(report),
             None => found(Gap::Beginning),
         }
-        // Replies from before the log file begins stop mattering here: a follower decides only by its state, and a new term begins
-        // with no replies (Figure 2).
+        // Once the server is a follower or enters a later term, the replies that it got before the log file begins no longer matter.
+        // A follower doesn't count replies, and each term begins with no replies counted (Figure 2).
         self.inherited
             .take_if(|first| after.role == Some(SeenRole::Follower) || first.after.term < after.term);
         if let Some(letter) = message.filter(|letter| after.term == Some(letter.term))
@@ -209,8 +209,8 @@ impl Numbers {
     }
 }
 
-/// The gaps that concern the whole trace. There is one for each kind of event that every run of Raft has but the trace lacks, and
-/// one if the membership may change.
+/// The gaps that concern the whole trace. Some kinds of events occur in every run of Raft, and each such kind that the trace lacks
+/// is a gap. A membership that may change is another gap.
 pub(super) fn missing_kinds(reports: &[Report]) -> Gaps {
     let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
     let mut gaps = Gaps::default();
@@ -260,8 +260,8 @@ impl Says {
 }
 
 impl Letter {
-    /// The gap in how this message is logged, if any: a field that matters to the receiver is missing, or the receiver's reply is
-    /// missing.
+    /// What the log file lacks about this message, if anything. It may lack a field that matters to the receiver, or the receiver's
+    /// reply.
     fn gap(&self, handling: &Report) -> Option<Gap> {
         let is_answered = matches!(handling.told, Told::Handle { grants: Some(_), .. });
         match &self.says {
@@ -303,8 +303,8 @@ impl Seen {
         };
         match message.map(|letter| &letter.says) {
             Some(Says::Vote { pre_vote: true, .. }) => is_same(),
-            // No message makes a server a candidate in a later term, so this line also covers a timeout that isn't logged
-            // separately.
+            // No message makes a server a candidate in a later term. So the logged state must also include the effect of a timeout
+            // that isn't logged separately.
             Some(_) if next.role == Some(SeenRole::Candidate) && self.term < next.term => false,
             Some(Says::AppendEntries { prev_log_index, prev_log_term, entries, .. }) => {
                 has_own_snapshot

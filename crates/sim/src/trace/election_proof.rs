@@ -1,5 +1,5 @@
-//! Finds the mistakes about terms and votes that a comparison with the built-in server misses. Raft allows each of the logged
-//! states, and only the transition between them is wrong.
+//! Finds mistakes about terms and votes in which each logged state is legal, and only the transition between the states is wrong.
+//! Comparing the logged server with the built-in server misses these mistakes.
 
 use raft::{ServerId, Term};
 
@@ -23,7 +23,7 @@ impl TraceEvidence {
         self.sender(report).filter(|_| is_vote).map(|candidate| (request.term, candidate))
     }
 
-    /// The mistake, if any, that the report at `position` proves together with the same server's previous report.
+    /// Compares the report at `position` with the same server's previous report, and returns the mistake that they prove, if any.
     pub(crate) fn election_mistake(&self, position: usize) -> Option<Mistake> {
         let report = &self.trace.reports()[position];
         if !matches!(report.told, Told::Change | Told::Handle { .. }) {
@@ -70,8 +70,9 @@ impl TraceEvidence {
             // Some programs record the sender of a message with a higher term as their vote.
             *logs_requests != [true; 2] || self.sender(report).is_none_or(|sender| sender == candidate)
         };
-        // The vote may be valid if the candidate runs in the new term. For a server's vote for itself, reporting the candidate role
-        // isn't enough: the server is a follower here, so it takes that role later, and only to ask for pre-votes.
+        // The vote may be valid if the candidate runs in the new term. If the server voted for itself, it must actually request
+        // votes. Logging the candidate role isn't enough: the server is a follower here, so it takes that role later, and only to
+        // ask for pre-votes.
         let stands = asking.contains(&(new, candidate))
             || candidate != report.server && standing.contains(&(new, candidate));
         (is_gapless[position] && !may_be_new && !stands).then_some(Mistake::KeptVote { candidate, old, new })

@@ -16,9 +16,10 @@ pub(super) struct TraceElections {
     pub(super) standing: BTreeSet<(Term, ServerId)>,
     /// The first server that reports being the leader of each term.
     pub(super) first_leaders: BTreeMap<Term, ServerId>,
-    /// The candidates that any server has recorded as its vote, by term.
+    /// For each term, the candidates that appear in any server's `voted_for` field.
     pub(super) recorded: BTreeSet<(Term, ServerId)>,
-    /// By term and server, the position of the server's first report as a follower in a term that the server didn't start itself.
+    /// For each term and server, the first report in which the server is a follower, as an index into `Trace::reports`. Terms that
+    /// the server started itself are left out.
     pub(super) following: BTreeMap<(Term, ServerId), usize>,
     /// For each report, whether the sequence numbers show that no event of the same server is missing just before that report.
     pub(super) is_gapless: Vec<bool>,

@@ -13,8 +13,8 @@ use super::snapshots::TraceSnapshots;
 use super::{Letter, Ordinals, Report, Says, Seen, SeenRole, Told, Trace};
 use crate::Mistake;
 
-/// The position of a report that describes a server's state, and the term and vote that the server had certainly saved before that
-/// report.
+/// A report that describes a server's state, as an index into `Trace::reports`. The `Durable` holds the term and vote that the
+/// server had certainly saved before that report.
 pub(super) type ReportedState = (u32, Durable);
 
 /// The term and vote that a server has certainly saved.
@@ -28,9 +28,10 @@ pub(super) struct Durable {
 #[derive(Debug)]
 pub(crate) struct TraceEvidence {
     pub(super) trace: Trace,
-    /// For each message, in the order of the ids, the position of the report that sends it.
+    /// For each message, the report that sends the message, as an index into `Trace::reports`. Sorted by message id.
     sendings: Vec<u32>,
-    /// Each event's ordinal, paired with the latest timestamp of any event up to that ordinal. Sorted by ordinal.
+    /// Each event's number (`Ordinals::event`), paired with the latest timestamp among that event and all earlier events. Sorted by
+    /// number.
     clocks: Vec<(u32, Time)>,
     /// For each server, the reports that describe its state, each with the term and vote that were certainly saved before that
     /// report.
@@ -39,17 +40,18 @@ pub(crate) struct TraceEvidence {
     pub(super) is_complete: Vec<bool>,
     /// Whether the log file begins in the middle of the run, so that some server's earlier events are missing.
     pub(super) begins_midway: bool,
-    /// The positions of the reports after which a server may have crashed before it saved its state or sent its reply.
+    /// The reports that a crash may have interrupted, as indexes into `Trace::reports`. The server logged the event, but may not
+    /// have saved its state or sent its reply.
     pub(super) interrupted: BTreeSet<usize>,
     /// The number of servers that the trace names.
     pub(super) servers: u8,
-    /// By term and voter, the candidate that got the vote and the position of the first report that shows the vote.
+    /// The votes, keyed by term and voter. Each value holds the candidate, and the index of the first report that shows the vote.
     pub(super) votes: BTreeMap<(Term, ServerId), (ServerId, u32)>,
-    /// The leader of each term, and the position of its last report as that term's leader.
+    /// The leader of each term, and the index of the last report in which that server leads the term.
     pub(crate) leaders: BTreeMap<Term, (ServerId, u32)>,
     pub(super) elections: TraceElections,
     pub(super) snapshots: TraceSnapshots,
-    /// The reports with an entry that has the wrong command.
+    /// The `OtherCommand` mistakes, keyed by the index of the report that shows each mistake.
     other_commands: BTreeMap<usize, Mistake>,
     /// Whether any report includes the cluster's membership, which means that the membership may change.
     pub(super) logs_members: bool,
@@ -135,7 +137,7 @@ impl TraceEvidence {
         evidence
     }
 
-    /// The mistake if the report at this position has an entry with the wrong command.
+    /// Returns a mistake if the report at `position` shows an entry with the wrong command.
     pub(crate) fn other_command(&self, position: usize) -> Option<Mistake> {
         self.other_commands.get(&position).copied()
     }
@@ -162,7 +164,7 @@ impl TraceEvidence {
         })
     }
 
-    /// The report that sends the message which `report` handles.
+    /// If `report` handles a message, returns the report in which that message was sent.
     fn sending(&self, report: &Report) -> Option<&Report> {
         let Told::Handle { message, .. } = report.told else { return None };
         let sending = *self.sendings.get(message.0.checked_sub(1)? as usize)?;
@@ -234,8 +236,8 @@ impl TraceEvidence {
     }
 }
 
-/// Pairs each event's ordinal with the latest timestamp of any event up to that ordinal. Returns an empty list if every event's own
-/// line shows the state after the event.
+/// Pairs each event's number (`Ordinals::event`) with the latest timestamp among that event and all earlier events. Returns an empty
+/// list if every event's own line shows the state after the event.
 fn clocks(trace: &Trace) -> Vec<(u32, Time)> {
     let all = trace.reports().iter().enumerate().map(|(position, report)| (trace.ordinals(position), report));
     if all.clone().all(|(ordinals, _)| ordinals.settled == ordinals.event) {

@@ -37,8 +37,8 @@ impl Trace {
         if reports.iter().any(|report| report.number.is_some()) {
             let states = reports.iter().zip(gapless(reports)).filter(|(report, _)| report.sent().is_none());
             let after_gaps = states.filter(|(_, is_gapless)| !is_gapless);
-            // A server's first state has no predecessor, so it always counts as following a gap. Only further gaps mean missing
-            // events.
+            // A server's first state has no predecessor, so it always counts as following a gap. Events are missing only if there
+            // are more gaps than first states.
             return first_states(reports).count() < after_gaps.count();
         }
         let mut letters = reports.iter().filter_map(Report::sent).zip(guessed_sendings(self));

@@ -8,7 +8,8 @@ use raft::LogIndex;
 use super::{Report, SeenLog, Trace};
 
 impl Trace {
-    /// The maximum number of placeholder entries that a replay creates for entries whose terms the trace doesn't list.
+    /// The maximum number of placeholder entries in a replay. A placeholder stands in for an entry whose term the trace doesn't
+    /// list.
     pub const MAX_ENTRIES: u64 = 200_000;
 
     /// The range of [`SeenLog::unlisted()`] values that a replay of these reports can hold. The replay's servers begin with a

@@ -9,7 +9,8 @@ use super::{Report, Says, Seen};
 use crate::Mistake;
 
 impl TraceEvidence {
-    /// The term of the last entry of a snapshot that ends at `index`, if the trace shows that term and no line contradicts it.
+    /// If a snapshot ends at `index`, returns the term of its last entry. `None` if no line shows that term, or if lines disagree
+    /// about it.
     pub(crate) fn snapshot_term(&self, index: LogIndex) -> Option<Term> {
         self.snapshots.terms.get(&index)?.filter(|_| !self.snapshots.contested.contains(&index))
     }
@@ -35,8 +36,8 @@ impl TraceEvidence {
             .then_some(Mistake::KeptAfterSnapshot { index, term })
     }
 
-    /// Whether the report at `position` handles a snapshot whose last entry the server already had. In that case, the server must
-    /// "retain log entries following it" (Figure 13, rule 6).
+    /// Whether the server receives a snapshot in the report at `position`, and already had the snapshot's last entry. In that case,
+    /// the server must "retain log entries following it" (Figure 13, rule 6).
     pub(super) fn had_snapshot(&self, position: usize) -> bool {
         let report = &self.trace.reports()[position];
         let Some(&Says::InstallSnapshot { last_included_index: index, last_included_term: term }) =

@@ -7,12 +7,13 @@ use raft::ServerId;
 use super::slots::slot;
 use super::{Letter, Report, Told, Trace};
 
-/// The positions of the events that a crash may have interrupted after they were logged, and the positions of their replies. An
-/// event qualifies if it is the server's last event before a restart, and no other server has received the reply.
+/// Finds the events that a crash may have interrupted after they were logged. Returns the indexes in `Trace::reports` of those
+/// events and of their replies. An event qualifies if it is the server's last event before a restart, and no other server has
+/// received the reply.
 pub(super) fn interrupted(trace: &Trace) -> BTreeSet<usize> {
     let reports = trace.reports();
     let mut positions = BTreeSet::new();
-    // For each server, the positions of the reports that make up its last event. One event can span several lines.
+    // For each server, the indexes of the reports that make up its last event. One event can span several lines.
     let mut last: Vec<Vec<usize>> = vec![Vec::new(); usize::from(ServerId::MAX)];
     for (position, report) in reports.iter().enumerate() {
         let event = &mut last[slot(report.server)];
@@ -36,8 +37,8 @@ pub(super) fn interrupted(trace: &Trace) -> BTreeSet<usize> {
     positions
 }
 
-/// Whether the receiver certainly got the message that `sending` sends. False if the same server sends an identical message in
-/// `later` before the arrival, because the receiver may have got only that copy.
+/// Whether the message in the report `sending` certainly reached its receiver. Returns false if a report in `later` shows the same
+/// server sending an identical message before the arrival. The receiver may then have got only the second message.
 fn has_arrived(sending: &Report, later: &[Report]) -> bool {
     let Some(Letter { to, term, says, arrives: Some(arrives), .. }) = sending.sent() else { return false };
     let until_then = later.iter().take_while(|report| report.at <= *arrives);

@@ -8,7 +8,8 @@ use super::slots::{Slot, slot};
 use super::{Report, Says, SeenRole, Told};
 
 impl TraceEvidence {
-    /// The vote that the server of the report at `position` has cast in `term`, if other servers may already rely on that vote.
+    /// The vote that the reporting server cast in `term` before the report at `position`. Returns `None` unless other servers may
+    /// already rely on that vote.
     pub(crate) fn promised_vote(&self, position: usize, term: Term) -> Option<ServerId> {
         let durable = self.durable(self.trace.reports()[position].server, position);
         durable.voted_for.filter(|_| durable.term == term)
@@ -105,8 +106,8 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether the report at `position` shows a leader committing up to `index` or beyond, and needing its own copy for the
-    /// majority. If the other servers alone are a majority, a leader may commit an entry before saving it (thesis 10.2.1).
+    /// Whether the report at `position` shows a leader that commits up to `index` or beyond, and has a majority only if its own copy
+    /// counts. If the other servers alone are a majority, a leader may commit an entry before saving it (thesis 10.2.1).
     fn counts_itself(&self, position: usize, index: LogIndex) -> bool {
         let report = &self.trace.reports()[position];
         let Report { server, after, .. } = report;
@@ -127,8 +128,8 @@ impl TraceEvidence {
         !after.members.unwrap_or(all).is_quorum(holders)
     }
 
-    /// The followers that have acknowledged the entry at `index` to the leader that reports at `position`. `None` unless the trace
-    /// has all their replies.
+    /// The followers that have acknowledged the entry at `index`. The report at `position` belongs to their leader. Returns `None`
+    /// unless the trace has all their replies.
     fn counted_copies(&self, position: usize, index: LogIndex) -> Option<ServerSet> {
         let reports = self.trace.reports();
         let Report { server, told, after, .. } = &reports[position];

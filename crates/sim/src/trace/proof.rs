@@ -25,9 +25,9 @@ impl TraceEvidence {
     pub(crate) fn proves(&self, position: usize, mistake: &Mistake, is_guess: bool) -> bool {
         let report = &self.trace.reports()[position];
         let is_message = matches!(report.told, Told::Handle { .. });
-        // Mistakes about counting replies or losing state in a crash need their own proof below, unless this report handles a
-        // message. For example, a server that crashes may have saved a change without logging it, or logged a change without saving
-        // it.
+        // Two kinds of mistakes need their own proof below even if the trace is complete: miscounting replies, and losing state in a
+        // crash. For example, a server that crashes may have saved a change without logging it, or logged a change without saving
+        // it. No separate proof is needed if this report handles a message.
         let has_logged_cause = is_message || !mistake.counts_replies() && !mistake.follows_crash();
         if matches!(mistake, Mistake::StayedCandidate { .. }) && self.follows_at_once(report, position) {
             return false;
@@ -188,7 +188,7 @@ impl TraceEvidence {
         })
     }
 
-    /// The next state report of the server that reports at `position`.
+    /// After the report at `position`, the next report that shows the same server's state.
     pub(super) fn following(&self, position: usize) -> Option<&Report> {
         let server = self.trace.reports()[position].server;
         let (next, _) = self.states[slot(server)].get(self.next_state(server, position))?;
@@ -230,7 +230,8 @@ impl TraceEvidence {
         let Says::RequestVote { last_log_index, last_log_term, pre_vote } = letter.says else {
             return None;
         };
-        // A pre-vote shows only in the reply, and a server may refuse it for other reasons (thesis 9.6).
+        // Only a granted pre-vote can be checked. A pre-vote doesn't change the voter's state, so it shows only in the reply. And a
+        // server may refuse a pre-vote for reasons other than its log (thesis 9.6).
         if pre_vote && !matches!(report.told, Told::Handle { grants: Some(true), .. }) {
             return None;
         }
@@ -273,9 +274,9 @@ impl TraceEvidence {
     fn may_have_voted(&self, voter: ServerId, candidate: ServerId, term: Term, position: usize) -> bool {
         let reports = self.trace.reports();
         if let Some((voted_for, shown)) = self.votes.get(&(term, voter)) {
-            // The time of the vote is known only if the first report that shows the vote handles the candidate's request, and no
-            // earlier request can be missing from the trace. The position is checked as well as the timestamp: the servers' clocks
-            // may differ, but a vote that was counted always comes first in the trace.
+            // `cast` is the first report that shows the vote. It tells the time of the vote only if it handles the candidate's
+            // request, and no earlier request can be missing from the trace. Compare the order of the reports as well as their
+            // timestamps: the servers' clocks may differ, but a vote always comes before the report that counts it.
             let cast = &reports[*shown as usize];
             let is_cast = self.is_complete[*shown as usize]
                 && self.sender(cast) == Some(candidate)
@@ -376,8 +377,8 @@ impl TraceEvidence {
         is_gone && (newest == term || self.all_leaders_agree(before, term, last, position))
     }
 
-    /// Whether no leader from the term of `before` through `term` had an entry that conflicts with the log of `before`, up to
-    /// `last_index`.
+    /// Whether the leaders of all terms from `before.term` through `term` agree with the log in `before`. A leader agrees if it had
+    /// no conflicting entry up to `last_index`.
     fn all_leaders_agree(&self, before: &Seen, term: Term, last_index: LogIndex, position: usize) -> bool {
         const MAX_TERMS: u64 = 20;
         let Some(from) = before.term.filter(|from| term.0 - from.0.min(term.0) < MAX_TERMS) else {
@@ -428,7 +429,7 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether the trace rules out that the follower's leader told it that the entry at `index` is committed.
+    /// Whether the trace proves that the follower committed the entry at `index` without its leader's permission.
     fn commits_too_much(&self, report: &Report, position: usize, index: LogIndex) -> bool {
         let Some(term) = report.after.term else { return false };
         let Some((leader, last)) = self.leaders.get(&term) else { return false };

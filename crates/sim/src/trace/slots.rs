@@ -54,7 +54,7 @@ impl SeenLog {
         LogIndex(after.saturating_add(terms.len() as u64))
     }
 
-    /// The index just before the first entry with a known term, and the known terms.
+    /// Returns the index after which the listed entries begin, and the terms of those entries.
     fn entries(&self) -> (u64, &[Term]) {
         match self {
             SeenLog::Last(last) => (last.0, &[]),

@@ -17,7 +17,7 @@ pub(super) struct TraceSnapshots {
     /// The indexes at which servers have committed different entries because of a mistake.
     pub(super) contested: BTreeSet<LogIndex>,
     /// The snapshots that servers have received from their leaders, keyed by server and last index. Each value holds the term of the
-    /// snapshot's last entry, and the position of the first report that handles the snapshot.
+    /// snapshot's last entry, and the first report that handles the snapshot (as an index into `Trace::reports`).
     pub(super) received: BTreeMap<(ServerId, LogIndex), (Term, usize)>,
 }
 

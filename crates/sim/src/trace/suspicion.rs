@@ -1,8 +1,7 @@
 //! Decides whether a logged decision is suspicious when it differs from the built-in server's decision but isn't a proven mistake.
 //!
 //! Most such differences arise because the built-in server had to guess some state. A difference is suspicious only if the logged
-//! lines show both the condition of a rule and the decision that breaks it, so that only an unlogged event could excuse the
-//! decision.
+//! lines show both that a rule applied and that the decision broke the rule. Then only an unlogged event could excuse the decision.
 
 use raft::{LogIndex, Membership, Refusal, ServerId, ServerSet, Term};
 
@@ -131,8 +130,8 @@ impl TraceEvidence {
         })
     }
 
-    /// The excuse that a crash undid the event at `previous`. Returns `None` if the trace is complete for all servers, because it
-    /// then shows that no server relied on the event.
+    /// Builds the `Excuse` that a crash undid the event in the report at `previous`. Returns `None` if the trace is complete for all
+    /// servers. Such a trace shows that no server relied on the event, so no excuse is needed.
     fn unsaved(&self, previous: usize, position: usize) -> Option<Excuse> {
         let is_complete = |server| {
             let (before, later) = self.states_around(server, position);
@@ -148,8 +147,8 @@ impl TraceEvidence {
         (self.begins_midway || !ServerSet::first(self.servers).iter().all(is_complete)).then_some(excuse)
     }
 
-    /// The excuse for a decision that needs a majority but seems to lack one. Returns `None` if the deciding server, the `known`
-    /// servers and the servers for which `may_help` is true together form a majority.
+    /// The excuse for a decision that needs a majority but seems to lack one. Returns `None` if a majority is possible. The servers
+    /// that count are the deciding server, the `known` servers, and each server for which `may_help` is true.
     fn short_of_majority(
         &self,
         position: usize,
@@ -167,8 +166,8 @@ impl TraceEvidence {
         if members.is_quorum(helpers) { None } else { self.incomplete(position, None) }
     }
 
-    /// The excuse that an event is missing after the line `since` or, if `since` is `None`, that replies are missing. The excuse
-    /// includes the gaps in the trace that make this possible.
+    /// Builds the `Excuse` that an event is missing after the line `since`. If `since` is `None`, the excuse is that replies are
+    /// missing. The excuse lists the `Gaps` in the trace that make this possible.
     fn incomplete(&self, position: usize, since: Option<u32>) -> Option<Excuse> {
         let Report { server, line, ref told, .. } = self.trace.reports()[position];
         let is_without_cause = since.is_none() && !matches!(told, Told::Handle { .. });
@@ -188,8 +187,8 @@ impl TraceEvidence {
         })
     }
 
-    /// A server's last state report before `position`, its reports that may be simultaneous with `position`, and its first report
-    /// that is certainly later.
+    /// The state reports of `server` around the report at `position`. They run from the server's last earlier report through its
+    /// first report that is certainly later.
     fn around(&self, server: ServerId, position: usize) -> impl Iterator<Item = &Report> {
         let (states, (before, later)) = (&self.states[slot(server)], self.states_around(server, position));
         let end = (states.len() - later.len() + 1).min(states.len());
@@ -204,7 +203,8 @@ impl TraceEvidence {
         !self.begins_midway || self.state_before(server, position).is_some()
     }
 
-    /// Whether a server's own lines allow that it already had the entry at `index` at the time of the report at `position`.
+    /// Whether `server` may already have had the entry at `index` at the time of the report at `position`. Only that server's own
+    /// lines are considered.
     fn may_store_unseen(&self, server: ServerId, index: LogIndex, position: usize) -> bool {
         let (term, settled) = (self.trace.reports()[position].after.term, self.settled(position));
         let is_followed = self.is_followed(server, position);
@@ -222,7 +222,8 @@ impl TraceEvidence {
         is_silent || self.states[slot(server)].is_empty() || self.around(server, position).any(may_hold)
     }
 
-    /// Whether the lines of `voter` allow that it had already voted for the server that reports at `position`.
+    /// Whether `voter` may already have voted for the candidate that wrote the report at `position`. Only the voter's own lines are
+    /// considered.
     fn may_vote_unseen(&self, voter: ServerId, term: Term, position: usize) -> bool {
         let candidate = self.trace.reports()[position].server;
         let Some((vote, shown)) = self.votes.get(&(term, voter)) else {

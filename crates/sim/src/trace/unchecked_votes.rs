@@ -1,5 +1,5 @@
-//! Finds the votes that a replay can't check against the voter's log (§5.4.1). The check needs the term of the voter's last entry,
-//! and the voter's logged list of terms lacks it if all entries are in a snapshot.
+//! Finds the votes that a replay can't check against the voter's log (§5.4.1). The check needs the term of the voter's last entry.
+//! If all of the voter's entries are in a snapshot, its logged state doesn't list that term.
 
 use raft::{LogIndex, ServerId, Term};
 
@@ -57,7 +57,7 @@ fn depends_on_log(letter: &Letter, report: &Report) -> bool {
     else {
         return false;
     };
-    // A server may refuse a pre-vote for other reasons (thesis 9.6).
+    // A server may refuse a pre-vote for reasons other than its log (thesis 9.6).
     let was_free_to_vote =
         !pre_vote && report.after.term == Some(letter.term) && report.after.voted_for.flatten().is_none();
     !letter.partial && (*grants || was_free_to_vote)

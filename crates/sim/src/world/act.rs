@@ -375,7 +375,7 @@ impl World {
         Ok(())
     }
 
-    /// The servers that a change names and that do not exist yet.
+    /// The servers that a membership change would add and that don't exist yet.
     fn newcomers(&self, change: Change) -> ServerSet {
         added(change).difference(ServerSet::first(self.hosts.len() as u8))
     }
@@ -428,9 +428,8 @@ impl World {
         self.hosts.iter().filter(move |host| host.server().is_some_and(ticks)).map(Host::id)
     }
 
-    /// Sets the election timers of all servers that have one. The range from the shortest to the longest timeout is divided into
-    /// equal steps, one fewer than there are such servers. `steps` maps a server's position in the list to the number of steps that
-    /// are added to the shortest timeout.
+    /// Sets the election timers of the `n` servers that have such a timer. The range from the shortest to the longest timeout is
+    /// divided into `n - 1` equal steps. The `i`-th server, counting from 0, gets the shortest timeout plus `steps(i)` steps.
     fn set_timers(&mut self, steps: impl Fn(u64) -> u64) {
         let servers: Vec<ServerId> = self.timers().collect();
         let (min, max) = (self.setup.config.election_timeout_min, self.setup.config.election_timeout_max);

@@ -60,7 +60,8 @@ impl World {
         let gives_up =
             !was_refused && self.setup.client_attempts.is_some_and(|max_attempts| max_attempts <= attempts);
         // A client that gives up sends its next operation to the same server. With only one attempt per operation, the client would
-        // never leave that server. So the timeout counts as a redirect to the same server, and loop detection moves the client on.
+        // never leave that server. So treat the timeout as a redirect to the same server. The client then detects a redirect loop,
+        // and tries another server.
         if !gives_up || attempts == 1 && !self.follow(client, asks, asks) {
             let servers = self.hosts.len();
             self.client_mut(client).try_another(servers);
@@ -150,8 +151,9 @@ impl World {
         }
     }
 
-    /// Handles a `NotLeader` answer to a one-shot client. The client follows the first redirect. Any other refusal ends the
-    /// operation, unless the request was sent more than once, in which case another copy may still take effect.
+    /// Handles a `NotLeader` answer to a one-shot client. The client follows the first redirect. A second redirect, or an answer
+    /// that names no other server as the leader, ends the operation. But if the request was sent more than once, the client keeps
+    /// waiting, because another copy may still take effect.
     fn on_one_shot_refusal(
         &mut self,
         from: ServerId,
@@ -160,7 +162,7 @@ impl World {
         out: &mut Vec<Event>,
     ) {
         let asker = self.client(client);
-        // A late copy of a refusal says nothing about the server that has the request now.
+        // Ignore a late refusal from a server that the client asked earlier, because the request has since gone to another server.
         let (Some(call), true) = (asker.call(), from == asker.asks()) else { return };
         if let Some(leader) = leader
             && leader != from

@@ -1,4 +1,5 @@
-//! Guests: servers of another implementation in this world, with the same network, disks, clocks, clients and faults.
+//! Simulates *guests*: servers that run an external Raft implementation. Guests use the same network, disks, clocks, clients and
+//! faults as the built-in servers.
 //!
 //! The world decides when something happens to a guest, such as a message arriving, a disk write completing or a crash. It records
 //! these events as it does for its built-in servers. The external program that runs the guests reads the events, and tells the world
@@ -12,14 +13,14 @@ use raft::{Duration, Mark, Server, ServerId, Time};
 use super::World;
 use crate::{Event, Packet, Setup, SetupError};
 
-/// What a world knows about its guests.
+/// The state that the simulation keeps for servers that run an external Raft implementation ("guests").
 #[derive(Clone, Debug, Default)]
 pub(super) struct Guests {
     /// When each server wants to be woken, by its own clock.
     deadlines: Vec<Option<Time>>,
     /// The server that was just woken.
     woken: Option<ServerId>,
-    /// The mark (sequence number) of the latest disk write by any guest.
+    /// The sequence number of the latest disk write by any of the servers.
     mark: u64,
     /// The server that most recently carried out a client's request, which is assumed to be the leader.
     pub(super) leader: Option<ServerId>,
@@ -45,14 +46,15 @@ impl World {
         self.guests.is_some()
     }
 
-    /// Returns the guest whose timer fired in the last step. Each firing is returned only once.
+    /// Returns the guest (externally run server) whose timer fired in the last step. Each firing is returned only once.
     pub fn woken_guest(&mut self) -> Option<ServerId> {
         self.guests.as_mut()?.woken.take()
     }
 
-    /// Sets a guest's timer to fire after `wait`, measured by the guest's own clock. This replaces any earlier timer.
+    /// Sets the timer of a guest (an externally run server) to fire after `wait`, measured by that server's own clock. This replaces
+    /// any earlier timer.
     pub fn wake_guest_in(&mut self, server: ServerId, wait: Duration) {
-        /// One year. Guest programs pass the largest possible number to mean "never", which would overflow a clock.
+        /// One year. External Raft implementations pass the largest possible number to mean "never", which would overflow a clock.
         const MAX_DELAY: Duration = Duration::from_millis(365 * 24 * 3_600_000);
         let now = self.now;
         let deadline = self.host_mut(server).local_time(now) + wait.min(MAX_DELAY);
@@ -64,13 +66,14 @@ impl World {
         self.skip_void_events();
     }
 
-    /// Sends a guest's message to another server, or its answer to a client.
+    /// Sends a packet from a guest (an externally run server). The packet is a message to another server or an answer to a client.
     pub fn send_as_guest(&mut self, packet: Packet, out: &mut Vec<Event>) {
         self.send(packet, out);
         self.skip_void_events();
     }
 
-    /// Starts a write to a guest's disk. The event [`Synced`](crate::EventKind::Synced) signals completion.
+    /// Starts a disk write for a guest (an externally run server). The event [`Synced`](crate::EventKind::Synced) signals
+    /// completion.
     pub fn write_as_guest(&mut self, server: ServerId) {
         if let Some(guests) = &mut self.guests {
             guests.mark += 1;
@@ -92,7 +95,7 @@ impl World {
 }
 
 impl Guests {
-    /// Clears a guest's timer. Called when the guest starts and when the timer fires.
+    /// Clears the timer of an externally run server. Called when the server starts and when the timer fires.
     pub(super) fn forget_deadline(&mut self, server: ServerId) {
         self.deadlines[usize::from(server.number()) - 1] = None;
     }

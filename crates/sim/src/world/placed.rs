@@ -12,7 +12,7 @@ use crate::{Key, KeyValue, Operation, PlacedState};
 /// The maximum number of entries in a log that is set by hand.
 pub(super) const MAX_PLACED: usize = 1_000;
 
-/// The dummy client that the entries of a log set by hand belong to. This client has no session.
+/// The dummy client that is named in the entries of a log that was set by hand. This client has no session.
 const PLACER: ClientId = ClientId(0);
 
 impl crate::World {
@@ -23,8 +23,8 @@ impl crate::World {
     }
 }
 
-/// Builds the disk contents for `state`. `usual` is the configuration to use if the state has none. The placeholder commands have no
-/// session, so they have no effect if `sessions` is on, and the snapshot then leaves them out.
+/// Builds the disk contents for `state`. `usual` is the configuration to use if the state has none. The entries hold placeholder
+/// commands that have no session. If `sessions` is on, such commands have no effect, so they aren't applied to the snapshot.
 pub(super) fn placed(state: &PlacedState, usual: Membership, sessions: bool) -> Recovered {
     let membership = state.membership.unwrap_or(usual);
     let covered = state.snapshot.0 as usize;

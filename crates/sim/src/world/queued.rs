@@ -18,8 +18,8 @@ pub(super) enum Scheduled {
     Apply { server: ServerId },
 }
 
-/// An event with its position in the queue. Earlier events compare as greater, because a `BinaryHeap` yields its greatest element
-/// first.
+/// An event with the keys that order it in the queue. Earlier events compare as greater, because a `BinaryHeap` yields its greatest
+/// element first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Queued {
     pub(super) at: Time,

@@ -1,7 +1,8 @@
 //! Replaying a trace: a run of another implementation.
 //!
-//! A built-in Raft server stands in for each logged server. The built-in server gets the same messages in the same state and makes
-//! its own decisions, which provides the explanations shown for the run. It then adopts the state that the trace reports.
+//! A built-in Raft server stands in for each logged server. The built-in server starts from the logged server's state, gets the same
+//! messages, and makes its own decisions. Those decisions provide the explanations that are shown for the run. The built-in server
+//! then adopts the state that the trace reports.
 //!
 //! If the reported state differs in a way that Raft doesn't allow, and the trace proves it (see the module `trace`), the other
 //! implementation has made a [`Mistake`]. The first action that isn't part of the trace ends the replay.
@@ -32,7 +33,7 @@ use crate::{
 };
 use seen::{BeforeEvent, entries, observed};
 
-/// How long a message that no server handles stays in flight.
+/// How long a message stays in flight if the trace never shows it being handled.
 const LOST_AFTER: Duration = Duration::from_millis(20);
 
 /// The trace that a world replays.
@@ -49,7 +50,7 @@ pub(super) struct TraceReplay {
     restarted: ServerSet,
     /// The servers that may have heard from a leader since they last started an election.
     may_hear_leader: ServerSet,
-    /// The followers that have stepped down or entered a term without a logged message.
+    /// The followers that have stepped down or entered a new term, although the trace shows no message that caused it.
     stepped_down: ServerSet,
     /// Whether the trace shows which replies were handled. Otherwise, a reply may have been handled at any time.
     logs_replies: bool,
@@ -181,8 +182,8 @@ impl World {
         }
     }
 
-    /// The setup that applies to a server now. During a replay this is the default setup, because the options are meant for the
-    /// built-in Raft, and a trace is checked only against the paper's rules.
+    /// The setup that applies to a server now. During a replay this is the default setup, because a trace is checked only against
+    /// the paper's rules. The configured options are meant for the built-in Raft.
     pub(super) fn setup_of(&self, server: ServerId) -> Setup {
         if self.is_replaying() { Setup::default() } else { self.setup.of(server) }
     }
@@ -224,7 +225,8 @@ impl World {
         };
         let trace = replay.trace.clone();
         let next = trace.reports().get(replay.next);
-        // At equal times, the outside event goes first, because a restart action must come before the server's report of its start.
+        // If both have the same time, replay the event from `surroundings` before the report. A restart action must come before the
+        // report in which the server starts.
         if let Some((at, kind)) = replay.peek_surrounding()
             && next.is_none_or(|report| *at <= report.at)
         {
@@ -275,7 +277,7 @@ impl World {
         let may_stay = is_reply(&message.body) || is_pre_vote(&message.body);
         let reason = if let Some(own) = report.after.term.filter(|own| may_stay && *own < message.term) {
             // Don't deliver the message. The built-in server would adopt the higher term and step down, and all later events would
-            // be judged against a state that the logged server never had.
+            // be checked against a state that the logged server never had.
             self.network.take(id);
             self.record(EventKind::Arrived { id, packet: Packet::Raft(message.clone()) }, out);
             if !is_pre_vote(&message.body) {
@@ -336,8 +338,8 @@ impl World {
         }
     }
 
-    /// If the logged server ignores a RequestVote and stays in its term because it hears from a leader (thesis 4.2.3), returns the
-    /// `Reason` that explains this.
+    /// Returns `Reason::IgnoredCandidate` if the logged server ignores a RequestVote and stays in its term. A server may do that
+    /// while it hears from a leader (thesis 4.2.3).
     fn ignored(&self, before: &BeforeEvent, report: &Report, message: &Message) -> Option<Reason> {
         let &Message { from: candidate, term, ref body, .. } = message;
         let grants = matches!(report.told, Told::Handle { grants: Some(true), .. });
@@ -366,7 +368,7 @@ impl World {
         }
     }
 
-    /// Counts all votes given to a candidate, since the trace doesn't show when it received them.
+    /// Delivers all votes that were cast for `candidate` at once, because the trace doesn't show when the candidate received them.
     fn count_votes(&mut self, candidate: ServerId, term: Term, out: &mut Vec<Event>) {
         let has_vote =
             |host: &&Host| host.id() != candidate && host.term() == term && host.vote() == Some(candidate);
@@ -479,8 +481,8 @@ impl World {
     /// (§5.2).
     fn unrecorded_vote(&self, before: &BeforeEvent, report: &Report, term: Term) -> Option<ServerId> {
         let evidence = &self.replay.as_ref()?.evidence;
-        // If the next line doesn't show the vote either, the vote counts as forgotten. The exception is a vote that no logged state
-        // ever shows, which is carried forward.
+        // If the next line doesn't show the vote either, the vote counts as forgotten. But if no server's logged state ever shows a
+        // vote for this candidate in this term, keep the vote.
         let earlier =
             before.voted_for.filter(|vote| before.term == term && !evidence.records_vote(term, *vote));
         earlier.or_else(|| evidence.granted(report).filter(|(granted, _)| *granted == term).map(|(_, to)| to))

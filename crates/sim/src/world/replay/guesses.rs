@@ -1,5 +1,5 @@
-//! Finds the decisions of the built-in server that depend on a guess, even if the trace has every event. Guesses are needed because
-//! no line shows the entries in a snapshot, or why a server stepped down.
+//! Finds the decisions of the built-in server that depend on a guess. A replay has to guess even if the trace has every event,
+//! because no line shows the entries in a snapshot, or why a server stepped down.
 
 use std::iter::once;
 
@@ -51,7 +51,7 @@ impl World {
         }
     }
 
-    /// The last entry in a server's snapshot before the current report.
+    /// The last index that a server's snapshot covered before the current report.
     pub(super) fn log_start_before(&self, server: ServerId) -> LogIndex {
         let before =
             self.replay.as_ref().and_then(|replay| replay.evidence.state_before(server, replay.next - 1));

@@ -1,4 +1,4 @@
-//! Finding the decisions of a trace that Raft doesn't allow.
+//! Finds the logged decisions that Raft doesn't allow.
 //!
 //! Where Raft leaves a choice, no decision is a mistake. Such choices include when a server starts an election, how a leader probes
 //! a follower's log, when committed entries are applied, and whether a server ignores candidates while it hears from a leader
@@ -24,8 +24,8 @@ struct Case<'a> {
 }
 
 impl World {
-    /// The ways in which the report differs from the built-in server's decisions. Each is only a candidate, and counts as a mistake
-    /// only if the trace proves it.
+    /// The ways in which the report differs from the built-in server's decisions. A difference counts as a mistake only if the trace
+    /// proves it.
     pub(super) fn mistakes(
         &self,
         before: &BeforeEvent,
@@ -72,7 +72,7 @@ impl World {
         self.replay.as_ref()?.decided[slot(server)].as_ref()
     }
 
-    /// The mistake, if any, when the logged commit index is higher than the built-in server's commit index.
+    /// Checks a logged commit index that is higher than the built-in server's commit index. Returns the mistake, if any.
     fn commit(&self, case: &Case<'_>) -> Option<Mistake> {
         let Case { raft, observed, .. } = *case;
         let index = observed.commit_index;
@@ -81,7 +81,7 @@ impl World {
             return None;
         }
         let Role::Leader(leader) = raft.role() else {
-            // Without any message to this server in the trace, nothing is known of what the leader told it.
+            // If the trace shows no message to this server, it is unknown which commit index the leader sent.
             let allowed = raft.state().commit_index();
             return self.decided(case.report.server).map(|_| Mistake::CommittedTooMuch { index, allowed });
         };

@@ -18,7 +18,7 @@ pub(super) struct BeforeEvent {
     pub(super) leads: bool,
     pub(super) follows: bool,
     pub(super) last_index: LogIndex,
-    /// The index just before the entries that the event may remove, and the terms of those entries.
+    /// The end of the log that the event may remove: the index after which that part begins, and the terms of its entries.
     tail: (LogIndex, Vec<Term>),
 }
 
@@ -85,8 +85,8 @@ fn voters(server: &Server) -> ObservedRole {
     })
 }
 
-/// The index of the last entry that the reported log shares with the built-in server's log `raft`, and the reported entries after
-/// that index.
+/// Compares the reported log with `raft`, the built-in server's log. Returns the index of the last entry that both logs share, and
+/// the reported entries after that index.
 fn seen_log(
     replay: &TraceReplay,
     before: &BeforeEvent,

@@ -15,7 +15,8 @@ impl World {
         self.replay.as_ref().map_or(&[], |replay| &replay.suspicions)
     }
 
-    /// Records the first of these unproven mistakes that is suspicious and whose kind hasn't been recorded yet.
+    /// Records a `Suspicion` for the first suspicious item in `mistakes`, which are all unproven. Skips a mistake if a suspicion of
+    /// the same kind is already recorded.
     pub(super) fn suspect(&mut self, report: &Report, mistakes: &[Mistake]) {
         let Some(replay) = &mut self.replay else { return };
         let (at, events, server, line) = (self.now, self.events, report.server, report.line);
