@@ -3,7 +3,7 @@
 use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, World};
 
-/// A contradiction in a cluster's state that no run of Raft can produce.
+/// A contradiction between the servers' states. No run of Raft can produce such a contradiction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Clash {
     /// Two logs violate Log Matching: "If two logs contain an entry with the same index and term, then the logs are identical in

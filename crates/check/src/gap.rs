@@ -1,4 +1,4 @@
-//! What the judges have not checked.
+//! What the checkers have not checked.
 
 use raft::ServerId;
 use sim::Key;
@@ -23,28 +23,28 @@ pub enum Gap {
         /// The keys of the unchecked reads, sorted.
         keys: Vec<Key>,
     },
-    /// The judges forgot the oldest entries to stay within [`MAX_INDEXES`](crate::Judges::MAX_INDEXES).
+    /// The checkers forgot the oldest entries to stay within [`MAX_INDEXES`](crate::Judges::MAX_INDEXES).
     OldEntries,
-    /// The judges forgot the leaders of the oldest terms to stay within [`MAX_TERMS`](crate::Judges::MAX_TERMS).
+    /// The checkers forgot the leaders of the oldest terms to stay within [`MAX_TERMS`](crate::Judges::MAX_TERMS).
     OldTerms,
-    /// The judges forgot a client's oldest commands to stay within [`MAX_COMMANDS`](crate::Judges::MAX_COMMANDS).
+    /// The checkers forgot a client's oldest commands to stay within [`MAX_COMMANDS`](crate::Judges::MAX_COMMANDS).
     OldCommands,
-    /// A command took effect after a later command from the same client. The judges record commands only in increasing order, so
+    /// A command took effect after a later command from the same client. The checkers record commands only in increasing order, so
     /// they did not record the late command.
     LateCommand,
-    /// Servers used entries that the judges have no record of, either because the entries were set by hand or because every
-    /// server had already compacted them.
+    /// Servers used entries that the checkers have no record of, either because the entries were set by hand or because every server
+    /// had already compacted them.
     UnknownEntries,
-    /// A check would have failed, but the judges excused this server because data had been removed from its disk by hand.
+    /// A check would have failed, but the checkers excused this server because data had been removed from its disk by hand.
     LostData(ServerId),
-    /// The judges forgot the earlier part of the run, because a server's state was set by hand or the replay of a trace ended.
+    /// The checkers forgot the earlier part of the run, because a server's state was set by hand or the replay of a trace ended.
     History,
     /// A trace is being replayed. State that the trace doesn't show is guessed, so only client answers can prove a violation.
     Replay,
 }
 
 impl Gap {
-    /// Whether a violation of a property may be hidden in this gap.
+    /// Whether a violation of `property` may have been missed because of this gap.
     #[must_use]
     pub fn hides(&self, property: Property) -> bool {
         use Property::*;

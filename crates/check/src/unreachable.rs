@@ -1,4 +1,4 @@
-//! Detects combinations of logs that were set by hand and that no run of Raft can produce.
+//! Checks logs that were set by hand, and detects combinations that no run of Raft can produce.
 
 use raft::{Command, LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, World};
@@ -42,8 +42,8 @@ fn rank(log: &[Term]) -> (Option<&Term>, usize) {
 impl Unreachable {
     /// Finds a reason why no run of Raft can produce the logs in `world`.
     ///
-    /// An exhaustive search of all runs of small clusters gives the same results, with one exception: if there is a term from
-    /// which no server has entries, this function accepts some unreachable logs.
+    /// An exhaustive search of all runs of small clusters gives the same results, with one exception. If some term has no entries on
+    /// any server, this function accepts some unreachable logs.
     ///
     /// Clusters with snapshots, flaws (deliberate bugs) or membership changes are not checked, and the result is `None`.
     #[must_use]
@@ -81,9 +81,9 @@ impl Unreachable {
         let impossible = groups.iter().filter_map(|group| {
             let (term, before) = (group.term, &group.log[..group.first.1]);
             let could_vote = |host: &Host, log: &[Term]| {
-                // A server whose log is too up-to-date may still have voted, if the leader of this term or of a later term sent
-                // it the entries after the election. If a term has no entries, its leader's log is unknown, so assume that this
-                // leader could have sent the entries.
+                // A server whose log is too up-to-date may still have voted, and received its newer entries only after the election.
+                // The leader of this term or of a later term may have sent them. If a term has no entries, its leader's log is
+                // unknown, so assume that this leader could have sent the entries.
                 let mut later = (term.0..=host.term().0).map(Term);
                 let is_from_later = |other: Term| match groups.iter().find(|group| group.term == other) {
                     Some(group) => group.log.starts_with(log),

@@ -14,7 +14,8 @@ pub(super) struct Clients {
     history: Linearizability,
     /// The calls that have no answer yet, including calls for which the client has stopped waiting.
     calls: Vec<WatchedCall>,
-    /// Whether any log was set by hand. Such a log contains commands that no client sent.
+    /// Whether the checkers were ever reset, for example because a log was set by hand. Such a log contains commands that no client
+    /// sent.
     placed: bool,
 }
 
@@ -37,7 +38,7 @@ impl Clients {
         self.history.unjudged()
     }
 
-    /// The answers that were not checked, with one gap for each reason.
+    /// Describes the answers that were not checked. Returns one `Gap` for each reason why checking was skipped.
     pub(super) fn gaps(&self) -> Vec<Gap> {
         let mut gaps = Vec::new();
         for (key, why) in self.history.keys() {
@@ -128,7 +129,7 @@ impl Clients {
         self.calls.retain(|call| !(call.given_up && is_over(call)));
     }
 
-    /// Stops checking all keys used so far, because they can have any value after the judges are reset.
+    /// Stops checking all keys used so far, because they can have any value after the checkers are reset.
     pub(super) fn give_up(&mut self) {
         self.history.give_up_all(Unjudged::StateSet);
         self.placed = true;

@@ -56,8 +56,8 @@ impl CommitJudge {
         self.check(end, now.witness.server, term, now, known_servers, verdicts);
     }
 
-    /// Records newly committed entries and checks Leader Completeness: any current leader of a term after `in_term` must have
-    /// them.
+    /// Records newly committed entries and checks Leader Completeness: if a server currently leads a term later than `in_term`, it
+    /// must have these entries.
     pub(super) fn on_commit(
         &mut self,
         index: LogIndex,

@@ -18,8 +18,8 @@ pub(super) struct ElectionJudge {
 }
 
 impl ElectionJudge {
-    /// Creates a judge that knows the servers that are already leaders. The events in which they were elected are unknown, so the
-    /// current event is recorded instead.
+    /// Creates a checker and records the current leaders. The events in which these leaders were elected are unknown, so the current
+    /// event is recorded instead.
     pub(super) fn of(known_servers: &KnownServers, world: &World) -> ElectionJudge {
         let mut leaders = Vec::new();
         for (server, term) in known_servers.leaders() {
@@ -28,7 +28,7 @@ impl ElectionJudge {
         ElectionJudge { leaders, remembers_from: Term::ZERO }
     }
 
-    /// Whether this judge knows the leader of at least one term.
+    /// Whether this checker knows the leader of at least one term.
     pub(super) fn has_any(&self) -> bool {
         !self.leaders.is_empty()
     }

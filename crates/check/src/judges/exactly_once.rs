@@ -17,8 +17,8 @@ pub(super) struct ExactlyOnce(Vec<(ClientId, Executed)>);
 struct Executed(Chunked<(u64, LogIndex, Sighting)>);
 
 impl ExactlyOnce {
-    /// Checks that a command that a server executes was not already executed at another index. `is_new` means that no server has
-    /// applied the entry's index before.
+    /// Called when a server executes a command. Checks that the command was not already executed at another index. `is_new` means
+    /// that no server has applied the entry's index before.
     ///
     /// A client never reuses a serial number, even in a new session, so this check also works across sessions.
     pub(super) fn on_execute(&mut self, entry: &Entry, is_new: bool, now: Now, verdicts: &mut Verdicts) {
@@ -44,8 +44,8 @@ impl Executed {
         (*known == serial).then_some((*index, *witness))
     }
 
-    /// Records an executed command. The list must stay sorted by serial number, so a command that is executed after a later
-    /// command is not recorded. It is reported as a gap instead.
+    /// Records an executed command. The list must stay sorted by serial number, so a command that is executed after a later command
+    /// is not recorded. `Gap::LateCommand` is reported instead.
     fn add(&mut self, serial: u64, index: LogIndex, witness: Sighting, verdicts: &mut Verdicts) {
         if self.0.last().is_some_and(|(last, ..)| serial <= *last) {
             return verdicts.skipped(Gap::LateCommand);

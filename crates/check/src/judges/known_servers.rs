@@ -1,17 +1,17 @@
-//! The judges' own copy of the servers' logs, built from their disk writes.
+//! The checkers' own copy of the servers' logs, built from their disk writes.
 
 use raft::{LogIndex, ServerId, Snapshot, Term};
 use sim::{Host, World};
 
 use crate::from_index::FromIndex;
 
-/// The judges' copy of the state of every server.
+/// The checkers' copy of the state of every server.
 #[derive(Clone, Debug)]
 pub(super) struct KnownServers {
     servers: Vec<KnownServer>,
 }
 
-/// The judges' copy of one server's log and leadership.
+/// The checkers' copy of one server's log and leadership.
 #[derive(Clone, Debug)]
 pub(super) struct KnownServer {
     /// The term of each log entry after the server's snapshot. Commands are not needed here, because [`Logs`](super::log::Logs)
@@ -36,7 +36,7 @@ impl KnownServers {
         }
     }
 
-    /// Rereads a server's state from its host.
+    /// Copies a server's current state from `world` again.
     pub(super) fn reload(&mut self, server: ServerId, world: &World) {
         if let Some(host) = world.host(server) {
             *self.server_mut(server) = KnownServer::of(host);

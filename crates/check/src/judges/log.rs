@@ -11,7 +11,7 @@ use crate::{Gap, Property};
 pub(super) struct Logs {
     /// The first entry that any server wrote at each index.
     first: FromIndex<WitnessedEntry>,
-    /// Entries that were written later at an index in `first`, but with a different term. Sorted by index.
+    /// The entries that have the same index as an entry in `first`, but a different term. Sorted by index.
     others: Vec<(LogIndex, WitnessedEntry)>,
 }
 

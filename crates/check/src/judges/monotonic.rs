@@ -50,8 +50,8 @@ impl Monotonic {
         }
     }
 
-    /// Checks the term with which a server starts. A restart may lose a term that the server had only entered, but not a term
-    /// that the server had already sent in a message.
+    /// Checks the term with which a server starts. A restart may lose a new term, but only if the server had not yet sent that term
+    /// in a message.
     pub(super) fn on_start(&mut self, term: Term, now: Now, verdicts: &mut Verdicts) {
         let seen = self.seen(now.witness.server);
         let sent_term = seen.sent_term;
@@ -130,8 +130,8 @@ impl HighestValues {
         self.followers.truncate(count);
     }
 
-    /// Makes `follower` the element at `position`. Followers with lower numbers that are in the way have left the configuration,
-    /// so they are dropped.
+    /// Puts `follower` at index `position` of `followers`. If followers with lower server numbers are at or after that index, they
+    /// have left the configuration, so they are dropped.
     fn insert_follower(&mut self, position: usize, follower: ServerId) {
         while self.followers.get(position).is_some_and(|(known, _)| *known < follower) {
             self.followers.remove(position);

@@ -1,14 +1,14 @@
-//! The state that the judges start from after a server's state was set by hand.
+//! Setting a server's state by hand resets the checkers. This module summarizes the entries that exist at that moment.
 
 use raft::{LogIndex, Term};
 use sim::{Host, HostLog, World};
 
-/// A summary of the entries that were set by hand. The judges didn't see how these entries were written and committed.
+/// A summary of the entries that were set by hand. The checkers didn't see how these entries were written and committed.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Preset {
     /// The highest term of any entry that was set by hand, or `None` if all logs were empty.
     pub(super) last_term: Option<Term>,
-    /// The highest commit index of any running server at the time of the reset.
+    /// The highest commit index of any running server when the checkers were reset.
     pub(super) commit_index: LogIndex,
 }
 

@@ -9,8 +9,8 @@ use super::known_servers::KnownServers;
 use super::witness::{Now, Verdicts};
 use crate::{Gap, Property};
 
-/// Checks Commit Quorum. It remembers each server whose data was removed by hand, with the highest term from which that server
-/// may have lost entries.
+/// Checks that each committed entry is on a majority of disks (Commit Quorum). A server is excused if an action such as `WipeDisk`
+/// removed its data. `forgiven` pairs each such server with a term: the server may have lost entries of that term and earlier terms.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Quorum {
     forgiven: Vec<(ServerId, Term)>,

@@ -1,4 +1,4 @@
-//! Tests the judges with hand-written events, and with simulated clusters that have deliberate bugs (flaws).
+//! Tests the checkers with hand-written events, and with simulated clusters that have deliberate bugs (flaws).
 
 use super::*;
 use crate::{Property, Unjudged};
@@ -15,7 +15,7 @@ const S3: ServerId = ServerId::new(3);
 /// An expected violation: the property, the events that prove it, the servers involved and the log indexes.
 type Expected<'a> = (Property, &'a [u64], &'a [ServerId], &'a [u64]);
 
-/// Builds a hand-written history and passes each event to the judges. Events are numbered from 1.
+/// Builds a hand-written history and passes each event to the checkers. Events are numbered from 1.
 struct Story {
     world: World,
     judges: Judges,
@@ -59,8 +59,8 @@ impl Story {
         self.push(EventKind::Explained { server, reason })
     }
 
-    /// Adds an event in which a server learns that entries are committed. The servers in a story's world have not started, so the
-    /// judges treat the entries as committed in term 0.
+    /// Adds an event in which a server learns that entries are committed. The world of a `Story` never runs, so its servers stay in
+    /// term 0, and the checkers treat the entries as committed in term 0.
     fn learns(self, server: ServerId, index: u64) -> Story {
         let commit_index = LogIndex(index);
         let reason =
@@ -86,7 +86,7 @@ impl Story {
         self.push(EventKind::Applied { server, entry: entry(applied), executed: false })
     }
 
-    /// Switches to `world`, so that the judges check all later events against it.
+    /// Switches to `world`, so that the checkers check all later events against it.
     fn in_world(mut self, world: &World) -> Story {
         self.world = world.clone();
         self
@@ -209,8 +209,8 @@ fn a_command_that_only_some_servers_execute_breaks_state_machine_safety() {
 /// Three servers, each with the terms of its log and its commit index.
 type States<'a> = [(ServerId, &'a [u64], u64); 3];
 
-/// Sets the servers' states by hand, and then runs the cluster until S1 has committed a request. Returns the contradictions in
-/// the initial states, and the judges that observed the run.
+/// Sets the servers' states by hand, and then runs the cluster until S1 has committed a request. Returns the contradictions in the
+/// initial states, and the checkers that observed the run.
 fn clashes(states: States<'_>) -> (Vec<Clash>, Judges) {
     let mut world = world(Config::default());
     let mut judges = Judges::new(&world);
@@ -276,7 +276,7 @@ fn a_server_that_forgets_a_term_it_sent_breaks_monotonicity() {
     answered().push(EventKind::Acted(Action::Server(S1, ServerAction::WipeDisk))).starts(S1, 0).check(&[]);
 }
 
-/// Makes terms and indexes decrease by showing the judges a later state of a world first, and an earlier state afterwards.
+/// To make terms and indexes decrease, the test shows the checkers two states of a world in reverse order.
 #[test]
 fn terms_and_indexes_that_go_back_break_monotonicity() {
     let mut now = world(Config { no_op: true, ..Config::default() });

@@ -34,15 +34,15 @@ impl Verdicts {
         &self.gaps
     }
 
-    /// Records that a check was skipped, or that data was dropped that a later check may need.
+    /// Records that a check was skipped, or that a later check may need data that has been dropped.
     pub(super) fn skipped(&mut self, gap: Gap) {
         if !self.gaps.contains(&gap) {
             self.gaps.push(gap);
         }
     }
 
-    /// Drops all verdicts that may depend on state that was guessed during a replay, which leaves only the verdicts about client
-    /// answers. Also clears the recorded gaps, because [`Gap::Replay`] covers all of them.
+    /// Drops all violations except those about client answers, because the others may depend on state that a replay has guessed.
+    /// Also clears the recorded gaps, because [`Gap::Replay`] covers all of them.
     pub(super) fn withdraw_guesses(&mut self) {
         self.list.retain(|verdict| verdict.misplaced.is_some());
         self.gaps.clear();

@@ -42,7 +42,8 @@ struct Both {
     ours: Linearizability,
     theirs: LinearizabilityTester<u32, TwoKeys>,
     keys: TwoKeys,
-    /// The id and the stage of each client. A client gets a new id whenever it gives up on an operation.
+    /// Each client's id, and how far its current operation has progressed. A client gets a new id whenever it gives up on an
+    /// operation.
     clients: Vec<(u32, Stage)>,
     next_client: u32,
     event: u64,
@@ -103,8 +104,7 @@ impl Both {
         broken.is_none()
     }
 
-    /// Makes the client at position `turn` give up on its operation, which is never answered. The client continues under a new
-    /// id.
+    /// Makes the client `clients[turn]` give up on its operation, which is never answered. The client continues under a new id.
     fn leave(&mut self, turn: usize) {
         self.clients[turn] = (self.next_client, Stage::Idle);
         self.next_client += 1;

@@ -27,8 +27,8 @@ pub struct Exchange {
     pub answered: Option<(u64, Answer)>,
 }
 
-/// Finds a minimal set of operations on one key whose answers contradict each other. Returns their positions in `exchanges`, in
-/// the order of the calls. Returns `None` if the answers are consistent, or if the search would take too long.
+/// Finds a minimal set of operations on one key whose answers contradict each other. Returns their indexes in `exchanges`, in the
+/// order of the calls. Returns `None` if the answers are consistent, or if the search would take too long.
 ///
 /// If older operations on the key were dropped from `exchanges`, `forgotten_until` is the event of the last answer among them.
 /// Their effects are unknown, so the key may take any value before that event.
@@ -58,8 +58,8 @@ struct ExchangeHistory<'a> {
     forgotten_until: Option<u64>,
 }
 
-/// A call or an answer: the event number, whether it is a call, and the operation's position in `exchanges`. Within one event,
-/// answers sort before calls, because a client can make its next call in the event in which it gets an answer.
+/// A call or an answer: the event number, whether it is a call, and the operation's index in `exchanges`. Within one event, answers
+/// sort before calls, because a client can make its next call in the event in which it gets an answer.
 type CallOrAnswer = (u64, bool, usize);
 
 fn turns(exchanges: &[Exchange]) -> Vec<CallOrAnswer> {
@@ -72,7 +72,7 @@ fn turns(exchanges: &[Exchange]) -> Vec<CallOrAnswer> {
     turns
 }
 
-/// The positions in `exchanges`, sorted by when each operation was answered. Unanswered operations come last.
+/// The indexes into `exchanges`, sorted by when each operation was answered. Unanswered operations come last.
 fn by_end(exchanges: &[Exchange]) -> Vec<usize> {
     let end = |exchange: &Exchange| exchange.answered.map_or(u64::MAX, |(event, _)| event);
     let mut ends: Vec<(u64, usize)> =
@@ -85,14 +85,14 @@ fn by_end(exchanges: &[Exchange]) -> Vec<usize> {
 #[derive(Clone, PartialEq, Eq)]
 struct PossibleState {
     value: KeyContent,
-    /// The sorted positions of the open operations that have already taken effect. Operations that the search has left out are
-    /// not listed.
+    /// The unanswered operations that have already taken effect, as sorted indexes into `exchanges`. An operation is not listed if
+    /// the search ignores its answer.
     done: Vec<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum KeyContent {
-    /// The key may have any value, because of operations that were left out or dropped.
+    /// The key may have any value, because the search ignores some answers, or because older operations were dropped.
     Any,
     Known(Option<i64>),
 }
@@ -146,7 +146,7 @@ impl ExchangeHistory<'_> {
         states.is_empty()
     }
 
-    /// Adds all states that open operations can lead to.
+    /// Adds to `states` every state that can result when the unanswered operations in `open` take effect.
     fn expand(&self, states: &mut Vec<PossibleState>, open: &[usize], kept: &[bool], forgotten: bool) {
         let mut next = 0;
         while next < states.len() && states.len() <= MAX_STATES {
@@ -298,8 +298,8 @@ mod tests {
         assert_eq!(contradiction(&[write, read[0]], Some(5)), None);
     }
 
-    /// A slow but simple oracle for the contradiction search. It tries all orders of the kept operations. Each kept operation
-    /// takes effect as early as possible, optionally just after an operation that was left out.
+    /// A slow but simple oracle for the contradiction search. It tries all orders of the operations in `kept`. Each of those
+    /// operations takes effect as early as possible, optionally just after an operation that is not in `kept`.
     struct Naive<'a> {
         exchanges: &'a [Exchange],
         kept: &'a [usize],
@@ -342,7 +342,8 @@ mod tests {
             called <= at && answered.is_none_or(|(event, _)| at < event)
         }
 
-        /// The values that the operation `kept` may find in the key, each with the first event at which that value is possible.
+        /// The values that the key may have when the operation at index `kept` takes effect. Each value is paired with the first
+        /// event at which it is possible.
         fn sources(
             &self,
             kept: usize,

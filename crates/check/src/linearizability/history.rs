@@ -6,7 +6,7 @@ use sim::{Answer, Operation};
 use super::possibility::{OpenOperation, Possibilities};
 use super::{Linearizability, Misplaced, Unjudged};
 
-/// The open operations and the possible states of one key.
+/// The open (unanswered) operations and the possible states of one key.
 #[derive(Clone, Debug)]
 pub(super) struct KeyHistory {
     /// Why the key is no longer checked, or `None` if it still is.
@@ -14,8 +14,8 @@ pub(super) struct KeyHistory {
     /// Whether the answer to a read went unchecked, because the read had been dropped to stay within
     /// [`Linearizability::MAX_SEEN`].
     pub(super) has_skipped_read: bool,
-    /// The operations that can still take effect. An operation's position in this list is its *slot*. Free slots are `None` and
-    /// are reused.
+    /// The operations that can still take effect. An operation's index in this list is its *slot*. Free slots are `None` and are
+    /// reused.
     open: Vec<Option<OpenCall>>,
     pub(super) possibilities: Possibilities,
     /// The event in which an operation on this key was last answered.
@@ -29,7 +29,7 @@ struct OpenCall {
     serial: u64,
     operation: Operation,
     called: u64,
-    /// The event of the last answer on this key before this operation was called.
+    /// The value of `KeyHistory::last_answer` when this operation was called.
     after: Option<u64>,
 }
 

@@ -48,8 +48,8 @@ pub struct Misplaced {
     pub called: u64,
     /// The number of the event in which the client received the answer.
     pub answered: u64,
-    /// The event of the earlier answer that this answer contradicts. That is the last answer on the key before the call or, if
-    /// there was none, the last answer since the call. `None` if no other operation on the key was answered, which means that the
+    /// The event number of the earlier answer that this answer contradicts. This is the last answer on the key before the call. If
+    /// there was none, it is the last answer since the call. `None` if no other operation on the key was answered. In that case, the
     /// key can't have had the reported value yet.
     pub against: Option<u64>,
 }

@@ -5,7 +5,7 @@ use sim::Operation;
 use super::Linearizability;
 use crate::sorted::distinct;
 
-/// An unanswered operation and its slot, which is its position in the key's list of open operations.
+/// An unanswered operation and its slot, which is its index in the key's list of open operations.
 pub(super) type OpenOperation = (u8, Operation);
 
 /// One state that a key may be in, given the answers so far.
@@ -108,8 +108,8 @@ impl Possibilities {
 }
 
 impl Possibility {
-    /// For each other open command, adds to `next` the state in which that command takes effect next. Skips a command if
-    /// `operation` could no longer return `answer` afterwards.
+    /// Tries each open command other than `operation` as the next to take effect, and adds the resulting state to `next`. Skips a
+    /// command if `operation` could no longer return `answer` afterwards.
     fn advance(
         &self,
         open: &[OpenOperation],

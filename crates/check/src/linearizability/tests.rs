@@ -134,7 +134,8 @@ fn a_command_reported_to_have_no_effect_must_have_none() {
     assert_eq!(clients.broken.len(), 1, "it never takes effect");
 }
 
-/// A withdrawn read may have seen any value that the key had while the read was waiting, or it may never have run.
+/// A read is withdrawn when the client is told that it had no effect. Such a read may have seen any value that the key had while the
+/// read was waiting, or it may never have run.
 #[test]
 fn a_withdrawn_read_rules_out_no_state() {
     let mut clients = Clients::from_lines(&["C1 get x", "C2 set x 1", "C2 = none", "C3 set x 2", "C3 = 1"]);
