@@ -1,8 +1,9 @@
-//! The account of a run: what has happened, why, and how long it took, as a list of [`Episode`]s.
+//! An `Account` summarizes a run as a list of [`Episode`]s, such as elections, client requests and log repairs. Each episode records what
+//! happened, why, and how long it took.
 //!
-//! The headline, the *What happened* list, figures and screen readers all take their content from these episodes. No other code decides
-//! what a part of a run is about. The account observes each step of the run and is saved in every keyframe (a checkpoint for seeking), so
-//! the account at a given moment is the same no matter how that moment was reached.
+//! The headline, the *What happened* list, figures (captioned picture sequences) and screen readers all take their content from these
+//! episodes. No other code decides what a stretch of a run is about. The account observes each simulation step and is saved in every
+//! keyframe (a checkpoint for seeking), so the account at a given moment is the same no matter how that moment was reached.
 //!
 //! | module | decides |
 //! | --- | --- |
@@ -10,7 +11,7 @@
 //! | `outlook` | whether an open episode can finish with the present links and logs |
 //! | `own_messages` | which messages belong to a write or an election |
 //! | `subject` | which episode the headline is about |
-//! | `steps` | which moments become the steps of a figure |
+//! | `steps` | which moments become the pictures of a figure (a captioned picture sequence) |
 //! | [`words`] | the text that describes all of the above |
 
 mod copies;
@@ -42,12 +43,13 @@ pub use episode::{Cause, Episode, KeyMoment, Kind, Milestone};
 use leadership::Leaders;
 pub use outlook::{Hindrance, Obstacle, Outlook, Remedy, StaleLog};
 
-/// How many closed episodes an account keeps, besides the open ones.
+/// How many finished episodes an `Account` keeps. Episodes that are still in progress don't count toward this limit.
 const MAX_CLOSED: usize = 64;
-/// How many open episodes an account keeps. The limit is only reached if the visitor holds a great many messages.
+/// How many unfinished episodes an `Account` keeps. The limit is only reached if the visitor holds back a great many messages, because each
+/// held message has an unfinished episode.
 const MAX_OPEN: usize = 128;
 
-/// The episodes of a run up to a moment.
+/// A summary of a run so far, as a list of episodes such as elections, client requests and log repairs.
 #[derive(Clone, PartialEq)]
 pub struct Account {
     /// The episodes, in the order in which they began. The `Arc` lets keyframes share the episodes that haven't changed.
@@ -57,7 +59,7 @@ pub struct Account {
     /// How many elections have been won.
     wins: u64,
     is_bounded: bool,
-    /// The moment after the latest step that the account has observed.
+    /// The run's event count and virtual time just after the latest simulation step that was passed to `observe`.
     now: Moment,
     /// The message totals since the start of the run. Messages sent or lost in the current step are only added at the end of `observe`.
     sent: MessageCounts,
@@ -67,7 +69,8 @@ pub struct Account {
     violations: usize,
 }
 
-/// Prints only the number of episodes. The debug output of a run includes its account, and the episodes would only repeat the run's events.
+/// Prints only the number of episodes. A run's debug output includes its `Account`, and listing the episodes there would only repeat the
+/// run's events.
 impl std::fmt::Debug for Account {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(formatter, "Account of {} episodes", self.count)
@@ -75,7 +78,7 @@ impl std::fmt::Debug for Account {
 }
 
 impl Default for Account {
-    /// The account of servers that have just started, and so need an election.
+    /// The `Account` at the start of a run. The servers have no leader yet, so it begins with an election in progress.
     fn default() -> Account {
         let mut account = Account {
             episodes: Vec::new(),
@@ -103,34 +106,34 @@ pub(crate) struct Code {
 crate::linked! {
     static CODE: Code = Code { new: || Box::new(Account::default()), subject: Account::subject };
     pub(crate) fn code();
-    /// Enables accounts for runs. A lesson needs no account until its reader changes the run, so it doesn't download this code up front.
+    /// Links in the code that summarizes a run as an `Account`. A lesson needs no such summary until its reader changes the run, so a
+    /// lesson page doesn't download this code up front.
     pub fn link();
 }
 
 impl Account {
-    /// An account that never drops old episodes. It is meant for figures, whose runs have a limited length.
+    /// An `Account` that never drops old episodes. It is meant for figures (captioned picture sequences), whose runs have a limited length.
     pub fn complete() -> Account {
         Account { is_bounded: false, ..Account::default() }
     }
 
-    /// The account up to the run's cursor (its current moment). `None` for a run that replays a trace of another Raft implementation.
+    /// The summary of `run` up to its current moment. `None` for a run that replays a trace of another Raft implementation.
     pub fn of(run: &Experiment) -> Option<&Account> {
         run.extension()
     }
 
-    /// The account at the end of the run's current branch. If the run was rewound, this account also has the episodes after the current
-    /// moment.
+    /// The summary of the run's whole current branch. If the run was rewound, the summary also has the episodes after the current moment.
     pub fn at_end_of(run: &Experiment) -> Option<&Account> {
         run.extension_at_end().or_else(|| Account::of(run))
     }
 
-    /// A new account for a run with this setup. Returns `None` if `link` hasn't been called, or if the run replays a trace of another Raft
-    /// implementation: such a trace lacks the `Reason` events that an account is built from.
+    /// A new `Account` for a run with this setup. Returns `None` if `link` hasn't been called, or if the run replays a trace of another
+    /// Raft implementation: such a trace lacks the `Reason` events that an `Account` is built from.
     pub(crate) fn for_setup(setup: &sim::Setup) -> Option<Box<dyn Extension>> {
         if setup.trace.is_some() { None } else { Some((code()?.new)()) }
     }
 
-    /// Attaches a new account to the run, unless the run already has an account.
+    /// Attaches a new `Account` to the run, unless the run already has one.
     pub(crate) fn attach_to(run: &mut Experiment) {
         if Account::of(run).is_none()
             && let Some(account) = Account::for_setup(run.world().setup())
@@ -222,7 +225,8 @@ impl Account {
         }
     }
 
-    /// Drops episodes until the account is within its limits. The example writes that the page sent go first, then the oldest episodes.
+    /// Drops episodes until at most `MAX_CLOSED` finished and `MAX_OPEN` unfinished ones are left. The page's automatic example writes are
+    /// dropped first, and then the oldest episodes.
     fn drop_oldest(&mut self) {
         for (is_open, max) in [(false, MAX_CLOSED), (true, MAX_OPEN)] {
             while self.episodes().filter(|episode| episode.is_open() == is_open).count() > max {
@@ -253,8 +257,8 @@ fn is_eventful(event: &EventKind) -> bool {
 }
 
 impl Extension for Account {
-    /// Returns a server if the *Step* button should also stop at this step: a leader has sent a new entry, or a message that the visitor
-    /// handled has arrived.
+    /// Updates the episodes with one simulation step. Returns a server if the *Step* button should also stop here, which it should in two
+    /// cases: a leader has sent a new entry, or a message that the visitor handled manually has arrived.
     fn observe(&mut self, step: &ObservedStep<'_>) -> Option<ServerId> {
         let action = match &step.happened.first()?.kind {
             EventKind::Acted(action) => Some(action),

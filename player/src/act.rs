@@ -15,8 +15,8 @@ use crate::reading::QUESTIONS_FIRST;
 use crate::refusal::Unavailable;
 use crate::servers::{all_servers, has_quorum, is_unresponsive, membership, sides};
 
-/// After crashing a server or cutting a link, the visitor has this much wall-clock time for a second action before the *auto* speed
-/// accelerates playback.
+/// After the visitor crashes a server or cuts a link, the *auto* speed waits this long (in wall-clock time) before it accelerates playback.
+/// This leaves time for a second action.
 pub(crate) const PATIENCE_US: u64 = 2_000_000;
 
 impl Player {
@@ -71,9 +71,9 @@ impl Player {
         }
     }
 
-    /// Returns the leader as the target of the next request, if the visitor's client has no better guess: no server has answered the
-    /// client yet, or the server that it would ask is crashed or paused. A real client would wait for its timeout (§8), and the visitor
-    /// would see nothing happen in the meantime.
+    /// Returns the leader if the visitor's next request should be sent directly to it. That is the case if no server has answered the
+    /// visitor's client yet, or if the server that the client would ask is crashed or paused. A real client would wait for its timeout
+    /// (§8), and the visitor would see nothing happen in the meantime.
     pub(crate) fn leader_for_request(&self) -> Option<ServerId> {
         let world = self.world();
         let client = world.clients().iter().find(|client| client.id() == self.request.client);
@@ -122,7 +122,7 @@ impl Player {
         result
     }
 
-    /// Carries out an action without recording it for undo. If the cursor is in the past, the action creates a branch.
+    /// Carries out an action without recording it for undo. If the run has been rewound, the action creates a branch.
     pub(crate) fn act_without_undo(&mut self, action: sim::Action) -> Result<(), sim::Refused> {
         let dropped = Dropped::by(&action, self.world());
         let may_be_first_of_several = self.is_free_play() && is_crash_or_cut(&action);
@@ -144,8 +144,8 @@ fn is_crash_or_cut(action: &sim::Action) -> bool {
     )
 }
 
-/// Returns `refusal`, or a more helpful refusal if the visitor couldn't follow its advice. For example, without a majority no leader
-/// can be elected and nothing can be committed, so it would be useless to wait for either.
+/// Returns `refusal`, unless its message gives advice that can't work. In that case, returns a more helpful refusal. For example, without a
+/// majority no leader can be elected and nothing can be committed, so it would be useless to wait for either.
 fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &World) -> Unavailable {
     let (sides, is_split) = (sides(world), has_quorum(world, all_servers(world)));
     let has_quorum =

@@ -44,7 +44,7 @@ impl Player {
         self.replace_run(run, reading);
     }
 
-    /// Starts a run that already has a history. The cursor stays where it is, and the visitor can still go back to earlier moments.
+    /// Starts a run that already has a history. The run stays at its current moment, and the visitor can still go back to earlier moments.
     pub(crate) fn reopen(&mut self, run: Experiment) {
         let start = start_of(&run);
         self.begin(run);

@@ -1,4 +1,4 @@
-//! Switching, renaming and deleting branches of the history, and undo and redo.
+//! Switches to, renames and deletes the branches of a run's history. Also implements undo and redo.
 
 mod compare;
 mod without;
@@ -39,8 +39,8 @@ impl Player {
         self.branch(branch).map_or("", Branch::name)
     }
 
-    /// Switches to another branch at `time`. Without a `time`, the cursor keeps the current time if the branch forked before then, and
-    /// otherwise goes to the end of the branch.
+    /// Switches to another branch at `time`. If `time` is `None`, the current virtual time is kept, provided that the branch forked before
+    /// then. Otherwise this goes to the end of the branch.
     pub fn go_to_branch(&mut self, branch: BranchId, time: Option<Time>) {
         let now = self.world().now();
         let has_parted = self.branch(branch).is_some_and(|branch| branch.fork().at < now);

@@ -13,7 +13,7 @@ pub struct Commits<'a> {
 }
 
 impl<'a> Commits<'a> {
-    /// The committed entries at the cursor of a run.
+    /// The committed entries at a run's current moment.
     pub fn of(experiment: &'a Experiment) -> Commits<'a> {
         Commits { world: experiment.world(), judges: experiment.judges() }
     }

@@ -6,8 +6,8 @@ use scenario::{Line, Scenario, Statement};
 /// The prefix of a `# line N` comment, which says that the next line had the number N when the lesson was released.
 const NUMBER: &str = "# line ";
 
-/// Converts the line number `wanted` in a lesson's current text to the stable number that host pages use. Annotations aren't counted.
-/// Lines that were added before a `# line N` comment all get the number N − 1.
+/// Converts `wanted`, a line number in a lesson's current text, to the stable number that host pages use. Lines that only affect the
+/// display aren't counted. Lines that were added before a `# line N` comment all get the number N − 1.
 pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
     let mut number = 1;
     for (at, line) in (1..).zip(text.lines()) {

@@ -14,7 +14,7 @@ pub enum PlayerEvent {
     Opened(Option<Rc<str>>),
     /// A session was opened. The values are its source and the lines that store its view state.
     Reopened(SessionSource, Vec<String>),
-    /// The cursor has reached another moment by a jump rather than by playback.
+    /// The run has jumped to another moment, as opposed to reaching it by playback.
     Arrived,
     /// The visitor has clicked on the timeline or dragged it.
     Dragged,
@@ -78,8 +78,8 @@ pub enum SessionSource {
     File,
     /// The state that this tab saved before the page was reloaded.
     Reload,
-    /// The state that this embedded element saved when it was removed from the host page, before it was inserted again. Nobody can have
-    /// changed that state in between.
+    /// The state that an embedded playground saved when the host page removed its element. The element has since been inserted again, and
+    /// nobody can have changed the state in between.
     Return,
     /// The host page, which is not subject to any restrictions.
     HostPage,

@@ -10,7 +10,7 @@
 //! | [`marks`] | what has happened since the previous step: deletions, votes and refusals |
 //! | [`harm`] | which answers the run has proven wrong |
 //! | `situation` | the overall state of the cluster |
-//! | `narrator` | which episode of the [account](crate::account) the headline is about |
+//! | `narrator` | which episode of the [run's summary](crate::account) the headline is about |
 //! | `caption` | what has just happened |
 //! | `spotlight` | what has caused an event, or broken a guarantee |
 

@@ -1,4 +1,4 @@
-//! Updates the player on each frame (`Player::frame`) and after each change (`Player::settle`).
+//! Updates the player on each animation frame (`Player::frame`) and after each change (`Player::settle`).
 
 mod fast_forward;
 mod pace;
@@ -17,8 +17,8 @@ use crate::run::{MAX_EVENTS_PER_FRAME, are_goals_reached};
 
 pub use writes::OwnWrites;
 
-/// The most wall-clock time that one frame accounts for. The program may be idle between two frames, and a tab that has spent an hour
-/// in the background should continue where it was.
+/// The most wall-clock time by which one animation frame advances playback. A long time can pass between two frames, and a tab that has
+/// spent an hour in the background should continue where it was.
 const MAX_FRAME_US: u64 = 250_000;
 
 impl Player {
@@ -84,13 +84,13 @@ impl Player {
         self.changed = Changed::default();
     }
 
-    /// Whether the next frame would change anything.
+    /// Whether the next animation frame would change anything.
     pub fn wants_frames(&self) -> bool {
         self.is_moving() || self.is_opening()
     }
 
-    /// Whether virtual time was still advancing at the end of the latest frame. Returns `None` if that frame wasn't a playback frame,
-    /// or if something else has happened since.
+    /// Whether virtual time was still advancing at the end of the latest frame. Returns `None` if that frame didn't run playback, or if
+    /// playback has been started, paused or interrupted by a jump since.
     pub fn time_passes(&self) -> Option<bool> {
         self.playback.time_passes
     }

@@ -24,8 +24,8 @@ pub(crate) struct HostRequests {
 const MAX_HOST_REQUESTS: usize = 200;
 
 impl HostRequests {
-    /// Returns the next statement to run. Along the way, replies to requests that have no statements left or have reached a locked
-    /// statement.
+    /// Returns the next statement to run. Before that, replies to each request that has no statements left, and fails each request whose
+    /// next statement the host page has locked.
     pub(crate) fn next_statement(&mut self) -> Option<Statement> {
         loop {
             self.current = self.current.take().or_else(|| self.waiting.pop_front());

@@ -6,7 +6,7 @@ use crate::Player;
 use crate::servers::is_cut_off;
 
 impl Player {
-    /// Whether the open lesson or an earlier lesson of the course has explained terms.
+    /// Whether the open lesson or an earlier lesson of the course has explained Raft's election terms.
     pub fn has_taught_terms(&self) -> bool {
         !self.is_for_beginners() && self.lesson() != Some("election-silence")
     }

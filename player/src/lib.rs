@@ -15,28 +15,28 @@
 //! }
 //! ```
 //!
-//! The page has a player. The Embed dialog has another player to look for a moment, and the help has another to draw its symbols. This
-//! crate isn't in `crates/`, because its public items may change.
+//! The page has one `Player`. The Embed dialog has a second one, which it uses to search for a moment, and the help has a third, which it
+//! uses to draw its symbols. This crate isn't in `crates/`, because its public items may change.
 //!
 //! # Modules
 //!
-//! A player holds an [`Experiment`], the playback state, the undo history, the position in a lesson, queued statements, and the state
-//! that a session saves. Each module adds its own methods to `Player`. No module calls a module above it in this table, and
+//! A player holds an [`Experiment`], the playback state, the undo history, the reader's current lesson step, queued statements, and the
+//! state that a session saves. Each module adds its own methods to `Player`. No module calls a module above it in this table, and
 //! `tests/app/architecture.rs` checks that there are no cycles.
 //!
 //! | module | content |
 //! | --- | --- |
-//! | `frame` | the update for each frame, and the one after each change |
+//! | `frame` | the updates after each animation frame and after each change |
 //! | `opening`, `session` | opening sessions and logs over several frames; what a session keeps besides the run |
 //! | `taps`, `receipts` | what the buttons of free play do; the visitor's requests |
 //! | `explain::narrator` | the subject of the headline |
 //! | `lesson` | opening a lesson, its steps, answers, practice, reviews, and the runs that wait during *Try it* and *Show me* |
-//! | `seek`, `begin` | going to a place that a host page names; beginning another run |
+//! | `seek`, `begin` | going to a time or line that a host page names; beginning another run |
 //! | `act`, `branches`, `selection`, `explain::spotlight` | acting on the world; other branches; what is selected, and explained |
 //! | `reading` | where the reader is in the open scenario, and what was answered |
-//! | `named` | what the current step names, and the marks that draw its argument |
+//! | `named` | what the current step mentions, and the annotations that illustrate it |
 //! | `playback` | playing, jumping, and statements that take time |
-//! | `replay` | the moves of a replay, and the first decision that its rule changes |
+//! | `replay` | the visitor's actions in a replay, and the first decision that the added Raft rule changes |
 //! | `editions`, `known` | line numbers and stored runs after a lesson's text has changed; what a lesson's reader can know |
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
@@ -48,7 +48,8 @@
 //! - [`Player::settle`] is called after each change, so that no module has to know which other state depends on its own.
 //! - Anything that a view can't detect from the state afterwards is reported as a [`PlayerEvent`], so that the player never has to
 //!   call into the page.
-//! - A frame only determines how far virtual time may advance, within limits. So a slow computer shows the same history as a fast one.
+//! - An animation frame only determines how far virtual time may advance, within limits. So a slow computer shows the same history as
+//!   a fast one.
 
 pub mod account;
 mod act;
@@ -127,8 +128,8 @@ pub use selection::{Inspection, LogCell, Selected};
 pub use session::{MAX_NOTE_LENGTH, comments_for_view, printed_with};
 pub use taps::Tap;
 
-/// Links in the code that finds the reason for a quiz answer, and the first decision that differs in a replay. Only a program that is
-/// built with the `split` feature has to call this function.
+/// Links in two pieces of code: one finds the reason for a quiz answer, and the other finds the first decision that differs in a replay.
+/// Only a program that is built with the `split` feature has to call this function.
 pub fn link_reasons() {
     reading::link_reasons();
     replay::link();
@@ -139,13 +140,13 @@ pub struct Player {
     /// The cluster and its history.
     pub run: Experiment,
     runs: u64,
-    /// Where the visitor started.
+    /// The moment of the run at which the visitor started.
     start: Moment,
     origin: Origin,
     changed: Changed,
-    /// What the visitor sees.
+    /// The top-level view that the page shows.
     pub scene: Scene,
-    /// What is visible of a lesson, and to whom.
+    /// Which elements of a lesson the page shows, and whether it is presented to a class.
     pub shows: LessonParts,
     /// What the visitor has selected or asked about.
     pub inspection: Inspection,
@@ -173,12 +174,12 @@ pub struct Player {
 /// Which elements of a lesson the page shows, and to whom.
 #[derive(Clone, Copy)]
 pub struct LessonParts {
-    /// Its steps. Without them, it asks no questions.
+    /// Whether the lesson's steps are shown. If they aren't, the lesson asks no questions.
     pub steps: bool,
-    /// Panels that the host page has named. A lesson then opens with the tools, and with its description instead of its
-    /// first step.
+    /// Whether the host page has chosen which panels to show. If so, a lesson opens with the tools visible, and starts at its description
+    /// instead of its first step.
     pub host_panels: bool,
-    /// What is wrong with the servers. It is hidden from a visitor who wants to find that out.
+    /// Whether the page shows which flaws (deliberate bugs) the servers have. They are hidden from a visitor who wants to find them.
     pub flaws: bool,
     /// Whether a lecturer presents the lesson to a class.
     pub to_class: bool,
@@ -220,12 +221,12 @@ impl Player {
         self.runs
     }
 
-    /// The tool that has made the run, if one has.
+    /// The tool that created the run, such as the cluster planner, if any.
     pub fn origin(&self) -> &Origin {
         &self.origin
     }
 
-    /// Records which tool has made the run. The next run forgets it.
+    /// Records which tool created the run. The value is reset when the next run begins.
     pub fn set_origin(&mut self, origin: Origin) {
         self.origin = origin;
     }

@@ -95,7 +95,8 @@ impl Named {
         !self.has_focus && self.keywords.is_empty() && self.variables.is_empty()
     }
 
-    /// Adds what a step mentions. If the step's comments name anything, the names in its sentence are ignored, except for server names.
+    /// Adds the servers, entries and other things that a step mentions. If the step's `# focus` comments name anything, only server names
+    /// are taken from its sentence.
     fn add_step(&mut self, sentence: &str, comments: &[&Comment], world: &World) {
         let in_sentence = Names::in_sentence(sentence);
         let mut in_comments = Vec::new();

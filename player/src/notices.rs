@@ -20,8 +20,8 @@ pub struct Notice {
 enum Until {
     /// Until the visitor's next action.
     NextAction,
-    /// Until the next action, or until a more specific notice says how the run differs from the run in another version of the
-    /// playground.
+    /// Until the visitor's next action, or until a more specific notice replaces it. This is for the warning that a run from another
+    /// version of the playground may differ.
     Compared,
     /// Until the next action. However, a notice about an invalid typed request stays until the request is corrected.
     Corrected(Unavailable),
@@ -121,7 +121,7 @@ impl Player {
         self.push_notice(text, true, Until::Dismissed);
     }
 
-    /// Drops the first `count` notices after the visitor has acted, except for notices that still apply.
+    /// Call this after the visitor has acted. Drops the notices whose ID is at most `count`, unless they still apply.
     pub fn drop_notices(&mut self, count: u64) {
         let is_request_wrong = self.request.error().is_some();
         self.notices.list.retain(|notice| match notice.until {

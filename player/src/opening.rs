@@ -32,7 +32,7 @@ pub(crate) struct LoadState {
     incoming: Option<Box<dyn InProgress>>,
     /// What percentage of a real cluster's large log file has been read.
     percent_of_cluster_log: Option<u64>,
-    /// The log of another implementation that is open, and which of its runs is shown.
+    /// The open log file from another Raft implementation, and the index of the run in it that is shown.
     log: Option<(Rc<OpenLog>, usize)>,
     /// Where the next session starts.
     start: Option<StartPosition>,
@@ -86,17 +86,17 @@ impl LoadState {
 }
 
 impl Player {
-    /// Sets the position to go to after the next session has opened.
+    /// Sets the time or scenario line to go to after the next session has opened.
     pub fn start_session_at(&mut self, start: StartPosition) {
         self.opening.start = Some(start);
     }
 
-    /// Whether a session or a log is being opened.
+    /// Whether a session or a log file is being opened.
     pub fn is_opening(&self) -> bool {
         self.opening.session.is_some() || self.is_opening_log()
     }
 
-    /// Whether a log is being opened.
+    /// Whether a log file is being opened.
     pub fn is_opening_log(&self) -> bool {
         self.opening.incoming.is_some()
     }
@@ -173,8 +173,8 @@ impl Player {
             Some(warning) => self.warn_of_version(warning),
             // No notice is needed for a restored session, or if the sender's note is already shown.
             None if source.is_restore() || notices < self.notices.count() => {}
-            // The notice would be misleading on a host page or at the first step of a figure, where the reader isn't in the middle of a
-            // run.
+            // The `OPENED` notice would be misleading on a host page, or at the first step of a figure (a recorded run with captions). In
+            // both cases, the reader isn't in the middle of a run.
             None if source == SessionSource::HostPage || self.is_at_opening_step() => {}
             None => self.inform(OPENED),
         }

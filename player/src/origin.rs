@@ -11,7 +11,7 @@ pub enum Origin {
         /// The region of each server.
         regions: Vec<String>,
     },
-    /// The run shows how the logs that the visitor has drawn could have come about, or what could happen to them next.
+    /// The visitor has drawn some server logs. The run shows how those logs could have come about, or what could happen to them next.
     DrawnLogs,
 }
 

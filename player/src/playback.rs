@@ -15,7 +15,8 @@ pub use speed::Speed;
 /// The playback speed, and how virtual time is currently advancing.
 #[derive(Default)]
 pub(crate) struct Playback {
-    /// The end of the run that a host page has opened from a link. Playback stops at this time, unless the reader has acted.
+    /// If a host page has opened a recorded run from a link, the time at which the recording ends. Playback stops at this time, unless the
+    /// reader has acted.
     pub(crate) recording_end: Option<raft::Time>,
     pub(crate) motion: Motion,
     speed: Speed,
@@ -24,15 +25,16 @@ pub(crate) struct Playback {
     /// For how long nothing has happened, in wall-clock time.
     pub(crate) quiet_us: u64,
     /// Whether virtual time was still advancing at the end of the latest frame (true), or stood still for the reader (false). `None` if
-    /// something else has happened since.
+    /// that frame didn't run playback, or if playback has been started, paused or interrupted by a jump since.
     pub(crate) time_passes: Option<bool>,
-    /// Whether playback waits for something else, such as a dialog.
+    /// Whether playback is suspended without being paused, for example while a dialog is open.
     is_waiting: bool,
     /// The wall-clock time that the reader has had to read the current step. Between steps, the time since the previous step.
     pub(crate) waited_us: u64,
-    /// Whether playback is heading for the answer to a question. Starting or stopping playback in any other way clears this flag.
+    /// Whether the reader has just answered a question, and playback is running on to the step that reveals the right answer. The flag is
+    /// cleared when playback reaches a step, or is paused or started again.
     pub(crate) plays_to_answer: bool,
-    /// The moment of the decision that the *Step* button has gone to, while the card that explains the decision is open.
+    /// While a card explains the server decision that the *Step* button has gone to, the moment of that decision.
     pub(crate) decision: Option<BranchMoment>,
     /// The remaining wall-clock time during which the *auto* speed must not accelerate.
     pub(crate) patience_us: u64,
@@ -53,7 +55,7 @@ impl Player {
         self.playback.motion.plays()
     }
 
-    /// Whether playback is advancing, or the cursor is on its way to another moment.
+    /// Whether playback is advancing, or a jump to another moment is in progress.
     pub fn is_moving(&self) -> bool {
         self.is_under_way() || self.is_playing() && !self.playback.is_waiting
     }

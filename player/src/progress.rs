@@ -38,7 +38,7 @@ pub struct LearningProgress {
     pub has_chosen_path: bool,
     /// The suggested experiments ("things to try") that the visitor has completed in free play.
     pub tried: Feats,
-    /// The tests that the visitor has written to catch flawed servers.
+    /// The test scenarios that the visitor has written in *Catch the bug*, to expose servers with deliberate bugs.
     pub tests: TestRecord,
     /// The schedule for asking questions again.
     pub reviews: Reviews,
@@ -92,8 +92,8 @@ impl LearningProgress {
         !self.has_done(lesson) && self.left.replace(lesson) != Some(lesson)
     }
 
-    /// The lesson to continue with. This is the lesson that the visitor left unfinished, or else the next unfinished lesson on their
-    /// path after the lesson that they finished most recently. Tasks whose solution was shown are skipped.
+    /// The lesson to continue with. If the visitor left a lesson unfinished, this is that lesson. Otherwise it is the next unfinished
+    /// lesson on their chosen path, counting from the lesson that they finished most recently. Tasks whose solution was shown are skipped.
     pub fn next(&self) -> Option<&'static Lesson> {
         let latest = self.done.last().map(|done| done.lesson);
         // After a lesson that isn't on the core path, search from the start of its chapter. The core lessons come first in a chapter,
@@ -153,8 +153,9 @@ impl LearningProgress {
         self.add(&text);
     }
 
-    /// The text that an embedded playground should store. It contains the visitor's tests and the results that were already stored, but
-    /// no new results. Returns `None` if the storage needs no change. Call [`LearningProgress::follow`] first.
+    /// The text that an embedded playground should store. It contains the visitor's test scenarios from *Catch the bug*. It also keeps the
+    /// lesson results that were already stored, but adds no new results. Returns `None` if the storage needs no change. Call
+    /// [`LearningProgress::follow`] first.
     pub fn text_without_new_results(&self) -> Option<String> {
         let results_in = |text: &str| -> String {
             let results = text.lines().skip(1).filter(|line| !line.starts_with(record::PREFIX));
@@ -168,7 +169,7 @@ impl LearningProgress {
         (lines != stored_lines).then(|| format!("{FIRST_LINE}\n{lines}"))
     }
 
-    /// Forgets everything except the tests that the visitor has written, which can be graded homework.
+    /// Forgets everything except the visitor's test scenarios from *Catch the bug*, which can be graded homework.
     pub fn forget(&mut self) {
         let tests = std::mem::take(&mut self.tests);
         self.clear();

@@ -37,7 +37,7 @@ pub struct Reading {
     pub(crate) opened: Option<OpenScenario>,
     /// A moment and the index of the step that is selected there. Needed when several steps share one moment.
     pub(crate) chosen: Option<(Moment, usize)>,
-    /// The moment whose steps the reader has finished during auto-play.
+    /// During auto-play, the moment at which the reader has finished reading all steps, so that playback may move on.
     pub(crate) finished_at: Option<Moment>,
     pub(crate) answers: Answers,
     /// Whether the reader has reached the scenario's last step.
@@ -182,7 +182,8 @@ pub(crate) struct Answers {
     /// How many hints the reader has asked for.
     pub(crate) hints: usize,
 
-    /// The branch and line of the answer that is shown, and the sentence that describes the Raft decision behind that answer.
+    /// The answer that is currently revealed, identified by its branch and line number. The sentence describes the Raft decision behind
+    /// that answer.
     pub(crate) shown: Option<((BranchId, u32), Option<Sentence>)>,
 }
 
@@ -219,7 +220,7 @@ impl Answers {
     }
 }
 
-/// A lesson that is suspended during a detour or a replay.
+/// A lesson that is suspended while a side run is shown: either a detour for a wrong answer, or a replay of the lesson's task.
 pub(crate) struct Aside {
     pub(crate) lesson: SuspendedLesson,
     pub(crate) kind: AsideKind,

@@ -33,8 +33,8 @@ impl Player {
     /// The suggested experiments ("things to try") that the visitor has completed in this run.
     pub fn feats(&self) -> Feats {
         let mut feats = self.run.chronicle().feats();
-        // The chronicle doesn't count commits of the first client, `C1`. Count them here if the visitor's requests come from that
-        // client.
+        // `chronicle().feats()` ignores writes that were committed for the first client, `C1`. Count such a write here if the visitor's
+        // requests come from that client.
         let is_done = |receipt: &Receipt| receipt.fate == Fate::Done && 0 < receipt.runs();
         feats.insert_if(
             Feat::Commit,

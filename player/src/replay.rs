@@ -27,7 +27,7 @@ pub struct TurningPoint {
     pub(crate) entry: Option<LogIndex>,
 }
 
-/// A replay in free play, where the replay is a section of a branch rather than a separate run.
+/// A replay of the visitor's actions in free play. Unlike a task's replay, it is a section of a branch rather than a separate run.
 pub(crate) struct Rerun {
     pub(crate) branch: BranchId,
     pub(crate) start: Moment,
@@ -49,8 +49,8 @@ impl Replay {
 }
 
 impl Rerun {
-    /// The length of the pause that contains `now`, in virtual microseconds. Pauses lie between the replay's start, its actions, its
-    /// turning point and its end.
+    /// The length of the quiet period around `now`, in virtual microseconds. The replay is divided into such periods at its start, at each
+    /// action, at its `TurningPoint` and at its end.
     pub(crate) fn pause_us(&self, now: Time) -> u64 {
         let (mut from, mut to) = (self.start.at, self.end.at);
         let turn = self.replay.turning_point.as_ref().map(|point| point.moment.at);

@@ -6,11 +6,11 @@ use sim::{BranchError, BranchId, ClusterAction, Host, Key, Moment, Operation, Se
 
 use crate::Player;
 
-/// The most events to simulate in one frame. If more are needed, playback slows down, and a long jump takes several frames. The limit
-/// is just enough to get from a snapshot of the simulation to any moment before the next snapshot.
+/// The most events to simulate in one animation frame. If more are needed, playback slows down, and a long jump takes several frames. The
+/// limit is just enough to get from a snapshot of the simulation to any moment before the next snapshot.
 pub(crate) const MAX_EVENTS_PER_FRAME: u64 = 4_200;
-/// The most events to simulate in one frame while opening a session, while jumping to a position that the host page has requested, and
-/// before the first render. These operations show their progress, so a frame may take longer.
+/// The most events to simulate in one animation frame during loading. Loading means opening a session, jumping to a moment that the host
+/// page has requested, or preparing the first render. These operations show their progress, so a frame may take longer.
 pub(crate) const MAX_EVENTS_PER_LOADING_FRAME: u64 = 30_000;
 
 /// A moment on a particular branch of the history.
@@ -37,8 +37,8 @@ pub fn fresh(setup: Setup) -> Experiment {
 /// The value of `x` with which the start page and free play begin.
 pub(crate) const FIRST_VALUE: i64 = 7;
 
-/// Whether a request is the automatic write that the page sends after `earlier` previous automatic writes. The start page and free play
-/// both begin with the first such write.
+/// Whether a request is the page's next automatic write, given that the page has already sent `earlier` such writes. The start page and
+/// free play both begin with the first automatic write.
 pub(crate) fn is_own_write(client: ClientId, operation: Operation, earlier: i64) -> bool {
     let sender = if earlier == 0 { World::VISITOR } else { World::START_PAGE };
     client == sender
@@ -123,7 +123,7 @@ impl Player {
         })
     }
 
-    /// The branch and the moment of the cursor.
+    /// The run's current branch and moment.
     pub(crate) fn here(&self) -> BranchMoment {
         BranchMoment { branch: self.run.branch().id(), moment: self.run.moment() }
     }

@@ -17,7 +17,7 @@ pub enum Scene {
     Exam,
     /// The editor in which an author edits the steps of a figure (a recorded run with captions).
     Figure,
-    /// A lesson, or a cluster to play with.
+    /// The main view, which shows the cluster during a lesson or free play.
     #[default]
     Frame,
 }

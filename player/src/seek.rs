@@ -20,10 +20,10 @@ const MAX_EVENTS: u64 = if cfg!(test) { 150_000 } else { 2_000_000 };
 /// day.
 const MAX_DURATION: Duration = Duration::from_millis(100 * 24 * 60 * 60 * 1_000);
 
-/// The position at which a run starts, and whether it starts playing.
+/// The time or scenario line at which a run starts, and whether it starts playing.
 #[derive(Default)]
 pub struct StartPosition {
-    /// The position to go to; `None` to stay at the current moment.
+    /// The time or scenario line to go to; `None` to stay at the current moment.
     pub place: Option<Place>,
     /// A fingerprint of the cluster at `place`, taken when the position was chosen.
     pub pin: Option<Pin>,
@@ -80,7 +80,7 @@ impl Player {
         Some(seek.percent(&self.run))
     }
 
-    /// An error message if the open scenario has no such position; otherwise `None`.
+    /// An error message if `place` names a line that the open scenario doesn't have; otherwise `None`.
     pub fn seek_error(&self, place: Place) -> Option<String> {
         self.find(place).err()
     }
@@ -107,7 +107,7 @@ impl Player {
         })
     }
 
-    /// Goes to a place and pauses there.
+    /// Goes to a time or a scenario line, and pauses there.
     pub fn seek(&mut self, place: Place) {
         self.set_playing(false);
         // A host page's button that seeks back and then acts creates a branch on each press, and readers may have no way to delete

@@ -16,11 +16,11 @@ pub struct Inspection {
     pub(crate) selection: Option<Selected>,
     /// The selected cell in the table of logs.
     pub cell: Option<LogCell>,
-    /// The visitor's question under *Why not?*. Without one, the panel asks about the selection.
+    /// The question that the visitor has chosen in the *Why not?* panel. If `None`, the panel uses a question about the selection.
     pub asked: Option<scenario::Question>,
     /// The event or the broken guarantee that is being explained.
     pub spotlight: Spotlight,
-    /// What the selected server knows about the cluster, while the picture shows only that.
+    /// What the selected server knows about the cluster. Set while the picture shows that server's point of view instead of the real state.
     pub sight: Option<Rc<Sight>>,
 }
 

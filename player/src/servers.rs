@@ -33,8 +33,9 @@ pub fn is_any_cut(world: &World) -> bool {
     cut(world).next().is_some()
 }
 
-/// The configuration by which to judge a server: that of the leader it follows, or else that of the latest leader. Without a leader, it
-/// is the committed configuration if the server's log lacks it, and otherwise the server's own.
+/// The configuration that determines whether a server is shown as a member. This is the configuration of the leader that the server
+/// follows, or else of the latest leader. Without a leader, the server's own configuration is used, unless the server has missed committed
+/// entries. In that case, the committed configuration is used.
 pub fn membership_for(host: &Host, world: &World) -> Membership {
     let leaders =
         world.hosts().iter().filter(|other| other.leading().is_some() && other.term() == host.term());

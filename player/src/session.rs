@@ -54,7 +54,7 @@ impl Player {
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
     }
 
-    /// The lesson that the text of a session names. [`Player::restore_view`] compares the run with that lesson's text.
+    /// The lesson that a serialized session refers to, if any. [`Player::restore_view`] compares the run with that lesson's text.
     pub fn lesson_in_session(text: &str) -> Option<&'static Lesson> {
         text.lines().find_map(|line| Lesson::named(line.strip_prefix("lesson ")?.trim_end()))
     }
@@ -153,8 +153,8 @@ pub fn printed_with(scenario: &Scenario, comments: &[Placed], summary: &str) -> 
     text
 }
 
-/// Whether opening a session also restores its lesson and scene. A session from a host page doesn't, because the host page chooses its
-/// own panels.
+/// Whether opening a session also restores its lesson and its top-level view (`Scene`). A session from a host page doesn't, because the
+/// host page chooses its own panels.
 fn restores_scene(view: &[String], source: SessionSource) -> bool {
     source.is_restore()
         || source != SessionSource::HostPage && view.iter().any(|line| line.starts_with("scene "))

@@ -128,8 +128,8 @@ impl Player {
         self.act_all_or_report(give_up.into_iter().chain([request]).map(Action::Cluster).collect());
     }
 
-    /// Whether the visitor can resend a request. The request must have ended without a successful answer. Unless it may still be
-    /// applied, it must also not have been replaced by a newer request for the same operation.
+    /// Whether the visitor can resend a request. The request must have ended without a successful answer. If the visitor has since sent a
+    /// new request for the same operation, the old request can only be resent while it may still be applied.
     pub fn can_ask_again(&self, receipt: &Receipt) -> bool {
         let is_repeat =
             |other: &Receipt| receipt.number < other.number && other.operation == receipt.operation;
@@ -158,8 +158,8 @@ impl Player {
     /// are busy, chooses the client with the oldest request, which then has to give that request up.
     fn next_client(&self) -> (ClientId, bool) {
         let world = self.world();
-        // While a flaw is on, prefer an unused client. In a later replay without the flaw, a client that got its answer in this run may
-        // still be waiting.
+        // While a flaw (a deliberate bug) is on, prefer an unused client, because the run may later be replayed without the flaw. A client
+        // that got its answer in this run may still be waiting in that replay.
         let wants_unused = !world.setup().flaws().is_empty();
         let rank =
             |id: &ClientId| match self.run.chronicle().receipts().rfind(|receipt| receipt.client == *id) {
@@ -192,8 +192,8 @@ impl Player {
                 && !receipts.iter().any(|receipt| receipt.fate == Fate::Waiting && receipt.server == *server)
         };
         let last = done.max_by_key(|receipt| receipt.changed).map(|receipt| receipt.server);
-        // Until a request has been answered, prefer the leader with the lowest term. The visitor only knows about that leader, however
-        // long they wait after a partition.
+        // Until a request has been answered, prefer the leader with the lowest term. After a partition, that is the only leader that the
+        // visitor's client knows of, no matter how much time has passed.
         let earliest =
             world.hosts().iter().filter(|host| host.leading().is_some()).min_by_key(|host| host.term());
         last.or(earliest.map(Host::id)).filter(is_promising).or(world.leader()).or(running.iter().next())

@@ -1,4 +1,4 @@
-//! The undo and redo stacks, which store the cursor's position before each action and before each undo.
+//! The undo and redo stacks, which store the run's branch and moment before each action and before each undo.
 
 use sim::{BranchId, Moment};
 
@@ -24,12 +24,12 @@ impl Undo {
         self.undone.clear();
     }
 
-    /// Pops the position that an undo goes to, and pushes `here` onto the redo stack.
+    /// Pops the branch and moment that an undo goes to, and pushes `here` onto the redo stack.
     pub(crate) fn back(&mut self, here: BranchMoment) -> Option<BranchMoment> {
         self.done.pop().inspect(|_| self.undone.push(here))
     }
 
-    /// Pops the position that a redo goes to, and pushes `here` onto the undo stack.
+    /// Pops the branch and moment that a redo goes to, and pushes `here` onto the undo stack.
     pub(crate) fn forward(&mut self, here: BranchMoment) -> Option<BranchMoment> {
         self.undone.pop().inspect(|_| self.done.push(here))
     }

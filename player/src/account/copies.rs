@@ -1,8 +1,9 @@
-//! The messages that have copied one write to the followers. `own_messages` updates them from the events.
+//! Tracks the messages that replicate one write to the followers. The `own_messages` module updates this data from the run's events.
 
 use raft::{AppendOutcome, LogIndex, ServerId, ServerSet};
 
-/// The messages that replicated a write: the first AppendEntries that carried its entry to each follower, and that follower's reply (§5.3).
+/// The messages that replicated a write (§5.3). Two messages count for each follower: the first AppendEntries that carried the write's
+/// entry, and the follower's reply.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Copies {
     pub(super) sent_to: ServerSet,
@@ -13,7 +14,7 @@ pub struct Copies {
     index: LogIndex,
     /// Whether any of the counted AppendEntries messages also carried another entry.
     pub is_shared: bool,
-    /// The followers for which an AppendEntries with the entry was lost before they had received the entry.
+    /// The followers that didn't have the entry yet when an AppendEntries that was carrying it to them got lost.
     pub(super) lost_to: ServerSet,
     /// Whether a leader sent the write again after an AppendEntries with its entry was lost. On a healthy network, a heartbeat can also
     /// repeat an entry whose reply is still in flight, but that doesn't count as a resend.

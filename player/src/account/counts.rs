@@ -7,7 +7,7 @@ use sim::{Endpoint, EventKind, Packet, Setup, World};
 use crate::servers::index_of;
 use crate::traffic::is_routine_reply;
 
-/// A kind of message, as the account counts it.
+/// The categories in which `MessageCounts` counts messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MessageKind {
     /// A request for a pre-vote.

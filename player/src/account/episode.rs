@@ -20,11 +20,11 @@ use message::HandledMessage;
 use repair::Repair;
 use request::Request;
 
-/// An election can go on forever, so the number of key moments is limited. An episode keeps its earliest and its latest key moments, and
-/// drops from the middle.
+/// The most key moments that an episode keeps. A limit is needed because an election can go on forever. At the limit, the episode keeps its
+/// earliest and latest key moments, and drops those in the middle.
 const MAX_KEY_MOMENTS: usize = 12;
 
-/// A part of a run that is about one thing, such as an election or a client's request.
+/// A stretch of a run that is about one thing, such as an election or a client's request.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Episode {
     /// The episode's sequence number in the run, starting at 1.
@@ -41,7 +41,7 @@ pub struct Episode {
     pub key_moments: Vec<KeyMoment>,
     /// What the episode is about, and its outcome.
     pub kind: Kind,
-    /// The term of the leader that a majority could hear when the episode began.
+    /// The leader's term at the start of the episode. `None` if no leader's heartbeats could reach a majority then.
     pub(super) term: Option<Term>,
     pub(super) sent_at_start: MessageCounts,
     pub(super) sent_at_end: Option<MessageCounts>,
@@ -54,7 +54,7 @@ pub enum Cause {
     Start,
     /// No action was involved: a server reacted to a timer or a message.
     Timer,
-    /// An action by the visitor, the scenario or the page.
+    /// An action by the visitor or the scenario, or one of the page's automatic example writes.
     Action(Deed),
     /// An earlier episode.
     Episode {
@@ -111,7 +111,7 @@ pub enum Milestone {
     Acted(Action),
     /// A server has decided something.
     Decided { server: ServerId, reason: Reason },
-    /// The vote in `term` is split. With each further vote or refusal in that term, this key moment moves forward to that later step.
+    /// The vote in `term` is split. If more votes or refusals follow in that term, the key moment is moved to the latest of them.
     Tie { term: Term },
     /// The episode has ended.
     Outcome,
@@ -124,7 +124,7 @@ pub(super) fn on_the_clock(from: Time, until: Time) -> Duration {
 }
 
 impl Episode {
-    /// The episode's outlook at the run's current moment. An episode that has ended gets an empty outlook.
+    /// What, if anything, keeps the episode from finishing at the run's current moment. An episode that has ended gets an empty `Outlook`.
     pub fn outlook(&self, run: &experiment::Experiment) -> Outlook {
         let world = run.world();
         let outlook = match &self.kind {
@@ -230,8 +230,8 @@ impl Episode {
         self.mark(deed.moment, Milestone::Acted(deed.action.clone()));
     }
 
-    /// Ends the episode. A request can be closed a second time if a later step proves its answer wrong. The `Outcome` key moment then moves
-    /// to that step, but `end` stays the same, so the duration doesn't grow.
+    /// Ends the episode. A request's episode can be ended a second time, if a later step proves the request's answer wrong. The `Outcome`
+    /// key moment then moves to that step, but `end` stays the same, so the duration doesn't grow.
     pub(super) fn close(&mut self, now: Moment, sent: MessageCounts) {
         self.key_moments.retain(|key| key.milestone != Milestone::Outcome);
         self.mark(now, Milestone::Outcome);

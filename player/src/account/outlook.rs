@@ -1,4 +1,5 @@
-//! Whether an open episode can finish with the present links and logs, and what would unblock it.
+//! Determines whether an unfinished election, request or other episode can finish with the present links and logs, and what would unblock
+//! it. The result is called the episode's outlook.
 //!
 //! The outlook is computed on demand, because it depends on the current state of the cluster. It never guarantees success: a blocked
 //! episode can't finish without an intervention, but an episode that isn't blocked may still take a long time.
@@ -12,7 +13,7 @@ use crate::explain::situation::has_forgotten;
 use crate::servers::{all_servers, available, has_quorum, is_any_cut, is_unresponsive, listeners};
 use crate::traffic::will_arrive;
 
-/// What, if anything, keeps an open episode from finishing.
+/// What, if anything, keeps an unfinished election, request or other episode from finishing.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Outlook {
     /// In an election without a leader, the servers whose links and logs allow them to win.
@@ -48,7 +49,8 @@ pub enum Obstacle {
     Paused,
     /// The leader has the write's entry, but may not commit it by counting replicas, because the entry is from an earlier term (§5.4.2).
     EarlierTerm,
-    /// The leader has neither the write's entry nor an entry from its own term that would replace the write's entry.
+    /// The leader doesn't have the write's entry. It also has no entry from its own term yet that would overwrite the write's entry on
+    /// other servers.
     LacksEntry,
     /// The leader can't answer a read until it has committed an entry of its own term (§8).
     NoCommitInTerm,
@@ -131,19 +133,19 @@ impl Outlook {
     }
 }
 
-/// The outlook of a leader's repair of a follower's log, if that is blocked.
+/// Why `leader` can't bring the log of `follower` up to date. `None` if nothing blocks the repair.
 pub(super) fn of_repair(follower: ServerId, leader: ServerId, world: &World) -> Option<Outlook> {
     has_forgotten(world.host(follower)?, world.host(leader)?)
         .then(|| Outlook::blocked(follower, Obstacle::LostEntries, Remedy::NewLeader))
 }
 
-/// The outlook of the membership change that `leader` has appended at `index`, if that is blocked.
+/// Why `leader` can't commit the membership change that it has appended at `index`. `None` if nothing blocks the change.
 pub(super) fn of_membership_change(leader: ServerId, index: LogIndex, world: &World) -> Option<Outlook> {
     let leader = world.host(leader).filter(|host| host.leading().is_some())?;
     without_majority(leader, Some(index), world)
 }
 
-/// The outlook of a message in flight, if it is held or waits at a paused server.
+/// Why a message in flight can't arrive: it is held, or it is waiting at a paused server. `None` if neither is the case.
 pub(super) fn of_message(id: sim::MessageId, world: &World) -> Option<Outlook> {
     let flight = world.flight(id)?;
     match flight.packet.to() {
@@ -171,7 +173,8 @@ fn partners(server: ServerId, world: &World) -> ServerSet {
     world.peers(server).difference(world.servers_where(&|host| world.are_in_two_clusters(server, host.id())))
 }
 
-/// The messages that a server is going to receive: messages in flight, and messages that are only waiting for their sender's disk write.
+/// The messages that a server is going to receive. This includes messages in flight, and messages that their sender will send as soon as
+/// its disk write finishes.
 fn coming_to(server: ServerId, world: &World) -> impl Iterator<Item = &Message> {
     let flying =
         world.flights().filter(|(_, flight)| will_arrive(flight, world)).filter_map(|(_, flight)| {
@@ -264,8 +267,8 @@ pub(super) fn of_election(world: &World) -> Outlook {
     outlook
 }
 
-/// The outlook of an election while a majority still hears a leader. Such an election is blocked for as long as the challengers can neither
-/// hear that leader nor disrupt it.
+/// The `Outlook` of an election during which a majority still hears a leader. Such an election is blocked for as long as the servers that
+/// challenge the leader can neither hear it nor make it step down.
 fn beside_leader(leader: &Host, world: &World) -> Outlook {
     let followers = listeners(world, leader.id());
     let config = world.setup().config;
@@ -304,8 +307,8 @@ fn may_give_up(host: &Host, world: &World) -> bool {
 
 // ── Requests ──
 
-/// Returns a blocked outlook if the leader is paused or can't get a majority to acknowledge the entry at `index`, and otherwise `None`. For
-/// a read, which has no entry, `index` is `None`.
+/// Returns a blocked `Outlook` if the leader is paused or can't get a majority to acknowledge the entry at `index`, and otherwise `None`.
+/// For a read, which has no entry, `index` is `None`.
 fn without_majority(leader: &Host, index: Option<LogIndex>, world: &World) -> Option<Outlook> {
     let id = leader.id();
     let mut confirmers = partners(id, world);
@@ -328,7 +331,7 @@ fn without_majority(leader: &Host, index: Option<LogIndex>, world: &World) -> Op
     }
 }
 
-/// The outlook of a request if it is blocked, and otherwise `None`. `committed` is the term and the index of the latest committed entry.
+/// Why a request can't finish, or `None` if nothing blocks it. `committed` is the term and the index of the latest committed entry.
 pub(super) fn of_request(receipt: &Receipt, committed: (Term, LogIndex), world: &World) -> Option<Outlook> {
     let outlook = match receipt.fate {
         Fate::Waiting => of_waiting(receipt, world),
@@ -372,8 +375,8 @@ fn of_waiting(receipt: &Receipt, world: &World) -> Option<Outlook> {
         .or(needs_commit.then(|| Outlook::blocked(host.id(), Obstacle::NoCommitInTerm, Remedy::Write)))
 }
 
-/// The outlook of a write that will get no answer. Its episode only ends when its entry is committed, or when no log has the entry any
-/// more.
+/// What blocks a write that will get no answer, if anything. Such a write is only finished once its entry is committed, or no log has the
+/// entry any more.
 fn of_unanswered(receipt: &Receipt, committed: (Term, LogIndex), world: &World) -> Option<Outlook> {
     let Some(leader) = heard_leader(world) else { return Some(Outlook::waiting_for(Remedy::NewLeader)) };
     let holders = world.servers_where(&|host| receipt.entries.iter().any(|entry| entry.is_in(host)));

@@ -1,17 +1,21 @@
-//! Chooses which key moments become the steps of a figure. Outcomes have priority over the events that led to them.
+//! Chooses which key moments of a run become the steps of a figure (a captioned sequence of pictures). Outcomes have priority over the
+//! events that led to them.
 
 use raft::{Duration, Reason};
 use sim::{Action, LinkAction, Moment, ServerAction};
 
 use super::{Account, Cause, Commit, Effect, ElectionOutcome, Episode, KeyMoment, Kind, Milestone};
 
-/// Moments of priority `Need::Detail` are only added while a figure has fewer than this many steps after its first step.
+/// A moment with the priority `Need::Detail` is only added while fewer than this many steps have been chosen. The first step of the figure
+/// (picture sequence) doesn't count.
 const SHORT: usize = 5;
 
-/// The shortest wait that gets its own step in a figure. Even a normal write or election can take about this long.
+/// An episode must be stuck for at least this long before the wait gets its own picture. A shorter wait isn't unusual, because even a
+/// normal write or election can take about this long.
 const MIN_STALL: Duration = Duration::from_millis(100);
 
-/// The priority of a moment as a step of a figure, highest first.
+/// How important it is that a moment gets its own step in a figure (a captioned sequence of pictures). The most important variant comes
+/// first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Need {
     /// The figure's author asked for this moment.
@@ -23,7 +27,8 @@ enum Need {
     ChangeOfLeader,
     /// A turning point: a decision that explains a failed request or a surprising winner, or a stage of a snapshot or a membership change.
     Turn,
-    /// Any other outcome, or a commit.
+    /// A write is committed, or an episode has a result that is less notable than the variants above, such as an answered read or a split
+    /// vote.
     Outcome,
     /// An intermediate step on the way to an outcome.
     Detail,
@@ -64,7 +69,8 @@ impl Episode {
         request.commit.filter(|_| !has_trouble)
     }
 
-    /// Whether both episodes are routine writes with the same author and the same leader. A figure combines such writes into one step.
+    /// Whether both episodes are routine writes with the same author and the same leader. A figure (picture sequence) combines such writes
+    /// into one step.
     fn is_similar_write(&self, other: &Episode) -> bool {
         let leader = |episode: &Episode| Some(episode.routine_commit()?.leader);
         leader(self).is_some() && leader(self) == leader(other) && self.author() == other.author()
@@ -149,7 +155,7 @@ impl Account {
     /// The key moments after `moment`, each with its priority and its episode.
     fn needs_after(&self, moment: Moment) -> Vec<(Need, &Episode, &KeyMoment)> {
         let mut all = Vec::new();
-        // The leaders, with their terms, at which a write has already been stuck. Further writes at the same leader show nothing new.
+        // Each leader and term for which a stuck write has already been seen. Further stuck writes at that leader show nothing new.
         let mut stuck = Vec::new();
         for (index, episode) in self.episodes.iter().enumerate() {
             let is_like = |index: Option<usize>| {
@@ -189,8 +195,9 @@ impl Account {
         all
     }
 
-    /// Chooses at most `room` moments as the steps that follow a figure's `first` step, in chronological order. `wanted` is a moment that
-    /// the figure's author asked for. `last_change` is the last moment at which the picture changes.
+    /// Chooses the moments that a figure (a captioned sequence of pictures) shows after its `first` step. Returns at most `room` moments,
+    /// in chronological order. `wanted` is a moment that the figure's author asked for. `last_change` is the last moment at which the
+    /// picture changes.
     pub fn steps_after(
         &self,
         first: Moment,
@@ -200,8 +207,8 @@ impl Account {
     ) -> Vec<Moment> {
         let needs = self.needs_after(first).into_iter().filter(|(need, ..)| *need != Need::None);
         let mut candidates: Vec<(Need, Moment)> = needs.map(|(need, _, key)| (need, key.moment)).collect();
-        // A side effect of an election, or a repair that no action caused, only follows from an earlier outcome. It doesn't count as the
-        // figure's ending.
+        // A side effect of an election, or a repair that no action caused, only follows from an earlier outcome. So it doesn't count as the
+        // last outcome (`Need::Ending`).
         let is_aftermath = |episode: &Episode| {
             episode.is_side_effect()
                 || matches!(episode.kind, Kind::Repair(_)) && episode.cause == Cause::Timer
@@ -230,8 +237,8 @@ impl Account {
         steps
     }
 
-    /// The key moments after `moment` that are important enough to be a figure's step, in chronological order. Of several key moments in
-    /// the same step, only the most important is returned.
+    /// The key moments after `moment` whose priority is higher than `Need::Detail`, in chronological order. If one simulation step has
+    /// several key moments, only the most important is returned.
     pub fn outcomes_after(&self, moment: Moment) -> Vec<(&Episode, &KeyMoment)> {
         let mut all = self.needs_after(moment);
         all.retain(|(need, ..)| *need < Need::Detail);
@@ -240,7 +247,8 @@ impl Account {
         all.into_iter().map(|(_, episode, key)| (episode, key)).collect()
     }
 
-    /// The episode that a figure's step at this moment is about.
+    /// The episode that has the most important key moment at `moment`. In a figure (picture sequence), the caption for this moment
+    /// describes that episode.
     pub fn episode_at(&self, moment: Moment) -> Option<&Episode> {
         let need = |episode: &Episode| {
             let here = episode.key_moments.iter().filter(|key| key.moment == moment);

@@ -1,4 +1,4 @@
-//! Which episode the headline is about.
+//! Chooses the election, request or other episode that the headline describes.
 
 use std::sync::Arc;
 
@@ -13,8 +13,8 @@ impl Episode {
         matches!(self.kind, Kind::Violation { .. }) || self.request().is_some_and(super::Request::is_harmed)
     }
 
-    /// The moment of the episode's latest notable change. For a request that went wrong, this is when its receipt last changed, because a
-    /// write can go wrong while its episode is still open.
+    /// The moment of the episode's latest notable change. For a request that went wrong, this is when its status (`Receipt`) last changed,
+    /// because a write can go wrong while its episode is still open.
     fn latest_news(&self) -> Moment {
         match self.request() {
             Some(request) if request.is_harmed() => request.receipt.changed,
@@ -70,8 +70,8 @@ impl Account {
                 }
                 // A visitor who holds, drops or delays a message wants to see how that affects the request.
                 Kind::Request(_) if self.actions.is_about_message() => is_since_action(episode.latest()),
-                // The request may have been unblocked by an action before the last one, for example when two servers are restarted
-                // together.
+                // The action that unblocked the request may not be the visitor's last action, for example when the visitor restarts two
+                // servers together.
                 Kind::Request(_) if episode.last_action > Some(episode.start) => {
                     is_since_action(episode.latest())
                 }
@@ -111,7 +111,8 @@ fn latest_of(episode: &Episode) -> Moment {
     episode.latest().max(episode.last_action.unwrap_or(episode.start))
 }
 
-/// Breaks ties within one step: the effect of an action is more informative than the action itself.
+/// Whether the episode is something other than a plain action. This breaks ties within one step, because the effect of an action is more
+/// informative than the action itself.
 fn is_outcome(episode: &Episode) -> bool {
     !matches!(episode.kind, Kind::Action { .. })
 }

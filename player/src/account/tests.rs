@@ -1,4 +1,4 @@
-//! Tests that the account agrees with the raw events of a run.
+//! Tests that a run's summary (`Account`) agrees with the run's raw events.
 //!
 //! `record` collects all events of a run, and `reader` and `elections` compare an account with those events. `random` runs that comparison
 //! on random runs. `scenes` checks runs with known results, and `sentences` checks that every headline sentence appears in some run.

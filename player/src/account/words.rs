@@ -1,7 +1,8 @@
-//! Turns the account into text. All text about episodes is produced here, so that the headline, the *What happened* list and figures agree.
+//! Turns a run's summary (`Account`) into text. All text about episodes is produced here, so that the headline, the *What happened* list
+//! and figures agree.
 //!
-//! The text for an episode that has ended depends only on that episode, so it stays true as the run continues. The text for an open episode
-//! includes its outlook. The `present` module adds facts that are only true at the run's current moment.
+//! The text for an episode that has ended depends only on that episode, so it stays true as the run continues. The text for an unfinished
+//! episode also says what blocks it, if anything. The `present` module adds facts that are only true at the run's current moment.
 
 pub mod caption;
 mod deeds;
@@ -29,7 +30,7 @@ pub(crate) use present::headline;
 pub struct Words {
     /// One sentence that fits on one line on a laptop, and on two lines on a phone.
     pub headline: String,
-    /// The main reason for the outcome or, for an open episode, its outlook.
+    /// The main reason for the outcome. For an unfinished episode, what it is waiting for.
     pub detail: String,
     /// The progress of an open episode. This text keeps changing, so screen readers don't announce it.
     pub progress: String,
@@ -42,7 +43,7 @@ pub enum Voice {
     Visitor,
     /// A visitor who doesn't know terms and logs yet.
     Beginner,
-    /// The reader of a figure, who hasn't performed any of the actions.
+    /// The reader of a figure (a captioned sequence of pictures), who hasn't performed any of the actions.
     Reader,
 }
 
@@ -71,7 +72,8 @@ pub fn of_action(action: &sim::Action, is_by_visitor: bool) -> String {
 }
 
 impl Episode {
-    /// Describes what happened in the episode and why or, if the episode is open, its state at the run's current moment.
+    /// Describes what happened in the episode, and why. If the episode is unfinished, describes its state at the run's current moment
+    /// instead.
     pub fn words(&self, run: &Experiment, voice: Voice) -> Words {
         let speaker = Speaker::new(self, run, voice);
         match voice {
@@ -205,7 +207,7 @@ fn why_it_stood(server: ServerId, motive: Motive) -> String {
     }
 }
 
-/// Explains a safety failure by naming a flaw (a deliberate bug) that is switched on: `likely` if it is on, and otherwise any other flaw.
+/// Explains a safety failure by naming a flaw (a deliberate bug) that is switched on. If several flaws are on, `likely` is preferred.
 fn why_broken(likely: Flaw, world: &World) -> String {
     match world.setup().flaws().iter().min_by_key(|flaw| *flaw != likely) {
         Some(flaw) => with_rule_off(flaw),

@@ -12,8 +12,8 @@ pub struct BranchComparison {
     pub branches: [BranchId; 2],
     /// What has happened on each of the two branches since they split.
     pub found: Comparison,
-    /// A second cursor into the history. It is on the other branch at the current time, or at the end of that branch if it ends
-    /// earlier.
+    /// A second copy of the run, which shows the other branch at the current time. If that branch ends earlier, the copy is at the branch's
+    /// end.
     pub second: Experiment,
     /// Updates the comparison. This is a function pointer so that the comparison code stays out of the page's main bundle.
     sync: fn(&mut Player),
@@ -58,8 +58,8 @@ impl Player {
         }
     }
 
-    /// Moves the second cursor to the time of the main cursor. If the visitor has switched branches, starts a new comparison for the
-    /// branch that is shown.
+    /// Moves the compared branch (`second`) to the main run's current time. If the visitor has switched branches, starts a new comparison
+    /// for the branch that is shown.
     fn move_second_cursor(&mut self) {
         let is_playing = self.is_playing();
         let Some(compare) = &mut self.branches else {

@@ -1,4 +1,4 @@
-//! Replays the visitor's actions on a branch without the flaws.
+//! Replays the visitor's actions on a new branch, with all flaws (deliberate bugs) switched off.
 
 use experiment::{Destination, MarkKind, Redo, TimelineMark, WithoutError};
 
@@ -14,8 +14,9 @@ use crate::{Player, text};
 pub const NO_FLAW: &str = translatable("No flaw was on. Switch one on in the World panel (W)");
 
 impl Player {
-    /// Starts to replay the visitor's actions on a branch without the flaws. If `reports` is true, a notice summarizes the result. If
-    /// `plays` is true, the visitor then watches the replay, up to the first decision that differs from the original run.
+    /// Starts to replay the visitor's actions on a new branch, with the flaws (deliberate bugs) switched off. If `reports` is true, a
+    /// notice summarizes the result. If `plays` is true, the visitor then watches the replay, up to the first decision that differs from
+    /// the original run.
     pub fn begin_without_flaws(&mut self, reports: bool, plays: bool) {
         let here = self.here();
         self.set_playing(false);

@@ -87,7 +87,8 @@ fn todays_text(name: &str) -> &'static str {
     Lesson::named(name).expect(name).text()
 }
 
-/// For each line number before the solution, the virtual time in microseconds at which a host page that seeks to that line arrives.
+/// The virtual time, in microseconds, at which each line of a lesson begins. A host page that seeks to the line arrives at that time. The
+/// lines of the solution are left out.
 pub(super) fn moments(text: &str) -> Vec<u64> {
     let mut moments = Vec::new();
     let outcome = experiment::run(&without_solution(text), &mut |_, item| {

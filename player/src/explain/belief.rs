@@ -23,11 +23,11 @@ pub enum Belief {
     Stands(Term),
     /// The server is asking for pre-votes.
     WouldStand,
-    /// The server follows the given server, which really is the leader of the follower's term.
+    /// The server follows this leader, which really does lead the server's current term.
     Follows(ServerId),
     /// Like `Follows`, but the network is partitioned.
     FollowsInSplit(ServerId),
-    /// The server follows the given server, which is no longer the leader of the follower's term.
+    /// The server still follows this leader, although it no longer leads the server's current term.
     StillFollows(ServerId),
     /// The server is a follower that knows of no leader in this term.
     KnowsNoLeader(Term),

@@ -14,9 +14,10 @@ pub(crate) use events::{arrived, describe_last_step, headline_at, sentence_at};
 /// The state of the caption above the cluster, and of the announcements for screen readers.
 #[derive(Default)]
 pub struct Caption {
-    /// The number of the episode that the visitor chose for the headline, and the moment of the visitor's latest action at that time.
+    /// The episode that the visitor chose for the headline, by its number. The second value is the moment of the visitor's latest action at
+    /// the time of the choice, so that the next action cancels the choice.
     pub(crate) chosen_episode: Option<(u64, Option<sim::Moment>)>,
-    /// The number of the episode that the visitor jumped to from the list, and the moment that they jumped to.
+    /// The episode that the visitor jumped to from the *What happened* list, by its number, and the moment that they jumped to.
     pub(crate) visited_episode: Option<(u64, sim::Moment)>,
     /// How much a screen reader announces.
     pub verbosity: Verbosity,
@@ -112,7 +113,8 @@ impl Caption {
         self.announcement_count
     }
 
-    /// Processes the new items in the feed. If the run was rewound, shows the latest item at the new moment instead.
+    /// Updates the caption with the new items in the run's event feed. If the run was rewound, shows the latest item at the new moment
+    /// instead.
     pub(crate) fn sync(&mut self, feed: &Feed) {
         if feed.count() < self.processed {
             self.show_latest(feed);
@@ -205,7 +207,7 @@ fn spoken_weight(item: &Item, sentence: &Sentence) -> Weight {
     }
 }
 
-/// The sentence for a feed item. `None` for the text of a lesson, which is displayed elsewhere.
+/// The sentence for an item of the event feed. `None` for the text of a lesson, which is displayed elsewhere.
 fn sentence(item: &Item) -> Option<Sentence> {
     match item.news {
         News::Line(..) => None,

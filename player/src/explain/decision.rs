@@ -83,7 +83,8 @@ impl Decision {
         })
     }
 
-    /// The decision made in the latest step of a run. This replays the run from a keyframe, so don't call it in every frame.
+    /// The decision made in the latest step of a run. This replays the run from a keyframe (a saved checkpoint), so don't call it in every
+    /// animation frame.
     pub fn latest(run: &Experiment) -> Option<Decision> {
         let mut copy = run.clone();
         copy.go(Destination::Back).ok()?;

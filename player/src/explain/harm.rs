@@ -10,7 +10,7 @@ use crate::names::{Names, is_refused};
 /// What is wrong with an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Harm {
-    /// The write's entry is gone. For a read, the entry of the write whose value the read returned is gone.
+    /// The write's log entry is gone. For a read, this means that the read returned a value from a write whose entry is gone.
     Lost,
     /// The read missed this write, which had completed before the read was sent.
     Stale(Operation),
@@ -75,9 +75,9 @@ fn may_explain(write: &Receipt, read: &Receipt) -> bool {
         }
 }
 
-/// Finds a write that `read` missed: it completed before the read was sent, and was sent after every write that could explain the read's
-/// value had completed. The chronicle's own check (`Receipt::missed`) only looks at what the server has applied, so it overlooks lost
-/// writes.
+/// Finds a write that `read` should have seen, but didn't. Such a write completed before the read was sent. It was also sent after every
+/// write that could explain the read's value had completed. The check behind `Receipt::missed` only looks at what the server has applied,
+/// so it overlooks lost writes.
 fn missed_lost_write(read: &Receipt, run: &Experiment) -> Option<Operation> {
     if run.judges().violations().is_empty() {
         return None;
@@ -86,7 +86,8 @@ fn missed_lost_write(read: &Receipt, run: &Experiment) -> Option<Operation> {
     let last = writes(read, run).rfind(|write| was_done_before(write, read))?;
     let is_missed =
         writes(read, run).filter(|write| may_explain(write, read)).all(|write| was_done_before(write, last));
-    // Don't report anything if the background load is on: its writes have no receipts, and one of them may have written the value.
+    // Don't report anything if the background load is on. Its writes aren't recorded as `Receipt`s, and one of them may have written the
+    // value.
     (is_missed && run.world().setup().load_interval.is_none()).then_some(last.operation)
 }
 

@@ -1,5 +1,6 @@
-//! Recent events that the picture marks explicitly, because the state of the servers doesn't show them. "Recent" means since the previous
-//! step of the lesson or figure or, in free play, since the visitor's latest action.
+//! Finds the recent events that the picture of the cluster points out, such as votes, refusals and deleted entries. These annotations
+//! ("marks") are needed because the servers' state doesn't show such events. In a lesson or a figure (a recorded run with captions),
+//! "recent" means since the previous step. In free play, it means since the visitor's latest action.
 
 use experiment::{Experiment, News, Response};
 use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
@@ -8,18 +9,19 @@ use sim::{Host, Moment, Status};
 use crate::servers::has_entry;
 use crate::{Player, Scene};
 
-/// The recent part of a run, whose events are marked in the picture.
+/// The recent events of a run, which the picture of the cluster points out with annotations ("marks").
 #[derive(Clone, Copy)]
 pub struct Marks<'a> {
     run: &'a Experiment,
     /// The number of the first event that counts as recent.
     first_event: u64,
-    /// Whether a lesson or a figure describes these events in text. If so, a mark stays even after its election is over.
+    /// Whether the text of a lesson, or a caption, describes these events. If so, votes and refusals are still shown after their election
+    /// is over.
     is_told: bool,
     votes: Votes,
 }
 
-/// Which votes are marked when their election is over.
+/// Which votes the picture still shows after their election is over.
 #[derive(Clone, Copy)]
 enum Votes {
     None,
@@ -37,8 +39,8 @@ pub struct Deleted {
 }
 
 impl Player {
-    /// The moment of the lesson step that precedes the step whose sentence is displayed. While the run is playing toward the next step,
-    /// this is the step that it has just left.
+    /// The moment of the previous lesson step, which is the step before the one whose sentence is displayed. While the run is playing from
+    /// one step to the next, this is the moment of the step that it has just left.
     pub fn step_before(&self, run: &Experiment) -> Option<Moment> {
         let [last, before] = run.last_prose();
         let is_at_end = !self.has_next_step()
@@ -48,8 +50,9 @@ impl Player {
         if last == Some(run.moment()) || is_at_end { before } else { last }
     }
 
-    /// The marks for the player's run, or for another branch of that run. Marks could give away the answer to an open question, so during a
-    /// question there are only marks for the step that sets up the question.
+    /// The recent events to point out in the picture. `run` is the player's run, or another branch of it. Pointing out events could give
+    /// away the answer to an open question. So during a question, this returns `None` unless the preceding sentence set up the question at
+    /// the same moment.
     pub fn marks<'a>(&self, run: &'a Experiment) -> Option<Marks<'a>> {
         let has_premise = || self.follows_sentence_here() && !self.is_question_the_step();
         if self.waits_for_answer() && !has_premise() || self.scene == Scene::Welcome {
@@ -60,7 +63,7 @@ impl Player {
         let first_event = match step_before {
             Some(step) if is_told => step.events + 1,
             None if self.is_figure() => run.moment().events,
-            // Everything before a scenario's last action only set up the situation, so it isn't marked.
+            // Everything before a scenario's last action only set up the situation, so it doesn't count as recent.
             _ => run.recent().last_action().map_or(0, |action| action.events),
         };
         let votes = match step_before {
@@ -75,16 +78,17 @@ impl Player {
 }
 
 impl Marks<'_> {
-    /// The marks for a step of a figure. `step_before` is the moment of the previous step.
+    /// The events to point out in one picture of a figure (a recorded run with captions). `step_before` is the moment of the previous
+    /// picture.
     pub fn since(run: &Experiment, step_before: Moment) -> Marks<'_> {
-        // Only mark the votes of a finished election in the step in which it is won. Later, they would hide the message of another
-        // decision.
+        // Only show the votes of a finished election in the step in which it is won. In later steps, the votes would hide the message that
+        // another decision is about.
         let is_win = run.chronicle().elections().win.is_some_and(|(won, ..)| won == run.moment());
         let votes = if is_win { Votes::New } else { Votes::None };
         Marks { run, first_event: step_before.events + 1, is_told: true, votes }
     }
 
-    /// Whether an event at `moment` is recent enough to be marked.
+    /// Whether an event at `moment` is recent enough to be pointed out in the picture.
     pub fn is_news(self, moment: Moment) -> bool {
         moment.events >= self.first_event
     }
@@ -151,7 +155,8 @@ impl Marks<'_> {
         deleted
     }
 
-    /// The other server that `host` voted for, as long as that election is undecided or recent enough to be marked.
+    /// The candidate that the server on `host` voted for, unless it voted for itself. The vote is only returned while its election is
+    /// undecided, or recent enough to be pointed out.
     pub fn vote(self, host: &Host) -> Option<ServerId> {
         let candidate = host.vote().filter(|vote| *vote != host.id() && host.server().is_some())?;
         let is_new_win = self
@@ -168,8 +173,8 @@ impl Marks<'_> {
         (is_marked || self.is_contested(host.term())).then_some(candidate)
     }
 
-    /// All candidates that a server voted for in its current term, if any of them differs from its votedFor. This only happens with a flaw
-    /// (a deliberate bug).
+    /// All candidates that a server voted for in its current term. `None` unless the server has forgotten one of these votes, so that its
+    /// votedFor doesn't match. That only happens with a flaw (a deliberate bug).
     pub fn forgotten_votes(self, host: &Host) -> Option<ServerSet> {
         let votes = self.run.recent().responses().iter().filter(|response| is_current_vote(response, host));
         let candidates: ServerSet = votes.map(|response| response.asker).collect();
@@ -181,8 +186,8 @@ impl Marks<'_> {
         .then_some(candidates)
     }
 
-    /// Whether a term is contested: it has a candidate and no leader, or it has several leaders. In a lesson or a figure, a term with one
-    /// leader also counts while it still has a candidate.
+    /// Whether a term is contested: it has a candidate and no leader, or it has several leaders. If a lesson or a caption describes the run
+    /// (`is_told`), a term with one leader also counts while it still has a candidate.
     fn is_contested(self, term: Term) -> bool {
         // This excludes servers that only ask for pre-votes, because they haven't voted for themselves.
         let stands = |host: &Host| host.term() == term && host.vote() == Some(host.id());
@@ -195,8 +200,8 @@ impl Marks<'_> {
         }
     }
 
-    /// A server's recent refusals that no later event has made irrelevant. Refusals because of a log come first. Within each group, the
-    /// latest refusal comes first.
+    /// A server's recent refusals that no later event has made irrelevant. Refusals that are due to an outdated or mismatched log come
+    /// before all others. Within both groups, the latest refusal comes first.
     pub fn refusals(self, host: &Host) -> Vec<Response> {
         let still_matters = |response: &Response| match response.reason {
             Reason::RefusedVote { term, .. } | Reason::RefusedStaleLeader { term, .. }
@@ -208,7 +213,7 @@ impl Marks<'_> {
                 self.run.world().leader() != Some(response.asker) || !matches!(self.votes, Votes::None)
             }
             Reason::RefusedVote { because: Refusal::AlreadyVoted { .. }, term, .. } => {
-                // While the election is undecided, the marked votes already show that this server voted for another candidate.
+                // While the election is undecided, the votes in the picture already show that this server voted for another candidate.
                 let adds_something =
                     !self.is_contested(term) && self.has_status(response.asker, Status::Candidate);
                 term == host.term() && (self.is_told || adds_something)
@@ -271,7 +276,8 @@ impl Marks<'_> {
         self.latest().find(is_it).map(|response| response.asker)
     }
 
-    /// Whether a server recently restarted in a scenario. Free play needs no such mark, because visitors know what they have just done.
+    /// Whether a server recently restarted in a scenario. Free play doesn't point out restarts, because visitors know what they have just
+    /// done.
     pub fn has_restarted(self, host: &Host) -> bool {
         self.is_told
             && host.server().is_some()

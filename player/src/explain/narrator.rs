@@ -1,4 +1,4 @@
-//! The headline of a run without a lesson: which episode it is about, and what it says.
+//! Produces the headline for a run without a lesson. The headline describes one episode, such as an election or a request.
 
 use sim::Moment;
 
@@ -7,12 +7,14 @@ use crate::account::words::{Voice, Words, headline};
 use crate::account::{Account, Episode};
 
 impl Player {
-    /// The account of the run up to its current moment. `None` for a run that replays a trace of another Raft implementation.
+    /// The summary of the run up to its current moment, as a list of episodes. `None` for a run that replays a trace of another Raft
+    /// implementation.
     pub fn account(&self) -> Option<&Account> {
         Account::of(&self.run)
     }
 
-    /// Attaches an account to the run if the [code for accounts](crate::account::link) was loaded after the run began.
+    /// Gives the run a summary (`Account`) if it has none yet. This is needed when the [code for summaries](crate::account::link) was
+    /// loaded after the run began.
     pub fn attach_account(&mut self) {
         if !self.is_under_way() {
             Account::attach_to(&mut self.run);
@@ -35,7 +37,7 @@ impl Player {
         self.caption.visited_episode = Some((number, moment.max(self.beginning())));
     }
 
-    /// Undoes the selection made by `visit_episode`, so that the account chooses the headline's episode again.
+    /// Undoes the selection made by `visit_episode`, so that the headline's episode is chosen automatically again.
     pub fn end_visit(&mut self) {
         self.caption.visited_episode = None;
     }
@@ -47,7 +49,8 @@ impl Player {
         self.end_visit();
     }
 
-    /// The episode that the page currently focuses on. The headline, the tally and the frames drawn in the logs all refer to this episode.
+    /// The election, request or other episode that the page currently focuses on. The headline, the tally and the outlines drawn in the
+    /// logs all refer to this episode.
     pub fn subject(&self) -> Option<&Episode> {
         let account = self.account()?;
         let chosen = self.caption.chosen_episode.filter(|(_, action)| *action == account.last_action());
@@ -58,8 +61,8 @@ impl Player {
             .or_else(|| (crate::account::code()?.subject)(account))
     }
 
-    /// The receipt of the request that the headline describes. `None` if the headline is about something else, or about one of the page's
-    /// example writes.
+    /// The record (`Receipt`) of the request that the headline describes. `None` if the headline is about something else, or about one of
+    /// the page's example writes.
     pub fn subject_receipt(&self) -> Option<&experiment::Receipt> {
         Some(&self.subject().filter(|episode| !episode.is_by_page())?.request()?.receipt)
     }

@@ -77,11 +77,11 @@ pub(crate) fn tap(player: &mut Player, dice: &mut Dice) {
     }
 }
 
-/// How many families [`rare_actions`] has.
+/// How many groups ("families") of related actions [`rare_actions`] can choose from.
 pub(crate) const FAMILIES: u64 = 10;
 
-/// Random actions of one family, out of the actions that are only available under *Details*. Each run uses only one family, because mixing
-/// all families would soon leave no working cluster.
+/// Picks random actions that the page only offers under *Details*. `family` selects a group of related actions, such as clock faults. Each
+/// run uses only one group, because mixing all groups would soon leave no working cluster.
 pub(crate) fn rare_actions(family: u64, world: &World, dice: &mut Dice) -> Vec<Action> {
     use ServerAction::*;
     let server = any_server(world, dice);
@@ -165,8 +165,8 @@ fn any_option(dice: &mut Dice) -> Setting {
     pick(&all, dice)
 }
 
-/// Plays a random run with some options and with the family of rare actions that the seed selects. An odd seed also switches on a flaw.
-/// Then replays the run and calls `look` after each step, with the world as it was before that step.
+/// Plays a random run with some options switched on. The seed selects which group of `rare_actions` the run uses, and an odd seed also
+/// switches on a flaw. Then replays the run and calls `look` after each step, with the world as it was before that step.
 pub(crate) fn each_step(seed: u64, look: &mut dyn FnMut(&World, &Experiment)) {
     let dice = &mut Dice::new(seed);
     let config = if seed.is_multiple_of(3) { raft::Config::complete() } else { raft::Config::default() };

@@ -23,7 +23,7 @@ use crate::names::entry_name;
 pub struct Sight {
     /// What the server knows of the others.
     pub knowledge: Knowledge,
-    /// The moment at which the card that shows this view was opened.
+    /// The moment at which the server's details card, which shows this view, was opened.
     pub opened: Moment,
     /// What the server believes, or has decided.
     pub headline: String,
@@ -50,7 +50,7 @@ pub struct ComparedCell {
     pub server: ServerId,
     /// The log index of the cell.
     pub index: LogIndex,
-    /// The label that the card uses for the cell, such as *my last*. May be empty.
+    /// The label that the server's card uses for the cell, such as *my last*. May be empty.
     pub label: String,
 }
 
@@ -109,8 +109,8 @@ impl Sight {
         }
     }
 
-    /// The view for a figure's step, if the figure's author chose a server's point of view. Computing a view requires a replay, so
-    /// `earlier` is reused if it is for the same moment and server.
+    /// The view for the current step of a figure (a recorded run with captions), if its author chose a server's point of view. Computing a
+    /// view requires a replay, so `earlier` is reused if it is for the same moment and server.
     pub fn of_figure(player: &Player, earlier: Option<Rc<Sight>>) -> Option<Rc<Sight>> {
         let host = player.world().host(player.viewpoint()?)?;
         let now = player.run.moment();

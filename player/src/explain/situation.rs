@@ -29,7 +29,7 @@ pub enum Situation {
     Unheard(ServerId),
     /// There is no leader. The field is the set of crashed servers.
     NoLeader(ServerSet),
-    /// This server leads this term, and its side of any partition has a majority.
+    /// This server leads this term. If the network is partitioned, the leader's side has a majority.
     Led(ServerId, Term, Remark),
 }
 
@@ -163,7 +163,7 @@ pub fn roles_and_links(world: &World) -> String {
     crashes(world) + &sentences.into_iter().flatten().collect::<Vec<_>>().join(language::gap())
 }
 
-/// The sides of a split network, or else the links that are cut, if any are.
+/// A sentence that lists the sides of a network partition or, without a partition, the cut links. `None` if no link is cut.
 pub fn cuts_in_words(world: &World) -> Option<String> {
     let sides: Vec<String> = sides(world).into_iter().map(text::servers).collect();
     if !sides.is_empty() {
@@ -211,7 +211,8 @@ pub(crate) fn have_crashed(servers: ServerSet) -> String {
     }
 }
 
-/// Whether a follower's log ends before the leader's matchIndex for it, which never decreases (Figure 2).
+/// Whether a follower has lost entries that it had acknowledged: its log ends before the leader's matchIndex for it. A matchIndex never
+/// decreases (Figure 2).
 pub(crate) fn has_forgotten(follower: &Host, leader: &Host) -> bool {
     let mut followers = leader.leading().into_iter().flat_map(|(_, leader)| leader.followers());
     followers.any(|(id, progress)| id == follower.id() && progress.match_index > follower.log().last_index())

@@ -60,7 +60,8 @@ pub struct Change {
 }
 
 impl Variable {
-    /// The variable's value on `host`, if it has one. A crashed server only has the variables that are stored on its disk.
+    /// The variable's value on the simulated machine `host`, or `None` if the server there doesn't have the variable. A crashed server only
+    /// has the variables that are stored on its disk.
     pub fn of(self, host: &Host) -> Option<Value> {
         let progress = |id| Some(host.leading()?.1.followers().find(|(follower, _)| *follower == id)?.1);
         Some(match self {

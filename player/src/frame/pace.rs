@@ -6,7 +6,8 @@ use crate::servers::{can_elect, is_unresponsive, needs_leader};
 use crate::traffic::{is_routine, will_arrive};
 use crate::{Player, Speed};
 
-/// The wall-clock time that the longest wait for a timer takes. It is long enough to see the timer rings run down.
+/// At the *auto* speed, the longest possible timeout takes this much wall-clock time. That is long enough to see the timers, drawn as rings
+/// around the servers, run down.
 const WAIT_US: u64 = 1_500_000;
 /// In a replay, the pause between two of the visitor's actions takes at most this much wall-clock time, however long it originally was.
 const MAX_MOVE_US: u64 = 3_000_000;

@@ -24,7 +24,8 @@ pub struct OwnWrites {
 }
 
 impl OwnWrites {
-    /// Whether `instruction`, the next action of the session, is the page's next automatic write or abandons such a write.
+    /// Whether `instruction` sends the page's next automatic write, or abandons such a write. Call this for each action of the session, in
+    /// order.
     pub fn accepts(&mut self, instruction: &Instruction) -> bool {
         match *instruction {
             Instruction::GiveUp(client) => client == World::START_PAGE,
@@ -39,7 +40,7 @@ impl OwnWrites {
 }
 
 impl Player {
-    /// How far a frame may advance on the start page without missing a write.
+    /// On the start page, the virtual time up to which one animation frame may run without skipping past the next automatic write.
     pub(super) fn write_horizon(&self) -> Option<Time> {
         // A write that isn't scheduled yet can't become due earlier than `REST` from the current time.
         (self.scene == Scene::Welcome).then(|| self.next_write().unwrap_or(self.world().now() + REST))

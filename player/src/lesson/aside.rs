@@ -1,6 +1,6 @@
-//! Side runs that interrupt a lesson. A detour (`if`) plays out the consequences of a wrong answer. A replay (`again`) repeats a solved
-//! task with the missing Raft rule switched on. In the meantime, the lesson is suspended with its answers. Only the lesson itself is
-//! saved and counts as progress.
+//! Side runs that interrupt a lesson. A detour (an `if` block in the lesson) plays out the consequences of a wrong answer. A replay (an
+//! `again` block) repeats a solved task, this time with the Raft rule that was missing during the task. In the meantime, the lesson is
+//! suspended with its answers. Only the lesson itself is saved and counts as progress.
 
 use experiment::Experiment;
 use language::lesson_line;

@@ -1,5 +1,5 @@
-//! Runs that free play suspends so that the visitor can return to them: the run from before *Start again*, and the visitor's own run
-//! during a *Show me* demonstration.
+//! Keeps the suspended runs that the visitor can return to in free play. There are two: the run from before *Start again*, and the
+//! visitor's own run during a *Show me* demonstration.
 
 use experiment::Experiment;
 use raft::Flaw;
@@ -102,7 +102,7 @@ impl Player {
             .map(|(_, own)| &own.suspended.run)
     }
 
-    /// Whether free play is paused at the event in which a flaw has caused damage.
+    /// Whether free play is paused at the event in which a flaw (a deliberate bug) has caused damage.
     pub fn is_at_harm(&self) -> bool {
         !self.is_playing() && self.is_free_play() && has_just_done_harm(&self.run)
     }

@@ -98,8 +98,8 @@ impl Player {
         }
     }
 
-    /// Shows the scenario that was just opened. Skips its description and goes to the first step if `skips_description` is true, or if
-    /// the page is being presented to a class.
+    /// Shows the scenario that was just opened. If `skips_description` is true, or if the page is being presented to a class, this skips
+    /// the scenario's description and goes to its first step.
     pub(crate) fn enter_frame(&mut self, skips_description: bool) {
         (self.scene, self.inspection.selection) = (Scene::Frame, None);
         if skips_description || self.shows.to_class {

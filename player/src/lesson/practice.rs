@@ -19,7 +19,7 @@ impl Player {
         self.open_practice(practice, Vec::new());
     }
 
-    /// Translates the practice question of a session that was opened, if it has one.
+    /// If the session that was just opened contains a practice question, translates that question into the reader's language.
     pub fn translate_practice(&self) {
         let recipe = self.reading.opened.as_ref().and_then(|opened| opened.recipe.as_deref());
         let words: Vec<&str> = recipe.unwrap_or_default().split(' ').collect();

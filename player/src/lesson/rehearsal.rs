@@ -17,8 +17,8 @@ struct Budget {
 }
 
 impl Player {
-    /// Calls `visit` at each step of the open scenario and at its end. The steps of the solution, of the detours for wrong answers and
-    /// of the task's replay are included.
+    /// Calls `visit` at each step of the open scenario, and at its end. This includes the steps in the solution, in the detours for wrong
+    /// answers, and in the task's replay.
     pub fn rehearse(&self, visit: &mut dyn FnMut(&Player)) {
         let Some(whole) = self.whole_scenario() else { return };
         let scenario =

@@ -13,7 +13,7 @@ use crate::{Place, Player, StartPosition};
 const WORD_US: u64 = 350_000;
 /// The base reading time that auto-play allows for each step, in addition to the time per word.
 const SENTENCE_US: u64 = 1_200_000;
-/// Auto-play skips to the next step after this time.
+/// If the next step hasn't been reached after this much wall-clock time, auto-play jumps to it.
 const MAX_STEP_US: u64 = 12_000_000;
 
 impl Player {
@@ -143,8 +143,8 @@ impl Player {
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
-    /// The line number of the next step, if an `at` line delays that step by more than `Experiment::LOOK_AHEAD`, so that a normal
-    /// search wouldn't find it. Recorded runs have such long pauses.
+    /// The line number of the next step, if that step is too far in the future for a normal search, which gives up after
+    /// `Experiment::LOOK_AHEAD`. An `at` line can cause such a long pause, typically in a recorded run.
     fn distant_step(&self) -> Option<u32> {
         let next = self.stops().nth(self.last_stop().map_or(0, |index| index + 1))?.number;
         let horizon = self.world().now() + Experiment::LOOK_AHEAD;

@@ -1,5 +1,5 @@
-//! The annotations ("marks") that illustrate a lesson step: outlines around groups of servers, a comparison, the values of a key, or
-//! extra ("ghost") rows below the logs. The author chooses the marks, and all counts and signs are computed from the run.
+//! The annotations that illustrate a lesson step. There are four kinds: outlines around groups of servers, a comparison, the values of a
+//! key, and extra ("ghost") rows below the logs. The author chooses the annotations, and all counts and signs are computed from the run.
 
 use language::{lesson_line, tr, translated};
 use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};

@@ -9,7 +9,7 @@ use sim::{Host, Packet, World};
 use crate::Player;
 use crate::servers::all_servers;
 
-/// A Raft variable that a text mentions, with what the text says about the server that owns it.
+/// A Raft variable that a lesson's text mentions, and the text's hints about which server's variable is meant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct NamedIndex {
     variable: Variable,
@@ -47,7 +47,8 @@ pub struct Pointer {
 }
 
 impl Player {
-    /// The variables to draw: those that the current step mentions, that its question asks about, or that `show indexes` selects.
+    /// The variables to draw. A variable is drawn if the current step mentions it, if the step's question asks about it, or if a
+    /// `show indexes` line selects it.
     pub fn pointers(&self) -> Vec<Pointer> {
         let named = self.named();
         let asked = self.asked_indexes();
@@ -71,8 +72,8 @@ impl Player {
         if wanted.is_empty() {
             wanted = self.shown_indexes(named.servers);
         }
-        // Put the servers' own variables first. After *S1's matchIndex 1*, a follower's *commitIndex 1* would look like a variable of
-        // the leader.
+        // List each server's own variables before the leader's matchIndex and nextIndex for that server. If a follower's *commitIndex 1*
+        // came after *S1's matchIndex 1*, it would look like another variable of the leader S1.
         let (leaders, own): (Vec<_>, Vec<_>) =
             wanted.into_iter().partition(|variable| matches!(variable.kind(), Kind::Match | Kind::Next));
         let mut pointers = Vec::new();
@@ -164,8 +165,8 @@ fn leader(world: &World) -> Option<&Host> {
     world.host(world.leader()?)
 }
 
-/// The index and term of the entry at which a variable points. The term is only reliable for entries that have a term variable, such as
-/// prevLogTerm.
+/// The index and the term of the entry that a variable points at. The term is only reliable if Raft has a variable for it, such as
+/// prevLogTerm for prevLogIndex.
 type Place = (LogIndex, Term);
 
 impl NamedIndex {
@@ -227,8 +228,8 @@ impl NamedIndex {
         }
         let of_host = |host: &Host| match self.of(host) {
             Some(place) => Some(pointer(host.id(), self.variable.word(), place)),
-            // A question inherits the variables of the previous step, which may have come before the crash, so don't report them as
-            // lost.
+            // A question inherits the variables of the previous step, and the server may have crashed since that step. So don't report its
+            // variables as lost at a question.
             None if self.kind() == Kind::LastIncluded || player.is_at_question() => None,
             None => Some(Pointer {
                 server: host.id(),
@@ -275,16 +276,16 @@ impl NamedIndex {
         })
     }
 
-    /// The leader that the variable belongs to: the owner that the text names if that server is a leader, and otherwise the current
-    /// leader. The distinction matters when two servers both act as leader.
+    /// The leader that the variable belongs to. If the text names an owner that is a leader, this is that server. Otherwise it is the
+    /// current leader. The distinction matters when two servers both act as leader.
     fn leader(self, world: &World) -> Option<&Host> {
         let is_owner =
             |host: &&Host| matches!(self.owner, Owner::Servers(owners) if owners.contains(host.id()));
         world.hosts().iter().filter(is_owner).find(|host| host.leading().is_some()).or_else(|| leader(world))
     }
 
-    /// The followers that the variable refers to. This is the first nonempty set of: the servers after *for*, the servers that the text
-    /// mentions, the server that the reader plays, and all servers. The leader is never included.
+    /// The followers that the variable refers to. This tries in order: the servers after *for* (as in *matchIndex for S2*), the servers
+    /// that the text mentions, the server that the reader plays, and all servers. The leader is never included.
     fn followers(self, leader: ServerId, player: &Player) -> ServerSet {
         let guesses =
             [self.followers, self.nearby, player.you().into_iter().collect(), all_servers(player.world())];
@@ -292,8 +293,8 @@ impl NamedIndex {
         guesses.find(|guess| !guess.is_empty()).unwrap_or(ServerSet::EMPTY)
     }
 
-    /// The leader's matchIndex or nextIndex for `follower`, or a field of its AppendEntries to `follower`. The field comes from the
-    /// AppendEntries in flight, or else from the next one that the leader would send.
+    /// The value of a variable that `leader` has for `follower`: matchIndex, nextIndex, or a field of an AppendEntries. Such a field comes
+    /// from the AppendEntries that is in flight to `follower`, or else from the next one that the leader would send.
     fn of_leader(self, leader: &Host, follower: ServerId, world: &World) -> Option<Place> {
         let (state, leading) = leader.leading()?;
         let (_, progress) = leading.followers().find(|(id, _)| *id == follower)?;

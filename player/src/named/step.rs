@@ -139,7 +139,7 @@ impl Player {
         (is_sentence(before) && !self.is_question_the_step()).then_some(before)
     }
 
-    /// The last sentence of a task's solution, if the reader is shown it.
+    /// The last sentence of a task's solution, if the page shows that sentence to the reader.
     fn line_of_outcome(&self) -> Option<&Line> {
         let is_shown = self.shows_solution() || self.outcome_of_task().is_some();
         self.solution().iter().rfind(|line| is_sentence(line)).filter(|_| is_shown)

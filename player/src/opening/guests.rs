@@ -39,7 +39,7 @@ impl Player {
         self.reading.guests_entries = indexes.iter().map(|index| (holders, u64::from(*index))).collect();
     }
 
-    /// The learner's server that has just made a mistake, and the mistake.
+    /// If one of the servers that the learner implemented has just made a mistake, that server and its mistake.
     pub fn mistaken_guest(&self) -> Option<(ServerId, Mistake)> {
         let (world, here) = (self.has_guests().then(|| self.world())?, self.run.moment());
         let harmless = || world.harmless_mistakes().iter().find(|made| made.at == here.at);

@@ -1,4 +1,4 @@
-//! Opening the log of another implementation of Raft.
+//! Opens a log file that another Raft implementation has recorded.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ pub struct FileChunk {
     pub bytes: Vec<u8>,
 }
 
-/// A log that is open, with all its runs.
+/// An open log file from another Raft implementation, with all the runs that it records.
 #[derive(Default)]
 pub struct OpenLog {
     /// The file's name.
@@ -38,7 +38,7 @@ pub struct OpenLog {
     pub harmless: Vec<Option<HarmlessMistake>>,
     /// The first suspicious decision in each run.
     pub suspicions: Vec<Option<Suspicion>>,
-    /// The data of each file apart from its runs, paired with the index of the file's first run in `runs`.
+    /// For each file, the index in `runs` of its first run, and the file's other data. The file's runs have been moved to `runs`.
     files: Vec<(usize, trace::File)>,
 }
 
@@ -49,7 +49,7 @@ impl OpenLog {
     }
 }
 
-/// A log that is being opened.
+/// A log file that is being opened.
 pub struct IncomingLog {
     name: String,
     size: u64,
@@ -94,7 +94,8 @@ impl IncomingLog {
         IncomingLog { name, size: 0, stage }
     }
 
-    /// Continues for a frame. Returns the log and the run to show once everything is replayed.
+    /// Continues opening the file for one animation frame. Once all runs are replayed, returns the opened file, and the index and the
+    /// replay of the run to show.
     fn poll(&mut self) -> Result<Option<(OpenLog, usize, Experiment)>, String> {
         match &mut self.stage {
             LogStage::Reading { read, .. } if *read < self.size => Ok(None),
@@ -260,12 +261,12 @@ impl Player {
         self.opening.incoming.iter_mut().for_each(|log| log.read_chunk(part));
     }
 
-    /// The log that is open, and which of its runs is shown.
+    /// The open log file, and the index of the run in it that is shown.
     pub fn log(&self) -> Option<(&OpenLog, usize)> {
         self.opening.log.as_ref().map(|(log, shown)| (&**log, *shown))
     }
 
-    /// Shows another run of the open log.
+    /// Shows another run of the open log file.
     pub fn choose_run(&mut self, index: usize) {
         let Some((log, _)) = self.opening.log.clone() else {
             return;

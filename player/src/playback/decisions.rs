@@ -7,12 +7,13 @@ use sim::Moment;
 use super::motion::{Jump, Motion};
 use crate::Player;
 
-/// How many frames' worth of events the search for a decision may use at once. An unsuccessful search runs far ahead and then returns
-/// by way of a keyframe, and the visitor must not see either movement. This budget covers a minute of heartbeats between nine servers.
+/// The search for the next decision may simulate this many times `MAX_EVENTS_PER_FRAME` extra events before the page is drawn again. An
+/// unsuccessful search runs far ahead, and then returns by replaying from a saved checkpoint. The visitor must not see either movement.
+/// This budget covers a minute of heartbeats between nine servers.
 const MAX_SEARCH_FRAMES: usize = 8;
 
 impl Player {
-    /// Goes to the next decision and shows its card. If no decision is coming, a notice says so.
+    /// Goes to the next decision of any server, and opens the card that explains it. If no decision is coming, a notice says so.
     pub fn go_to_next_decision(&mut self) {
         if self.seeks_decision() {
             return;
@@ -29,7 +30,7 @@ impl Player {
         }
     }
 
-    /// Goes to the previous decision and shows its card.
+    /// Goes to the previous decision of any server, and opens the card that explains it.
     pub fn go_to_previous_decision(&mut self) {
         if let Some(moment) = self.previous_decision()
             && !self.seeks_decision()

@@ -18,13 +18,13 @@ pub(crate) enum Motion {
     Paused,
     /// Playback is running.
     Playing,
-    /// Playback is paused while a card is open, and resumes when the card closes.
+    /// Playback is paused while the details card of a server or message is open, and resumes when the card closes.
     Held,
-    /// The timeline was dragged to this time. The cursor goes there with the next frame.
+    /// The timeline was dragged to this time. The jump to that time starts in the next animation frame.
     Dragged(Time),
-    /// The cursor is on its way to another moment.
+    /// A jump to another moment is in progress.
     Jumping(Box<Jump>),
-    /// The cursor is on its way to a position that the host page has requested.
+    /// A jump is in progress to a time or scenario line that the host page has requested.
     Seeking,
     /// A statement is running.
     Running(Box<Running>),
@@ -69,7 +69,7 @@ impl Motion {
         }
     }
 
-    /// Whether the cursor is on its way to another moment.
+    /// Whether a jump, a statement or a replay is in progress.
     pub(super) fn is_under_way(&self) -> bool {
         !matches!(self, Motion::Paused | Motion::Playing | Motion::Held)
     }

@@ -38,12 +38,12 @@ impl Player {
         self.start_jump(Destination::End, Jump { keeps_playing, ..Jump::default() });
     }
 
-    /// Whether the cursor is on its way to another moment.
+    /// Whether a jump, a statement or a replay is in progress.
     pub fn is_under_way(&self) -> bool {
         self.playback.motion.is_under_way()
     }
 
-    /// The time that the timeline was dragged to, until the cursor arrives.
+    /// The time that the timeline was dragged to, until the run has jumped to that time.
     pub fn dragged_to(&self) -> Option<Time> {
         match &self.playback.motion {
             Motion::Dragged(time) => Some(*time),
@@ -63,21 +63,21 @@ impl Player {
         }
     }
 
-    /// Pauses while a card is open.
+    /// Pauses playback while the details card of a server or message is open.
     pub(crate) fn hold(&mut self) {
         if let Motion::Playing = self.playback.motion {
             self.playback.motion = Motion::Held;
         }
     }
 
-    /// Resumes playback if it was only paused because a card was open.
+    /// Resumes playback if it was only paused because the details card of a server or message was open.
     pub fn release(&mut self) {
         if let Motion::Held = self.playback.motion {
             self.playback.motion = Motion::Playing;
         }
     }
 
-    /// Cancels any jump or running statement, and all host requests. The cursor stays where it is.
+    /// Cancels any jump or running statement, and all host requests. The run stays at the moment that it has reached.
     pub fn stop(&mut self) {
         if self.is_under_way()
             && let Motion::Running(running) = std::mem::take(&mut self.playback.motion)
@@ -161,8 +161,8 @@ impl Player {
         self.caption.arrived_at = Some(self.run.moment());
     }
 
-    /// Moves the cursor with the next frame. If the timeline is dragged several times before a frame, only the last position
-    /// counts.
+    /// Schedules a jump to `time` for the next animation frame. If the timeline is dragged several times before that frame, only the last
+    /// `time` counts.
     pub fn drag_to(&mut self, time: Time) {
         self.set_playing(false);
         self.playback.motion = Motion::Dragged(time);

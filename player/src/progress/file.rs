@@ -98,11 +98,12 @@ impl LearningProgress {
     fn merge(&mut self, file: &str) {
         let mut other = LearningProgress::default();
         other.add(file);
-        // Ignore the path of a learner who hasn't finished a lesson and still has the default, because that isn't a real choice.
+        // If a learner hasn't finished a lesson and still has the default path through the course, ignore that path, because it isn't a
+        // real choice.
         let has_path = |side: &&LearningProgress| side.has_any() || side.path != Path::default();
         let path = [&*self, &other].into_iter().filter(has_path).map(|side| side.path).max();
-        // Whatever is added last becomes current. So add this browser's progress again, to keep its current tests and its most recently
-        // finished lesson.
+        // Whatever is added last becomes current. So add this browser's progress again, to keep its current test scenarios and its most
+        // recently finished lesson.
         let own = self.text();
         self.add(file);
         self.add(&own);

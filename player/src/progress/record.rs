@@ -1,25 +1,27 @@
-//! The tests that the visitor has written. They stay in the visitor's browser, with the finished lessons.
+//! The test scenarios that the visitor has written in *Catch the bug*. They are stored in the visitor's browser, together with the finished
+//! lessons.
 
 use std::rc::Rc;
 
-/// The prefix of a test's line in the stored progress.
+/// The prefix of a line that stores one of the visitor's test scenarios.
 pub(super) const PREFIX: &str = "catch ";
 
-/// The visitor's tests, by the name of their level. A level can have several tests if they come from different browsers or tabs. The
-/// last test is the current one, which matches older versions, because they keep only the last test.
+/// The test scenarios that the visitor has written for each level of *Catch the bug*. A level can have several tests if they come from
+/// different browsers or tabs. The last test of a level is its current one. That is compatible with older versions of the playground, which
+/// keep only the last test.
 #[derive(Clone, Default)]
 pub struct TestRecord(Vec<WrittenTest>);
 
 #[derive(Clone)]
 struct WrittenTest {
     name: String,
-    /// The most stars that any test for this level has earned; 0 until a test has caught the flaw.
+    /// The most stars that any test for this level has earned; 0 until a test has caught the level's deliberate bug.
     stars: u8,
     text: Rc<str>,
 }
 
 impl TestRecord {
-    /// The level name under which the tests for all flaws are stored.
+    /// The name of the level in which the visitor's test has to catch all the deliberate bugs.
     pub const ALL: &str = "all";
 
     /// The stars earned for a level; 0 if the level isn't solved.
@@ -27,7 +29,7 @@ impl TestRecord {
         self.find(name).map_or(0, |test| test.stars)
     }
 
-    /// The text of the visitor's current test for a level.
+    /// The text of the visitor's current test scenario for a level.
     pub fn text(&self, name: &str) -> Option<Rc<str>> {
         self.find(name).map(|test| Rc::clone(&test.text))
     }

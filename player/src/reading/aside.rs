@@ -1,5 +1,5 @@
-//! The reader's position in a detour for a wrong answer, or in a replay of their actions (see `lesson/aside.rs` and
-//! `branches/without.rs`).
+//! Queries about two kinds of side run: a detour that plays out a wrong answer, and a replay of the reader's actions (see `lesson/aside.rs`
+//! and `branches/without.rs`).
 
 use language::lesson_line;
 use scenario::{Line, Statement};
@@ -24,8 +24,9 @@ impl Player {
         self.is_hands_on_task() && !self.shows.host_panels
     }
 
-    /// Whether the open task ends with a replay that needs [`link_reasons`](crate::link_reasons). False if the host page chooses its
-    /// own panels: such a page relies on playback stopping only at the steps in the text, and this replay would add a stop.
+    /// Whether the open task ends with a replay that pauses to explain the first decision that differs. That explanation needs
+    /// [`link_reasons`](crate::link_reasons). False if the host page chooses its own panels, because such a page relies on playback
+    /// stopping only at the steps in the text.
     pub fn tells_replay(&self) -> bool {
         self.pauses_on_success() && self.has_statement(|statement| matches!(statement, Statement::Again(..)))
     }
@@ -40,15 +41,15 @@ impl Player {
         self.reading.aside.is_some() && !self.is_on_detour()
     }
 
-    /// In free play, the replay without flaws, while the cursor is inside it. Acting during the replay creates another branch, and so
-    /// leaves the replay.
+    /// In free play, the replay of the visitor's actions without the flaws, if the run's current moment is inside that replay. Acting
+    /// during the replay creates another branch, and so leaves the replay.
     pub(crate) fn rerun(&self) -> Option<&Rerun> {
         let rerun = self.reading.rerun.as_deref()?;
         let is_within = (rerun.start.events..rerun.end.events).contains(&self.run.moment().events);
         (is_within && rerun.branch == self.run.branch().id()).then_some(rerun)
     }
 
-    /// In free play, whether the cursor is at the end of the replay without flaws.
+    /// In free play, whether the run is at the end of the replay that repeats the visitor's actions without the flaws.
     pub fn is_at_end_of_rerun(&self) -> bool {
         let here = self.here();
         self.reading
@@ -65,7 +66,8 @@ impl Player {
         }
     }
 
-    /// The names of the reader's actions that have been replayed so far. Returns `None` once the replay reaches a sentence of its own.
+    /// The names of the reader's actions that have been replayed so far. Returns `None` once the replay has moved on from its first
+    /// sentence to the next.
     pub fn replayed_moves(&self) -> Option<Vec<&str>> {
         let moves = self.replay()?.moves.iter().filter(|(at, _)| *at <= self.world().now());
         (self.sentence() <= Some(0)).then(|| moves.map(|(_, name)| &**name).collect())
@@ -82,8 +84,8 @@ impl Player {
         Some(moves[first..].join(" → "))
     }
 
-    /// The moment at which the replay stops although there is no step: the first decision that differs from the original run. In free
-    /// play, once that decision is reached, this is the end of the replay.
+    /// The next moment at which a replay should pause although the scenario has no step there. This is the first decision that differs from
+    /// the original run. In free play, once that decision is reached, it is the end of the replay.
     pub fn turning_moment(&self) -> Option<Moment> {
         let turn = self.replay()?.turning_point.as_ref().map(|point| point.moment);
         match self.rerun() {

@@ -55,7 +55,7 @@ impl Player {
         stops.filter(|line| line.statement.prose().is_some()).count().checked_sub(1)
     }
 
-    /// The reader's position as an index into `stops`; `None` before the first stop.
+    /// The index in `stops` of the line that the reader is at; `None` before the first stop.
     pub(crate) fn current_stop(&self) -> Option<usize> {
         let last = self.last_stop()?;
         let first = self.first_stop_here().unwrap_or(last);
@@ -123,9 +123,9 @@ impl Player {
         }
     }
 
-    /// Whether the run has moved past the end of the scenario, so that the last sentence may no longer be true. In an author's
-    /// scenario, the last sentence may announce the actions that follow it, and so still apply. In the built-in lessons, it only
-    /// describes its own moment.
+    /// Whether the run has moved past the end of the scenario, so that the last sentence may no longer be true. In a custom scenario, the
+    /// last sentence may announce the actions that follow it, so it still applies while they run. In a built-in lesson, the last sentence
+    /// only describes its own moment.
     pub fn is_past_last_step(&self) -> bool {
         let mut rest = self.run.scenario().lines.iter().rev().take_while(|line| !line.statement.is_step());
         !self.has_next_step()
@@ -152,7 +152,8 @@ impl Player {
                 .any(|statement| matches!(statement, scenario::Statement::At { event: Some(_), .. }))
     }
 
-    /// The server from whose point of view the current step of a figure (a recorded run with captions) is drawn, if any.
+    /// In a figure (a recorded run with captions), a step can be drawn from one server's point of view. Returns that server for the current
+    /// step, if any.
     pub fn viewpoint(&self) -> Option<ServerId> {
         self.you().filter(|_| self.is_figure() && self.is_at_step() && !self.is_at_question())
     }
@@ -223,7 +224,7 @@ impl Player {
         self.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO)
     }
 
-    /// Whether there is an entry, or the open scenario will add one.
+    /// Whether any server has a log entry, or the open scenario will add one.
     pub fn expects_entries(&self) -> bool {
         fn adds(statement: &Statement) -> bool {
             match statement {

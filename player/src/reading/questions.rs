@@ -99,8 +99,8 @@ impl Player {
         Some(Quiz { question, stage, given: given.flatten().filter(|_| stage != QuizStage::Open) })
     }
 
-    /// Whether the answer at the current line is hidden from beginners, because it was determined before the cluster has shown
-    /// anything. Beginners see the answer together with the next step instead.
+    /// Whether the answer at the current line is hidden from beginners. This applies to an answer that is known right after the question,
+    /// before anything has happened in the cluster. Beginners see such an answer together with the next step instead.
     pub(crate) fn withholds_answer(&self) -> bool {
         self.is_for_beginners() && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
     }
@@ -244,8 +244,9 @@ impl Player {
         marks.find(|mark| mark.kind == MarkKind::Line(line)).map(|mark| mark.from)
     }
 
-    /// Finds a sentence that explains why the reader's answer is wrong, or why the right answer is no. If there is none, falls back to
-    /// the most important decision that a server involved in the question has made since it was asked. The latest decision wins a tie.
+    /// Finds a sentence that explains why the reader's answer is wrong, or why the right answer is "No". If there is no such sentence, this
+    /// looks at what the servers in the question have decided since it was asked, and describes the most important decision. The latest
+    /// decision wins a tie.
     fn find_reason(&self, decided: u32) -> Option<Sentence> {
         let (experiment, world) = (&self.run, self.world());
         let question =

@@ -5,12 +5,12 @@ use scenario::{Condition, Statement};
 
 use crate::Player;
 
-/// A `goal` or a `never`, as a line of a checklist.
+/// One line of a task's checklist: either a `goal` to reach, or a `never` rule that must not be broken.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TaskLine {
     /// The translated label, or the condition as code if there is no label.
     pub words: String,
-    /// Whether the goal is reached, or the `never` is kept.
+    /// Whether the goal is reached or, for a `never` rule, whether the rule still holds.
     pub state: TaskState,
 }
 
@@ -29,8 +29,8 @@ pub enum TaskState {
 }
 
 impl Player {
-    /// The checklist of the task: first the active goals, then the active `never` rules. Dead ends are left out, because the reader
-    /// isn't told about them in advance.
+    /// The checklist of the task: first the active goals, then the active `never` rules. Dead ends (`never` rules that come with an
+    /// explanation) are left out, because the reader isn't told about them in advance.
     pub fn task_lines(&self) -> Vec<TaskLine> {
         let (director, mut lines) = (self.run.director(), Vec::new());
         let mut add = |line, prefix: &str, condition: &Condition, state| {

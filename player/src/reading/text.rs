@@ -71,8 +71,8 @@ impl Player {
         self.whole_scenario().is_some_and(|whole| whole.statements().any(is_such))
     }
 
-    /// Whether the scenario replays requests that were recorded in free play, as a figure does. The reader of such a scenario also sees
-    /// the status of each request.
+    /// Whether the scenario replays requests that were recorded in free play. Figures (recorded runs with captions) do this. The reader of
+    /// such a scenario also sees the status of each request.
     pub fn replays_taps(&self) -> bool {
         self.has_statement(|statement| matches!(statement, Statement::Do(scenario::Instruction::Request { client, .. }) if sim::Client::is_one_shot(*client)))
     }
@@ -93,8 +93,8 @@ impl Player {
                 || has_result())
     }
 
-    /// Whether the scenario requests the ticket shop display with the comment `# focus shop`, and has named the values of the seat's
-    /// key.
+    /// Whether the scenario is drawn as a ticket shop. This requires the comment `# focus shop`, and names for the values of the key that
+    /// stands for the seat on sale.
     pub fn has_shop(&self) -> bool {
         self.names().key().is_some() && self.reading.comments().is_some_and(|comments| comments.has_shop)
     }

@@ -29,8 +29,8 @@ struct Explained {
     event: Event,
 }
 
-/// Compares the replay of a task with a run that has the same actions, but not the settings of the task's `again` block. `replay` must
-/// be at its first step.
+/// Compares two runs of the reader's actions in a task: `replay`, which uses the settings of the task's `again` block, and a run without
+/// those settings. `replay` must be at its first step.
 pub(super) fn task(task: &Scenario, replay: &Experiment) -> Option<Replay> {
     let mut unchanged = task.clone();
     let Statement::Again(settings, block) = &mut unchanged.lines.last_mut()?.statement else { return None };
@@ -144,8 +144,8 @@ impl Record {
         self.steps.extend(actor.map(|server| (moment, server, kinds.collect())));
     }
 
-    /// The first new decision that comes directly from a rule that one of `flaws` breaks. Other decisions may differ only because the
-    /// rule has shifted a timer.
+    /// The first decision that doesn't occur in `other` because one of `flaws` directly prevents it there. Other decisions aren't
+    /// considered, because they may differ only through a shifted timer.
     fn first_by_rule(&self, other: &Record, flaws: Flaws) -> Option<&Explained> {
         let made =
             self.first_new(other, &|decision| flaws.iter().any(|flaw| prevents(flaw, decision.reason)));
@@ -160,8 +160,8 @@ impl Record {
         self.decisions.iter().find(|decision| counts(decision) && !known.contains(&key(decision)))
     }
 
-    /// Finds where the leader starts to wait for a majority, if the leader in `other` committed an entry without one. Waiting has no
-    /// `Reason` of its own, so this returns the decision to append that entry.
+    /// If the leader in `other` committed an entry without a majority, finds where the leader in this run starts to wait for a majority
+    /// instead. Waiting has no `Reason` of its own, so this returns the decision to append that entry.
     fn first_wait_for_majority(&self, other: &Record) -> Option<&Explained> {
         let alone = |decision: &Explained| match decision.reason {
             Reason::Committed { index, holders, membership, .. } if !membership.is_quorum(holders) => {

@@ -35,7 +35,8 @@ pub(super) fn of_decision(
     })
 }
 
-/// Builds the turning point for a server that follows a rule that one of `flaws` would break, but records no `Reason` for doing so.
+/// Builds the `TurningPoint` for a rule that produces no `Reason`, such as a rule about disk writes. The server `s` follows the rule here,
+/// and one of `flaws` would break it.
 pub(super) fn of_rules(moment: Moment, s: ServerId, flaws: Flaws) -> TurningPoint {
     let rule = |flaw| {
         tr!("The rule: {}. Without it, {}.", translated(rule_broken_by(flaw)), translated(flaw_does(flaw)))
@@ -211,8 +212,8 @@ fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)>
     })
 }
 
-/// Whether an earlier entry contains the same request. Being skipped doesn't prove that, because a server also skips a request that a
-/// later request has overtaken.
+/// Whether the request in the entry at `index` is also in an earlier entry. That the server skipped the entry doesn't prove this, because a
+/// server also skips a request that a later request has overtaken.
 fn is_repeat(host: &Host, index: LogIndex) -> bool {
     let command = host.log().entry(index).map(|entry| &entry.command);
     host.log().iter().any(|entry| entry.index < index && Some(&entry.command) == command)

@@ -9,9 +9,9 @@ use sim::{Setup, World};
 
 use crate::text;
 
-/// A fingerprint of a moment, such as `1-0123456789abcdef-S3-t2-c5-e120`. Equal digests mean that the moment is the same. If the
-/// digests differ, the other fields are compared, because digests from early versions included the servers' reasons, and so changed
-/// whenever a new kind of reason was added.
+/// A fingerprint of a moment, such as `1-0123456789abcdef-S3-t2-c5-e120`. Equal digests mean that the moment is the same. Different digests
+/// don't prove a change, so the other fields are compared in that case. (Digests from early versions included the servers' `Reason`s, and
+/// so changed whenever a new kind of `Reason` was added.)
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pin {
     digest: u64,

@@ -13,7 +13,7 @@ use crate::account::{Account, reasons};
 use crate::run::is_by_page;
 use crate::servers::{all_servers, available, cut, index_of, listeners};
 
-/// An action with its moment and its author.
+/// An action, together with when it was performed and by whom.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Deed {
     /// The moment after the action.
@@ -57,21 +57,22 @@ pub enum Effect {
     LostVote { server: ServerId, candidate: ServerId },
 }
 
-/// What the account remembers of the actions so far.
+/// What the `Account` has to remember about earlier actions, so that it can name the cause of a later change.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(crate) struct Actions {
     /// The latest action.
     latest: Option<Deed>,
     /// The moment of the visitor's latest action.
     by_visitor: Option<Moment>,
-    /// The latest action that submitted a request. It is kept because the request's episode begins later if the client is still busy.
+    /// The latest action that submitted a request. A busy client only sends the request later, and the request's episode then needs this
+    /// action as its cause.
     pub(crate) latest_request: Option<Deed>,
     connections: [Connections; Setup::MAX_SERVERS as usize],
     /// For each server, the term and the candidate of the latest vote that it started writing to its disk.
     votes: [Option<(Term, ServerId)>; Setup::MAX_SERVERS as usize],
 }
 
-/// Whether a server is running and which servers it can reach, with the action that last changed any of this.
+/// Whether a server is running, and which servers it can reach. `changed_by` is the latest action that changed either.
 #[derive(Clone, PartialEq, Default, Debug)]
 struct Connections {
     is_down: bool,
@@ -93,7 +94,8 @@ impl Actions {
         self.latest.as_ref().is_some_and(|deed| matches!(deed.action, Action::Message(..)))
     }
 
-    /// The cause of what happens in the step `now`: the action if the step is an action, and otherwise `Cause::Timer`.
+    /// The cause of the events in the simulation step at `now`. If that step performed an action, the action is the cause. Otherwise the
+    /// cause is `Cause::Timer`.
     pub(crate) fn cause_of_step(&self, now: Moment) -> Cause {
         self.latest.clone().filter(|deed| deed.moment == now).map_or(Cause::Timer, Cause::Action)
     }
@@ -144,7 +146,7 @@ impl Actions {
         }
     }
 
-    /// Whether this is a secondary action that a button recorded together with its main action (see `taps.rs`).
+    /// Whether `action` is only a side effect of a button press, such as a message that the *Crash* button drops (see `taps.rs`).
     fn is_part_of_tap(&self, action: &Action, step: &ObservedStep) -> bool {
         let now = step.world.now();
         let same_instant = self.latest.as_ref().filter(|latest| latest.moment.at == now);
@@ -175,7 +177,7 @@ impl Account {
         self.actions.latest.as_ref().filter(|deed| deed.by_visitor().is_some())
     }
 
-    /// Records an action and returns it as a `Deed`. Returns `None` if the action only sets up a server's state, or is a secondary action
+    /// Records an action and returns it as a `Deed`. Returns `None` if the action only sets up a server's state, or is only a side effect
     /// of a button press.
     pub(crate) fn note_action(&mut self, action: &Action, step: &ObservedStep) -> Option<Deed> {
         let sets_scene = matches!(action, Action::Server(_, ServerAction::SetState(_)));

@@ -13,7 +13,8 @@ use crate::account::leadership::{Leaders, heard_leader, is_challenger};
 use crate::account::outlook::{self, Obstacle};
 use crate::account::{Account, MessageKind, reasons};
 
-/// How many of its latest rounds and gaps an election keeps. The election's totals still include the rounds and gaps that were dropped.
+/// An `Election` keeps only this many of its latest `rounds`, and this many of its latest `gaps` (periods without a leader). Its totals
+/// still include the older ones.
 const MAX_ROUNDS: usize = 6;
 
 /// An election, which can take several terms.
@@ -47,7 +48,7 @@ pub struct Election {
     pub gaps: Vec<Gap>,
     /// The total length of the older gaps that were dropped from `gaps`.
     earlier_gaps: Duration,
-    /// Whether the election's outlook was blocked after the latest action.
+    /// Whether, after the latest action, the election couldn't finish without an intervention (see `Outlook::is_blocked`).
     was_blocked: bool,
 }
 
@@ -71,7 +72,7 @@ pub enum Motive {
     Forced,
     /// The leader transferred leadership to the server (thesis 3.10).
     Handover,
-    /// The server's election timer ran out for any other reason.
+    /// The server's election timer ran out, although the server wasn't removed, cut off from the leader or forced to time out.
     TimedOut,
 }
 
@@ -103,7 +104,7 @@ pub struct Campaign {
     pub candidate: ServerId,
     /// Why the candidate started the campaign.
     pub motive: Motive,
-    /// The obstacle, at the start of the campaign, that kept the candidate from winning regardless of timing.
+    /// What made it impossible for the candidate to win, regardless of timing. This is determined when the campaign starts.
     pub obstacle: Option<Obstacle>,
     /// The length of the candidate's election timeout, if that timeout started the campaign.
     pub timeout: Option<Duration>,
@@ -134,7 +135,8 @@ impl Election {
         Election { gaps: vec![Gap { from: since, until: None }], ..Election::default() }
     }
 
-    /// The total time during this election in which no majority heard a leader. A gap that hasn't ended counts up to `now`.
+    /// The total time during this election in which no majority heard a leader. If there is still no such leader, the time up to `now` is
+    /// included.
     pub fn leaderless(&self, now: Time) -> Duration {
         let gaps: u64 = self.gaps.iter().map(|gap| gap.length(now).as_micros()).sum();
         Duration::from_micros(self.earlier_gaps.as_micros() + gaps)
@@ -341,7 +343,7 @@ impl Account {
     }
 
     /// Adds an action to the open election if it is relevant. While there is no leader, every fault and every fix is relevant. While there
-    /// is a working leader, only forced timeouts and actions that block or unblock the election are.
+    /// is a working leader, an action is only relevant if it forces a timeout, or blocks or unblocks the election.
     fn join_election(&mut self, deed: &Deed, world: &World) {
         let Some(election) = self.open_election().and_then(Episode::election) else { return };
         let joins = match deed.action {
@@ -460,7 +462,7 @@ impl Account {
             (ElectionCause::Transfer { .. }, _) => Motive::Handover,
             (_, Some(leader)) if !leader.membership().all().contains(candidate) => Motive::Removed,
             (_, Some(leader)) if world.link(leader.id(), candidate).cut => Motive::CutOff,
-            // If a candidate retries after its link has healed, the reason is still that it was cut off.
+            // A candidate that was cut off may retry after its link has healed. The retry keeps the motive `CutOff`.
             (ElectionCause::NoWinner { .. }, _)
                 if earlier.is_some_and(|earlier| earlier.motive == Motive::CutOff) =>
             {

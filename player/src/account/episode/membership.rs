@@ -1,5 +1,5 @@
-//! Membership changes (§6, thesis 4.1). An episode lasts from when the leader appends the first configuration entry of a change until the
-//! last such entry is committed.
+//! Membership changes (§6, thesis 4.1). A change's episode begins when the leader appends the first configuration entry for it, and ends
+//! when its final configuration entry is committed.
 
 use experiment::ObservedStep;
 use raft::{Change, LogIndex, Membership, Reason, ServerId, Term};
@@ -70,7 +70,8 @@ impl Account {
         });
     }
 
-    /// The cause of the latest membership change, which is the change that made a leader leave the cluster.
+    /// Why a leader has left the cluster. A leader only leaves because of the latest membership change, so this is the cause of that
+    /// change.
     pub(crate) fn cause_of_removal(&self) -> Cause {
         let change = self.episodes().rfind(|episode| matches!(episode.kind, Kind::Membership(_)));
         change.map_or(Cause::Timer, |episode| episode.cause.clone())

@@ -1,4 +1,4 @@
-//! Repairs of logs (§5.3, §7).
+//! Log repairs, in which a leader brings a follower's log up to date (§5.3, §7).
 //!
 //! A repair begins when a leader can reach a follower that has missed entries. It ends when the follower has all entries that the leader
 //! had at the beginning. Sending the newest entry to a follower that is otherwise up to date isn't a repair.

@@ -1,4 +1,5 @@
-//! Client requests. The run's `chronicle` determines the result (`Fate`) of each request, and the episode records the steps that led to it.
+//! Client requests. The run's `chronicle` keeps a `Receipt` for each request, which has the request's result (`Fate`). The request's
+//! episode adds the steps that led to that result.
 
 use experiment::{Fate, ObservedStep, Receipt};
 use raft::{LogIndex, ReadProof, Reason, ServerId, ServerSet};
@@ -32,7 +33,7 @@ pub struct Request {
     pub replaced_by: Option<ServerId>,
     /// For a read, how the leader confirmed that it was still the leader before it answered.
     pub confirmation: Option<Confirmation>,
-    /// Whether the request's outlook was blocked after the latest step.
+    /// Whether, after the latest step, the request couldn't finish without an intervention (see `Outlook::is_blocked`).
     was_blocked: bool,
 }
 
@@ -70,7 +71,7 @@ pub struct Commit {
     pub leader: ServerId,
     /// The index of the write's entry.
     pub index: LogIndex,
-    /// The voters that the leader knew had stored the entry.
+    /// The voters that had stored the entry, as far as the leader knew.
     pub holders: ServerSet,
     /// The total number of voters.
     pub voters: u32,
@@ -293,7 +294,7 @@ fn update_request(
 ) -> bool {
     let now = Moment::of(step.world);
     let Kind::Request(request) = &mut episode.kind else { return false };
-    // If the chronicle has discarded the request's receipt, there will be no more updates, so end the episode.
+    // If the run has discarded its record of this request, there will be no more updates, so end the episode.
     let Some(receipt) = step.chronicle.receipt(request.receipt.number) else { return true };
     request.receipt.clone_from(receipt);
     let mut milestones = Vec::new();

@@ -1,5 +1,5 @@
-//! An oracle for elections. It derives them from the recorded steps of a run in a single pass, without using the account's helper
-//! functions.
+//! A test oracle that derives the elections from the recorded steps of a run. It makes a single pass, and shares no helper functions with
+//! `Account`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use sim::{Host, Moment, Status, World};
 use super::record::Step;
 use crate::account::{Account, ElectionOutcome, Episode, Obstacle, Round};
 
-/// The facts about an election that can be derived from both the account and the recorded steps, so that the two can be compared.
+/// The facts about an election that can be derived from both the `Account` and the recorded steps, so that the two can be compared.
 #[derive(PartialEq, Debug)]
 struct Summary {
     start: Moment,
@@ -97,7 +97,7 @@ fn read(steps: &[Step]) -> Vec<Summary> {
     closed
 }
 
-/// Lists the differences between the account's elections and the elections in `steps`, which must end at the account's moment.
+/// Lists the differences between the elections in `account` and the elections in `steps`. Both must cover the run up to the same moment.
 pub(super) fn errors(account: &Account, steps: &[Step]) -> Vec<String> {
     let now = steps[steps.len() - 1].moment;
     let told: Vec<Summary> = account.episodes().filter_map(|episode| Summary::of(episode, now)).collect();

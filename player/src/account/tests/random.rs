@@ -1,4 +1,4 @@
-//! A property test of the account, on random runs with all actions, options and flaws.
+//! A property test of `Account`. Its random runs use all actions, options and flaws (deliberate bugs).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -120,7 +120,7 @@ fn has_succeeded(blocked: &Episode, outlook: &Outlook, later: &Experiment) -> bo
         Kind::Election(election) if had_leader => {
             matches!(election.outcome, Some(ElectionOutcome::Won { leader, .. }) if is_hindered(leader))
         }
-        // A write that is stuck at one leader may be committed by the next leader. That doesn't contradict the outlook, so only an answer
+        // A write that is stuck at one leader may be committed by the next leader. That doesn't contradict the `Outlook`, so only an answer
         // from the blocked server counts.
         Kind::Request(request) => request.receipt.fate == Fate::Done && is_hindered(request.receipt.server),
         Kind::Membership(change) => change.is_committed && later.world().leader().is_some_and(is_hindered),
@@ -129,8 +129,8 @@ fn has_succeeded(blocked: &Episode, outlook: &Outlook, later: &Experiment) -> bo
     }
 }
 
-/// Checks the outlooks by running copies of the run forward. A blocked episode must not succeed, the servers in `able` must be able to win
-/// an election, and the servers with an obstacle must not.
+/// Checks each `Outlook` by running a copy of the run forward. A blocked episode must not succeed. The servers in `able` must be able to
+/// win an election, and the servers with an obstacle must be unable to.
 fn false_outlooks(run: &Experiment) -> Vec<String> {
     let mut errors = Vec::new();
     let world = run.world();
@@ -252,7 +252,7 @@ impl Findings {
             seen.push((run.branch().id(), run.moment(), account.clone(), player.narration(Voice::Visitor)));
         });
 
-        // Attach a new account that keeps all episodes to the finished run, and compare that account with the events.
+        // Summarize the finished run again with an `Account` that keeps all episodes, and compare that summary with the events.
         let mut run = player.run.clone();
         run.attach(Box::new(Account::complete()));
         let mut accounts = Vec::new();

@@ -1,4 +1,5 @@
-//! Compares an account with the recorded steps of its run. The checks go both ways: the account contains nothing false, and omits nothing.
+//! Compares an `Account` with the recorded steps of its run. The checks go both ways: the `Account` must contain nothing false, and omit
+//! nothing.
 
 use std::ops::RangeInclusive;
 
@@ -16,7 +17,8 @@ use crate::account::{
 };
 use crate::names::operation_in;
 
-/// Lists the differences between an account that has kept all its episodes and `steps`, which must end at the account's moment.
+/// Lists the differences between `account` and `steps`. Both must cover the run up to the same moment, and `account` must not have dropped
+/// any episodes.
 pub(super) fn errors(account: &Account, steps: &[Step]) -> Vec<String> {
     let mut errors = elections::errors(account, steps);
     for episode in account.episodes() {
@@ -238,7 +240,8 @@ impl Reader<'_> {
         write.is_read() || seen == request.commit.map(|commit| (commit.moment, commit.leader, commit.holders))
     }
 
-    /// Checks that a message from each follower listed as confirming a read really arrived during that read.
+    /// For a read, checks the followers that supposedly confirmed the leader: a message from each of them must have arrived during the
+    /// read.
     fn has_confirmation(&self, request: &Request) -> bool {
         let Some(Confirmation::Replies(followers)) = request.confirmation else { return true };
         followers.iter().all(|follower| {

@@ -21,7 +21,7 @@ fn said(player: &Player) -> String {
     format!("{} {}", words.headline, words.gray_line()).trim_end().to_owned()
 }
 
-/// The headlines that appear while a scene plays, in order and without consecutive duplicates.
+/// The headlines that appear while the scenario `name` plays, in order and without consecutive duplicates.
 fn headlines(name: &str) -> Vec<String> {
     let mut all = Vec::new();
     played_by_hand(&source(name), &mut |player| all.push(player.narration(Voice::Visitor).headline));
@@ -29,7 +29,7 @@ fn headlines(name: &str) -> Vec<String> {
     all
 }
 
-/// The episodes after the first election that aren't plain actions, each with its kind and its times in microseconds.
+/// Lists the kind, start and end of each episode, with times in microseconds. The first election and plain actions are left out.
 fn spans(player: &Player) -> String {
     let span = |episode: &Episode| {
         let end = episode.end.map(|end| end.at.as_micros().to_string()).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The captions for the steps of a figure.
+//! Writes the captions of a figure, which is a sequence of pictures made from a run.
 
 use experiment::{Experiment, Fate};
 use language::{tr, translated};
@@ -98,8 +98,8 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
     }
 }
 
-/// The caption for each stage of a membership change: the joint configuration, the new configuration, and the commit of the new
-/// configuration (§6).
+/// The caption for a membership change. There is one for each of three stages: the leader appends the joint configuration, it appends the
+/// new configuration, and the new configuration is committed (§6).
 fn about_members(
     change: &MembershipChange,
     milestone: &Milestone,

@@ -230,7 +230,7 @@ impl Speaker<'_> {
             if let Some(step_down) = self.causing_step_down() {
                 return Words::new(step_down.headline, joined([step_down.detail, next]));
             }
-            // A figure's caption already begins with the crash, so don't mention crashed servers again for `Voice::Reader`.
+            // `Voice::Reader` is used for picture captions, which already begin with the crash. So don't mention the crashed servers again.
             let is_untold = |host: &Host| host.server().is_none() && self.voice != Voice::Reader;
             Words::new(self.no_leader(), have_crashed(self.world.servers_where(&is_untold)) + &next)
         }

@@ -1,4 +1,4 @@
-//! Simplified text about episodes, for beginners and for the start page. It avoids Raft terms, logs and durations.
+//! Simplified text about episodes, for beginners and for the start page. It doesn't mention term numbers, logs or durations.
 
 use experiment::Fate;
 use language::tr;

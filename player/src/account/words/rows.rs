@@ -33,7 +33,7 @@ pub enum When {
 pub struct Row<'a> {
     /// The episode that the row belongs to.
     pub episode: &'a Episode,
-    /// The row's position among the rows of the same episode.
+    /// The row's index among the rows of the same episode.
     pub part: usize,
     /// The index of the entry, if the row is about a retry.
     retry: Option<LogIndex>,
@@ -63,7 +63,7 @@ impl Row<'_> {
     }
 }
 
-/// The rows for the branch of a run: the past, what is going on at the cursor, and what happens after it.
+/// The rows for the run's current branch: what has happened, what is in progress, and, after a rewind, what happens later.
 pub fn rows(run: &Experiment) -> Vec<Row<'_>> {
     let Some((now, whole)) = Account::of(run).zip(Account::at_end_of(run)) else { return Vec::new() };
     let mut rows = Vec::new();

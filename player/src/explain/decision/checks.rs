@@ -128,7 +128,8 @@ impl Step<'_> {
         Some(all)
     }
 
-    /// The vote count for the second rule for candidates (Figure 2), including the votes in `reasons`.
+    /// The vote count that a candidate compares with a majority (the second rule for candidates in Figure 2). The votes in `reasons` are
+    /// included.
     fn votes(&self, reasons: &[Reason]) -> Comparison {
         let (mut granted, mut refused) = match self.before.server().map(raft::Server::role) {
             Some(Role::Candidate(candidate)) => (candidate.granted(), candidate.refused()),
@@ -163,8 +164,8 @@ impl Step<'_> {
         })
     }
 
-    /// The comparisons for the commit rule, which is the fourth rule for leaders (Figure 2), including the acknowledgments in `reasons`.
-    /// The caller passes `term` and `members` because the leader may have stepped down by the end of the step.
+    /// The comparisons that a leader makes before it commits an entry (the fourth rule for leaders in Figure 2). The acknowledgments in
+    /// `reasons` are included. The caller passes `term` and `members` because the leader may have stepped down by the end of the step.
     fn for_commit(
         &self,
         entry: EntryId,

@@ -53,7 +53,7 @@ pub enum Held {
     Entry(Term),
     /// No entry, because the log ends before this index.
     Nothing,
-    /// Anything other than the leader's entry. In basic Raft (Figure 2), a rejection gives no more detail.
+    /// Either a different entry than the leader's, or no entry. In basic Raft (Figure 2), a follower's rejection doesn't say which.
     Other,
 }
 

@@ -1,5 +1,5 @@
-//! Tests that `Harm` is reported exactly when the run proves an answer wrong. The oracle reads only the raw events, and never the `Fate`
-//! values from the chronicle.
+//! Tests that `Harm` is reported exactly when the run proves an answer wrong. The oracle reads only the raw events, and never the results
+//! (`Fate`) that the run has recorded for the requests.
 
 use std::collections::BTreeSet;
 

@@ -11,7 +11,8 @@ use crate::explain::belief::{Belief, Grounds};
 use crate::explain::random_runs::{after, each_step, kind};
 use crate::servers::is_any_cut;
 
-/// The messages that a server has received since it last started, each with the server's local time and term after receiving the message.
+/// The messages that a server has received since it last started. Each is stored with the server's local time and its term just after the
+/// message arrived.
 #[derive(Default)]
 struct Inbox(Vec<(Time, Term, Message)>);
 

@@ -40,8 +40,9 @@ pub fn moment_of(verdict: &Verdict) -> Moment {
 }
 
 impl Player {
-    /// The moment and the index of a violation. `index` selects the violation, and defaults to the first violation of the most recently
-    /// broken guarantee. If there is no such violation yet, returns the moment of the next violation on this branch, without an index.
+    /// Returns the moment of a violation, and its index in the run's list of violations. If `index` is `None`, this picks the most recently
+    /// broken guarantee and uses its first violation. If there is no such violation yet, returns the moment of the next violation on this
+    /// branch, without an index.
     pub fn broken_at(&self, index: Option<usize>) -> Option<(Moment, Option<usize>)> {
         let violations = self.run.judges().violations();
         let index = index.or_else(|| broken(violations).last().map(|(index, _)| *index));

@@ -8,9 +8,9 @@ use sim::{Endpoint, MessageId};
 pub struct Highlight {
     /// The servers that are involved in the highlighted events.
     pub servers: ServerSet,
-    /// The servers at which the events in the evidence happened, each with the event's number in the evidence.
+    /// For each event in the evidence for a violation, the server at which it happened and the event's number.
     pub numbers: Vec<(ServerId, u32)>,
-    /// Messages in flight, each with its number in the chain.
+    /// Messages in flight, each with its number in the chain of causes.
     pub messages: Vec<(MessageId, u32)>,
     /// Messages that have arrived: sender, receiver, and number in the chain.
     pub arrows: Vec<(Endpoint, Endpoint, u32)>,

@@ -16,15 +16,15 @@ pub struct Story {
     pub moment: Moment,
     /// The branch of the run on which the event happened.
     pub branch: BranchId,
-    /// The event's number in the feed, if known.
+    /// The event's number in the run's event feed, if known.
     pub number: Option<u64>,
-    /// The event's text in the feed; `None` for technical events that have no text.
+    /// The event's text in the event list; `None` for technical events that have no text.
     pub sentence: Option<Sentence>,
     /// The event's causes, oldest first.
     pub causes: Vec<Cause>,
     /// The event's effects that were known when the visitor asked for the explanation, oldest first.
     consequences: Vec<Cause>,
-    /// Whether the run has been at the event's moment since this story was created.
+    /// Whether the run has been at the event's moment since the visitor asked for the explanation.
     visited: bool,
     /// The highlights in the picture of the cluster. Empty until `visited` is set.
     pub(super) highlight: Highlight,
@@ -67,7 +67,7 @@ impl Story {
         }
     }
 
-    /// Collects the causes when the cursor has reached the event.
+    /// Collects the causes once the run has reached the event's moment.
     pub(super) fn visit(&mut self, run: &Experiment) {
         if self.visited || run.moment() != self.moment {
             return;

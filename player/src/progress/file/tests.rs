@@ -26,7 +26,7 @@ write {"others":["// 日志\n"],"savedAt":1798530765217,"solved":"return true;",
 write {"for":"4711","others":[],"task":"all","text":"// \\ud"}
 "#;
 
-/// Loads a file in a browser that has room for this many bytes.
+/// Loads a progress file in a browser whose storage can hold `room` bytes.
 fn load_with(room: usize, file: &str, stored: &mut Stored) -> Result<String, String> {
     LearningProgress::default().load(file, &stored.clone(), &mut |key, text| {
         let mut after = stored.clone();
@@ -160,7 +160,7 @@ fn work(stored: &Stored) -> BTreeSet<String> {
     work
 }
 
-/// The path, the review dates and the current code.
+/// The parts of the progress for which a merge has to pick one side: the path through the course, the review dates and the current code.
 fn choices(stored: &Stored) -> BTreeSet<String> {
     let lines = stored[LearningProgress::KEY].lines().filter(|line| !line.starts_with(record::PREFIX));
     let code = tasks(stored).map(|(name, task)| format!("{name} {} {}", task["text"], task["solved"]));

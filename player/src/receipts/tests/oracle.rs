@@ -1,5 +1,6 @@
-//! A test oracle that determines what really happened, without using the chronicle. It looks at the servers' states after each step,
-//! and at what happens once all servers and links are repaired. It assumes that no two writes have the same value.
+//! A test oracle that determines what really happened, without using the request outcomes that the run has recorded. It looks at the
+//! servers' states after each step, and at what happens once all servers and links are repaired. It assumes that no two writes have the
+//! same value.
 
 use experiment::{Asked, End, Experiment, Fate, Feat, Receipt};
 use raft::{Duration, LogIndex, ServerId, ServerSet, Term};
@@ -50,7 +51,7 @@ fn is_done(asked: &Asked) -> bool {
 }
 
 impl Oracle {
-    /// Examines each step up to the cursor that the oracle hasn't seen yet. One button press can cause several steps.
+    /// Examines each step that the run has taken since the previous call. One button press can cause several steps.
     pub(super) fn follow(&mut self, run: &Experiment) {
         let mut copy = run.clone();
         copy.seek(self.seen.replace(run.moment()).unwrap_or(run.history().begins_at()));
