@@ -41,7 +41,8 @@ pub struct LogView {
     pub is_scrolled_back: bool,
     /// The width that is available for entries, as a number of narrow columns.
     pub room: u64,
-    /// Whether the visitor has collapsed the logs above the tools to one row. `None` until the visitor collapses or expands them.
+    /// Whether the visitor has collapsed the logs to one row, in layouts that show the logs above the tools. `None` until the visitor
+    /// collapses or expands them.
     pub fold: Option<bool>,
 }
 

@@ -5,7 +5,7 @@
 //! servers.
 //!
 //! `geometry` fits a ring or a row of servers into the available space. `focus` chooses the labels that illustrate the sentence above the
-//! picture, and `label` finds a free position in the `Space` for the first few of those labels.
+//! picture, and `label` places the first few of those labels in free space, which `Space` tracks.
 
 mod beside;
 mod clients;
@@ -53,7 +53,7 @@ pub(crate) fn link_steps() {
     picture::link_planned();
 }
 
-/// The state of the stage: the tool, the chosen link and the recent traffic.
+/// The state of the cluster's picture (the stage), including the selected tool, the selected link and the recent message traffic.
 #[derive(Default)]
 pub struct State {
     /// The selected tool.
@@ -67,14 +67,15 @@ pub struct State {
     size: Option<(u32, u32)>,
     /// Whether the style sheet has chosen the layout in which each server is drawn to the left of its own log.
     is_in_rows: bool,
-    /// The scene that was prerendered, and whether presentation mode was on. This is only set until the browser first measures the picture.
-    /// Until then, `size` is the size of the prerendered picture.
+    /// The screen (`Scene`) that was prerendered, and whether presentation mode was on. This is cleared when the browser first measures the
+    /// picture. Until then, `size` is the size of the prerendered picture.
     prerendered: Option<(Scene, bool)>,
     /// The size in pixels that the browser has measured. It can be larger than `size` while the prerendered layout is still in use.
     measured: Option<(u32, u32)>,
     /// How many pixels the open inspector covers at the left of the picture.
     covered: u32,
-    /// The sides of the partition that determine the order of the servers. They aren't updated while the inspector is open.
+    /// The sides of a network partition, by which the servers are ordered in the picture. This field isn't updated while the inspector is
+    /// open.
     seated_by: Vec<ServerSet>,
     /// Whether servers glide to their new positions. This is set when a partition reorders the servers, and cleared when the available
     /// space changes.
@@ -132,8 +133,8 @@ impl Feature for State {
 }
 
 impl State {
-    /// Closes the request card, and returns whether it was open. While the card's field is hidden, *Send* must send a plain write, so any
-    /// other request is replaced with the field's previous text.
+    /// Closes the request card, and returns whether it was open. While the card is closed, *Send* must send a plain write. So if the
+    /// request field holds anything but a write, the field is reset to the text that it had before the card opened.
     fn close_requests(&mut self, player: &mut Player) -> bool {
         let Some(before) = self.composing.take() else { return false };
         if !matches!(player.request.operation(), Ok(sim::Operation::Set { .. })) {

@@ -17,14 +17,16 @@ pub(super) const CHOSEN_ID: &str = "chosen-cell";
 /// The maximum number of stripes in a cell that collapses several entries. Each stripe has the color of one of the latest terms.
 const MAX_STRIPES: usize = 8;
 
-/// The maximum table width, in narrow columns, at which a small embed has room for the header *entry 5* above a tight column.
+/// A tight column (`Column::is_tight`) only has the full header *entry 5* if the table is at most this many narrow columns wide. In a wider
+/// table, a small embed has no room for the word.
 const MAX_WIDTH_WITH_WORD: u64 = 10;
 
-/// The longest label that is shown with the short form of its term, such as *t2*. Next to a longer label, *t2* would make the text look
-/// like code.
+/// The maximum length of a cell's label for which the term may be abbreviated, as in *t2*. Next to a longer label, *t2* would make the text
+/// look like code.
 const MAX_LETTERS_BESIDE_SHORT_TERM: usize = 6;
 
-/// Draws this column's section of the outline around the highlighted entries. Returns `None` if the column is not highlighted.
+/// Highlighted entries have an outline around them. Draws the section of that outline that lies in this column. Returns `None` if the
+/// column is not highlighted.
 fn frame(row: &Row, column: Column) -> Option<Html> {
     let is = |index: u64| row.framed.contains(&index);
     let class = classes!((!is(column.from - 1)).then_some("first"), (!is(column.to + 1)).then_some("last"));
@@ -38,8 +40,8 @@ pub(super) fn indexes(
     has_room: bool,
     key: Option<&str>,
 ) -> Html {
-    // If the table also has the *match* and *next* headers, the word *entry* would wrap, and the taller header would take the space of the
-    // last row.
+    // Omit the word *entry* above tight columns if the table also has the *match* and *next* headers. The word would wrap, and the taller
+    // header would take the space of the last row.
     let has_indexes = first.and_then(|row| row.known.as_ref()).is_some_and(|known| known.has_indexes);
     let tight_has_room = width_of(columns) <= MAX_WIDTH_WITH_WORD && !has_indexes;
     // With ten or more columns, a wide column only has room for the word *entry* if the index has a single digit.
@@ -128,8 +130,8 @@ fn snapshot_label(row: &Row, width: u64, total_width: u64) -> Html {
     html! { <div role="img" aria-label={tr!("{}: {}", row.server, title)} {title}><span>{ name }{ value }</span><b class={term_class(term)}>{ last }</b></div> }
 }
 
-/// Draws a narrow cell's section of the band that joins neighboring cells with the same term and commit state. A gap in the band therefore
-/// shows where the term changes.
+/// Neighboring narrow cells are joined by a band if they have the same term and commit state, so a gap in the band shows where the term
+/// changes. Draws one cell's section of that band.
 fn band(row: &Row, columns: &[Column], place: usize) -> Option<Html> {
     let look = |place: usize| {
         let cell = row

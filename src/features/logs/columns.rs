@@ -1,5 +1,5 @@
-//! Lays out the columns of the log table. An entry in focus gets a wide column, and other entries get narrow ones. A long run of entries
-//! collapses into a single column, called a fold.
+//! Lays out the columns of the log table. An entry that is currently of interest gets a wide column, and other entries get narrow ones. A
+//! long run of entries collapses into a single column, called a fold.
 //!
 //! # Invariants
 //!
@@ -67,12 +67,14 @@ pub(crate) fn width_of(columns: &[Column]) -> u64 {
     columns.iter().map(|column| column.width()).sum()
 }
 
-/// A server's log, with the indexes after which its cells change their appearance. A fold must not span such a change.
+/// A server's log, with the indexes after which its cells look different, such as the commit index. A collapsed column must not span such a
+/// boundary.
 pub(super) struct MarkedLog<'a> {
     pub(super) host: &'a Host,
     /// The last index that the server's snapshot covers.
     pub(super) base: u64,
-    /// The commit index, the last index on disk, and the leader's matchIndex and nextIndex - 1 for this log.
+    /// The indexes after which the cells look different: the commit index, the last index on disk, and the leader's `matchIndex` and
+    /// `nextIndex - 1` for this log.
     pub(super) marks: Vec<u64>,
 }
 
@@ -96,13 +98,13 @@ pub(super) struct Wanted {
     pub(super) last: u64,
     /// The indexes that always get a wide column.
     pub(super) focus: Vec<u64>,
-    /// The indexes that are never folded, most important first. They get wide columns as long as there is room.
+    /// The indexes that are never collapsed, most important first. They get wide columns as long as there is room.
     pub(super) single: Vec<u64>,
-    /// Other indexes that are never folded.
+    /// Indexes that are never collapsed, like those in `single`, but aren't widened when there is spare room.
     pub(super) narrow: Vec<u64>,
     /// The available width, as a number of narrow columns.
     pub(super) room: u64,
-    /// Whether so many indexes are in focus that their columns must shrink to the minimum width for a command.
+    /// Whether `focus` has so many indexes that their columns must shrink to the minimum width for a command.
     pub(super) is_tight: bool,
 }
 
@@ -166,7 +168,7 @@ pub(super) fn columns(
     merged
 }
 
-/// Whether two logs have different commands at the same index and term. This can only happen if a flaw is switched on (§5.3).
+/// Whether two logs have different commands at the same index and term. This can only happen if a deliberate bug is switched on (§5.3).
 fn has_rival_commands(logs: &[MarkedLog<'_>], index: u64) -> bool {
     let entries =
         || logs.iter().filter_map(|log| log.entry(index)).filter(|entry| entry.command != Command::Unknown);

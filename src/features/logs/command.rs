@@ -11,7 +11,7 @@ commands! {
         End = button("end-of-logs", "End", "Scroll to the end of the logs").icon(icon::END);
         /// Close the card of an entry.
         CloseEntry = button("close-entry", "", "Close the entry").icon(icon::CLOSE).always();
-        /// Collapse the logs above the tools to the leader's row, or expand them again.
+        /// Collapse the logs to the leader's row, or expand them again. This applies to layouts that show the logs above the tools.
         Fold(bool) = button("fold-logs", "Logs", "Fold or unfold the logs").always();
         /// Select a cell.
         Choose(LogCell);

@@ -23,11 +23,12 @@ pub(crate) struct Copies {
     /// The servers that have the entry. `members` is the configuration whose majority can commit it.
     pub(super) holders: ServerSet,
     pub(super) members: raft::Membership,
-    /// The leader and the number of copies that it knows of, if it knows of a majority but not of all copies.
+    /// The leader, and the number of copies that the leader knows of. This is only set if the leader knows that a majority has the entry,
+    /// but doesn't know of all copies.
     known: Option<(ServerId, u32)>,
     /// The number of counted servers that have the entry, and the total number of counted servers.
     pub(crate) share: (u32, u32),
-    /// In a joint configuration, the number of copies and of servers among the old voters, and the same among the new voters.
+    /// In a joint configuration, the same two numbers as in `share`, separately for the old and the new voters.
     halves: Option<[(u32, u32); 2]>,
     /// Whether the entry is committed. `None` until the lesson has explained commits.
     pub(crate) verdict: Option<Verdict>,
@@ -49,9 +50,9 @@ pub(crate) enum Verdict {
     Unknown,
 }
 
-/// Counts the copies of the entry to highlight. That is the first of these that exists: the entry that the current step names, the entry of
-/// the visitor's request, the leader's pending entry during a membership change, or, while the visitor is playing, the last entry of the
-/// leader (or of the most up-to-date log if there is no leader).
+/// Counts the copies of the entry to highlight. The first choice is the entry that the current step mentions, then the entry of the
+/// visitor's request, and then the leader's pending entry during a membership change. If none of these exists and the visitor is playing,
+/// the leader's last entry is used. Without a leader, the last entry of the most up-to-date log is used.
 pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let world = player.world();
     let latest = || {
@@ -63,7 +64,7 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     };
     let has_moved_on = player.is_hands_on_task() && !player.is_at_step() && !player.has_reached_goals();
     let plays = (player.is_trying() || has_moved_on) && !player.has_guests();
-    // In free play, only the request in the headline is counted.
+    // In free play, count the copies of the request that the headline describes.
     let focus = if player.has_scenario() { None } else { player.subject_receipt() };
     let entry = focus.and_then(|receipt| receipt.entries.last());
     let requested = entry.map(|entry| (world.servers_where(&|host| entry.is_in(host)), entry.index.0));
@@ -121,7 +122,8 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     let members = membership(world);
     let leader =
         world.leader().and_then(|leader| world.host(leader)).filter(|leader| holders.contains(leader.id()));
-    // If not all servers are voters, the configuration is joint, or a flaw is on, the number of copies isn't enough for a verdict.
+    // The number of copies only decides the verdict if all servers are voters, the configuration isn't joint, and no deliberate bug is
+    // switched on.
     let only_counts = members.voters == all_servers(world)
         && !members.is_joint()
         && world.setup().flaws().iter().next().is_none();
@@ -148,8 +150,8 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     {
         Verdict::OldTerm
     } else {
-        // Claim nothing here: a lesson calls an entry committed once no other log could replace it, even if no server has marked it as
-        // committed yet (§5.4.2).
+        // Give no verdict, because it could contradict the lesson. A lesson calls an entry committed once no other log could replace it,
+        // even if no server has marked it as committed yet (§5.4.2).
         Verdict::Unknown
     };
     let entries = || world.hosts().iter().filter_map(|host| host.log().entry(index));

@@ -1,6 +1,6 @@
-//! The information below the logs: the number of copies of an entry, the lists of members, and the deleted entries. It appears in free
-//! play, next to the tools, and when the logs are shown as one server knows them. Lessons use `marks` instead, so this code is only
-//! downloaded with free play or with a server's card.
+//! The information below the logs: the number of copies of an entry, the lists of members, and the deleted entries. This information
+//! appears in three cases: in free play, while the tools are open, and while the logs show only what one server knows. Lessons use the
+//! `marks` module instead, so this code is only downloaded with free play or with a server's card.
 
 use player::sight::Count;
 
@@ -43,7 +43,8 @@ player::linked! {
     pub(crate) fn link_counts();
 }
 
-/// How many lines of height the logs need in addition to their rows. A lesson takes this number from its layout plan instead.
+/// The height that the logs need in addition to their rows, in lines of text. A lesson takes this number from its precomputed layout
+/// instead.
 pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
     code().map_or(0, |code| (code.foot_lines)(cx))
 }

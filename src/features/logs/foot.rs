@@ -1,4 +1,5 @@
-//! Computes the height that the logs need in addition to their rows, in free play and next to the tools. For lessons, see `plan`.
+//! Computes the height that the logs need in addition to their rows, in free play or while the tools are open. The `plan` module does the
+//! same for lessons.
 
 use scenario::Symbol;
 

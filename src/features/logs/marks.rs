@@ -12,14 +12,15 @@ use crate::ui::style;
 #[derive(Clone, Copy)]
 pub(super) struct Grid<'a> {
     pub(super) columns: &'a [Column],
-    /// The servers that have a row. `pointed` has the servers with a line of pointers below their row.
+    /// The servers that have a row. `pointed` has the servers whose row is followed by a line of pointers (labels such as commitIndex).
     pub(super) servers: ServerSet,
     pub(super) pointed: ServerSet,
     /// Whether to show terms. This is false for beginners, who haven't learned about terms yet.
     pub(super) has_terms: bool,
 }
 
-/// The height of a ghost row, in lines of the table's footer. `COMPARISON_LINES` is the height of a comparison.
+/// The height of a ghost row (an extra row of entries below the logs), in lines of the table's footer. `COMPARISON_LINES` is the height of
+/// a comparison.
 pub(super) const GHOST_LINES: usize = 2;
 const COMPARISON_LINES: usize = 3;
 
@@ -27,8 +28,8 @@ pub(super) fn lines(argument: &Argument) -> usize {
     GHOST_LINES * argument.ghosts.len() + COMPARISON_LINES * usize::from(argument.compares_cells())
 }
 
-/// Draws the table's footer, if the step has ghost rows or a comparison. The footer is hidden from screen readers, because the stage
-/// describes the same annotations in words.
+/// Draws the table's footer, if the step has extra rows of entries or a comparison. The footer is hidden from screen readers, because the
+/// picture of the cluster describes the same annotations in words.
 pub(super) fn foot(argument: &Argument, grid: Grid<'_>) -> Option<Html> {
     let comparison = argument.comparison.as_ref().and_then(|comparison| comparison_row(comparison, grid));
     (argument.rows_below_logs() > 0).then(|| {
@@ -81,8 +82,8 @@ fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
             </span>
         }
     };
-    // The free space is split between the label's left and right in proportion to the bracket's position. This keeps the label inside the
-    // table and always in contact with the bracket.
+    // Divide the free space around the label according to the bracket's position: the further right the bracket, the more space goes to the
+    // label's left. This keeps the label inside the table and always in contact with the bracket.
     let bracket = width_of(&grid.columns[from..=to]);
     let [before, after] = [&grid.columns[..from], &grid.columns[to + 1..]]
         .map(|columns| styled("room", format!("--room:{}", 2 * width_of(columns) + bracket)));

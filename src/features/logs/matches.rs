@@ -14,7 +14,7 @@ pub(crate) struct Matches {
     cells: Vec<(String, bool)>,
 }
 
-/// Compares one follower's log with the leader's. If the reader is playing a follower, that follower is used. Otherwise, followers whose
+/// Compares one follower's log with the leader's. If the reader acts as a follower, that follower is used. Otherwise, followers whose
 /// entries differ from the leader's are preferred.
 pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
     if !player.shows(Symbol::Matches) {

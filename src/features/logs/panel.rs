@@ -61,7 +61,8 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
             }
         }
     });
-    // Track the focus ring with a CSS class. Matching `:focus-visible` with `:has()` in the style sheet would slow down every frame.
+    // Track the focus ring with a CSS class. Matching `:focus-visible` with `:has()` in the style sheet would slow down every animation
+    // frame.
     let has_ring = use_state_eq(|| false);
     let ringed = has_ring.then_some("ringed");
     let track_focus = Callback::from(move |event: Event| {

@@ -9,10 +9,10 @@ use super::{marks, reasons, subject};
 use crate::features::prelude::*;
 use crate::features::shared::plan::LogsPlan;
 
-/// The width that a step's state machine values take when they are shown in the log rows, as a number of narrow columns.
+/// The width that is reserved for state machine values at the end of the log rows, as a number of narrow columns.
 const VALUE_COLUMNS: u64 = 2;
 
-/// Extends the plan so that the logs of the player's current step fit.
+/// Extends the lesson's precomputed layout so that the logs of the player's current step fit.
 pub(crate) fn include(plan: &mut LogsPlan, player: &Player) {
     let screen = Screen::default();
     if !screen.visible(player).shows(Panel::Tab(Tab::Logs)) {
@@ -22,7 +22,7 @@ pub(crate) fn include(plan: &mut LogsPlan, player: &Player) {
     let argument = player.argument();
     let pointed = || pointers.iter().filter_map(|pointer| pointer.index);
     let ends = player.world().hosts().iter().map(|host| host.log().last_index().0);
-    // The reader may add an entry that the solution doesn't have.
+    // In a task, reserve at least one column, because the reader may add an entry even if the task's solution adds none.
     let of_task = u64::from(player.is_hands_on_task() && player.expects_entries());
     plan.last = ends.chain(pointed()).chain(subject::reach(&argument)).fold(plan.last.max(of_task), u64::max);
     plan.named.extend(subject::cells(&named, &argument, player).into_iter().map(|(_, index)| index));
@@ -55,8 +55,8 @@ fn include_command(plan: &mut LogsPlan, host: &Host, index: u64, player: &Player
     }
 }
 
-/// Chooses the width of each column. All columns are wide if they fit on a phone. Otherwise, the entries that a step names are widened
-/// first, and then the newest entries.
+/// Chooses the width of each column. All columns are wide if they fit on a phone. Otherwise, an entry's column is widened first if a step
+/// mentions the entry. Any remaining width goes to the newest entries.
 pub(crate) fn choose_widths(plan: &mut LogsPlan) {
     if !(1..=MAX_UNFOLDED).contains(&plan.last) {
         return;

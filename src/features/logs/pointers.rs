@@ -1,5 +1,5 @@
-//! Pointers are labels for the variables that a step names, such as commitIndex. They are drawn in a line below the log that they point
-//! into.
+//! A pointer is a label for a Raft variable, such as commitIndex, that a lesson step mentions. Pointers are drawn in a line below the log
+//! that they point into.
 
 use player::Pointer;
 
@@ -12,8 +12,8 @@ pub(super) fn lines(pointers: &[Pointer]) -> usize {
     pointers.iter().map(|pointer| pointer.server).collect::<ServerSet>().len() as usize
 }
 
-/// The total height of all lines of pointers, measured in footer lines. A line of pointers is taller, because it has a border and an arrow
-/// tip.
+/// The total height of all lines of pointers, as a multiple of the line height in the table's footer. A line of pointers is taller than a
+/// footer line, because it has a border and an arrow tip.
 pub(super) fn height(pointers: &[Pointer]) -> usize {
     (3 * lines(pointers)).div_ceil(2)
 }
@@ -33,7 +33,7 @@ pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -
         if letters > 0 {
             let gap =
                 format!("--from:{last_percent}%;--before:{last_letters};--to:{percent}%;--after:{letters}");
-            // As for the table, a prerendered element gets its style from `xtask/site/places.mjs`.
+            // In a prerendered page, this element gets its style from `xtask/site/places.mjs`.
             let prerendered = (!cfg!(target_arch = "wasm32")).then(|| gap.clone());
             labels.push(html! { <><span ~style={style(gap)} data-style={prerendered} /><b>{ words }</b></> });
             (last_percent, last_letters) = (percent, letters);

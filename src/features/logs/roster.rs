@@ -1,4 +1,5 @@
-//! Lists the voters of each configuration by name when the membership changes. A bar in each list marks the majority (§6).
+//! Lists the voters of each configuration by name when the membership changes. A bar in each list shows how many voters make a majority
+//! (§6).
 
 use player::servers::{available, membership};
 use raft::Term;
@@ -17,7 +18,7 @@ pub(crate) struct Roster {
     counted: Counted,
 }
 
-/// Which servers in a list of voters are counted, and drawn filled.
+/// The criterion for counting a server in a list of voters. Counted servers are drawn filled.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Counted {
     /// The servers that have the highlighted entry. Each list also shows whether they are a majority.

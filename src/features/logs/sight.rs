@@ -1,5 +1,5 @@
-//! The logs as the selected server knows them: its own log, each follower's log up to matchIndex, and the entries that a received message
-//! mentions.
+//! Shows only what the selected server knows about the logs: its own log, each follower's log up to matchIndex, and any entries that a
+//! received message mentions.
 
 use player::sight::{ComparedCell, Sight};
 use player::variables::{EntryId, Value, Variable};
@@ -20,11 +20,11 @@ pub(crate) struct KnownLog {
     /// The last index up to which the selected server knows this log. Later cells are drawn as unknown.
     pub(super) clear_to: u64,
     compared: Option<ComparedCell>,
-    /// The entries of this log that are mentioned in the message whose handling is being shown.
+    /// The entries mentioned in the message that the selected server has just handled. Empty unless this row's server sent the message.
     quoted: Vec<EntryId>,
     /// The previous nextIndex, if the decision that is being shown has decreased it.
     pub(super) earlier_next: Option<u64>,
-    /// The name, the displayed value, and whether the value has just changed, for matchIndex and for nextIndex.
+    /// This follower's matchIndex and nextIndex, each as (name, displayed value, whether the value has just changed).
     indexes: Vec<(&'static str, String, bool)>,
 }
 

@@ -31,12 +31,12 @@ player::linked! {
         marks: marks::foot,
     };
     fn parts();
-    /// Registers the code that lets the log table show what a scenario's steps refer to.
+    /// Registers the lazily loaded code that annotates the log table for a scenario's steps.
     pub(crate) fn link_steps();
 }
 
-/// The pointers of the current step. There are none when the logs are shown as one server knows them, because the margin then shows the
-/// leader's matchIndex and nextIndex.
+/// The current step's pointers (labels such as commitIndex). There are none while the logs show only what one server knows, because the
+/// margin then shows the leader's matchIndex and nextIndex.
 pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
     let parts = parts().filter(|_| cx.player.inspection.sight.is_none());
     parts.map(|parts| (parts.pointers)(cx.player)).unwrap_or_default()

@@ -1,4 +1,5 @@
-//! Draws the logs in a static figure. All steps of a figure use the same columns, so that changes between steps are easy to spot.
+//! Draws the logs for a figure, which is a captioned sequence of static pictures. All steps of a figure use the same columns, so that
+//! changes between steps are easy to spot.
 
 use player::Pointer;
 use player::argument::Argument;
@@ -26,7 +27,8 @@ const MAX_WIDE: usize = 4;
 const MAX_WIDE_UNFOLDED: usize = 6;
 /// If the table is wider than this many narrow columns, entries from old terms collapse into one column.
 const ROOM: u64 = 16;
-/// The number of characters to reserve next to a row for matchIndex and nextIndex, or for the label of a compared cell.
+/// The number of characters to reserve next to a row if the logs show only what one server knows. The space holds either matchIndex and
+/// nextIndex, or the label of a compared cell.
 const SIGHT_LETTERS: usize = 9;
 
 /// The logs at one moment.
@@ -37,7 +39,7 @@ pub(crate) struct StillLogs {
     is_torn: bool,
     /// Whether a link is cut without splitting the cluster.
     has_cut_link: bool,
-    /// The indexes that the step of a lesson names.
+    /// The log indexes that the current lesson step mentions.
     named: Vec<u64>,
     /// The highlighted cells, each as a set of servers and an index in their logs.
     cells: Vec<(ServerSet, u64)>,
@@ -45,7 +47,7 @@ pub(crate) struct StillLogs {
     /// The annotations of a scenario's step. A recorded run has none, and shows the lists of voters and the deleted entries instead.
     argument: Option<Argument>,
     roster: Option<Roster>,
-    /// One server's knowledge, if the step shows the logs as that server knows them.
+    /// What one server knows, if the step shows the logs from that server's point of view.
     sight: Option<Rc<Sight>>,
     is_lesson: bool,
     is_plain: bool,
@@ -58,8 +60,8 @@ struct Log {
     /// One cell for each entry after the snapshot.
     cells: Vec<Cell>,
     progress: Option<FollowerProgress>,
-    /// The entries that the live page shows as deleted. A figure with only one step uses them, because it has no previous step to compare
-    /// with.
+    /// The entries that the live page shows as deleted. A figure normally finds deletions by comparing consecutive steps, so it only uses
+    /// this field if it has a single step.
     marked: Option<Deletion>,
 }
 
@@ -74,7 +76,7 @@ pub(crate) struct StillTables {
 impl Log {
     fn of(host: &Host, sight: Option<&Sight>, player: &Player) -> Log {
         let world = player.world();
-        // Lessons show matchIndex and nextIndex with labeled pointers instead of these small marks.
+        // Lessons show matchIndex and nextIndex with labeled pointers instead of the small ticks that `progress` draws in the cells.
         let has_indexes = player.shows(Symbol::Indexes) && player.current_lesson().is_none();
         let progress = table::progress(world, host.id()).filter(|_| has_indexes);
         let MarkedLog { base, mut marks, .. } = table::marked(host, progress, player, false);
@@ -225,7 +227,8 @@ impl StillLogs {
     ) -> Html {
         let columns = shared_columns(steps);
         let mut rows: Vec<_> = shown.clone().flat_map(|step| rows(steps, step, &columns, is_alone)).collect();
-        // In a figure without logs, a crash may be shown as a word instead of a symbol, and a single server may have no leader star.
+        // In a figure without logs, omit the symbols that the picture might not use: a crash may be shown as a word, and a single server
+        // may have no leader star.
         let is_signed = |status: &Status| {
             rows.iter().any(|row| row.status == *status)
                 && (has_logs || *status == Status::Leader && shown.len() < rows.len())
@@ -318,8 +321,8 @@ impl StillLogs {
     }
 }
 
-/// Lays out the columns that all steps share. Only a few columns can be wide enough to show commands. Overwritten entries get those columns
-/// first, followed by entries that some log lacks in some step, newest first.
+/// Lays out the columns that all steps share. Only a few columns can be wide enough to show commands. Overwritten entries get the wide
+/// columns first. Next come the entries that are missing from a log in at least one step, newest first.
 fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     let logs = || steps.iter().flat_map(|step| &step.logs);
     let start = logs().map(|log| log.base).min().unwrap_or(0) + 1;
@@ -333,8 +336,8 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
         let terms = || logs().filter_map(|log| log.term(*index));
         terms().min() != terms().max()
     };
-    // Logs that a scenario sets up directly have no commands. As in the paper's figures, each entry matters, so allow more entries before
-    // collapsing any.
+    // Each entry matters in a lesson, and in logs that a scenario sets up directly, as in the Raft paper's figures. So allow more entries
+    // there before collapsing any. Logs that were set up directly are recognized by having no commands.
     let is_told = steps.iter().any(|step| step.is_lesson) || !has_label(&start);
     let is_unfolded = last < start + if is_told { MAX_UNFOLDED } else { MIN_COLUMNS };
     let is_news = |index: &u64| {

@@ -43,9 +43,9 @@ pub(crate) struct Table {
     pub(crate) has_long_headers: bool,
     /// One row for each server.
     pub(crate) rows: Vec<Rc<Row>>,
-    /// The variables that the step names.
+    /// Labels for the Raft variables that the current step mentions, such as commitIndex.
     pub(crate) pointers: Vec<Pointer>,
-    /// The annotations of the current step, such as ghost rows and comparisons.
+    /// The annotations of the current step, such as an extra row of deleted entries, or a comparison of two cells.
     pub(crate) argument: Argument,
 }
 
@@ -53,12 +53,13 @@ pub(crate) struct Table {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Reserved {
     pub(crate) rows: u32,
-    /// The servers that have a line of pointers in some step.
+    /// The servers that need a line below their log for pointers (labels such as commitIndex) in at least one step.
     pub(crate) pointed: ServerSet,
     pub(crate) state_letters: usize,
     /// Whether any step is annotated with the values in the state machines.
     pub(crate) has_values: bool,
-    /// Whether the column of state machines is hidden. In the row layout, that column still shows the values that a step is annotated with.
+    /// Whether the column of state machines is hidden. In the layout with one row per server, the column still appears if a step is
+    /// annotated with values.
     pub(crate) hides_state: bool,
     pub(crate) has_ghost: bool,
 }
@@ -82,8 +83,8 @@ pub(crate) struct Row {
     pub(crate) machine: Option<String>,
     /// In a figure, the entries that the server has deleted since the previous step.
     pub(crate) deleted: Option<Deletion>,
-    /// The index of an entry to mark as a problem: a corrupt entry, an acknowledged write that was lost although this server has it, or a
-    /// write that this server missed in a stale read.
+    /// The index of an entry to mark as a problem. This can be a corrupt entry, or an acknowledged write that the cluster has lost although
+    /// this server has it. After a stale read from this server, it is the write that the server was missing.
     pub(crate) harmed: Option<u64>,
     /// What the leader knows about this log, unless this is the leader.
     pub(crate) progress: Option<FollowerProgress>,
@@ -91,7 +92,7 @@ pub(crate) struct Row {
     pub(crate) known: Option<KnownLog>,
     /// Whether the current step highlights this server's value.
     pub(crate) is_named: bool,
-    /// The indexes of the entries in this log that the current step names.
+    /// The indexes in this log that the current step mentions.
     pub(crate) named: Vec<u64>,
     /// The indexes that are highlighted in any server's log. Their columns are outlined.
     pub(crate) framed: Vec<u64>,
@@ -139,8 +140,8 @@ pub(crate) struct Cell {
 /// A lesson's logs aren't collapsed as long as they have at most this many entries, which still fit on a phone.
 pub(super) const MAX_UNFOLDED: u64 = 14;
 
-/// The maximum table width, in narrow columns, at which a phone has room for tight columns. Their labels may have at most
-/// `MAX_TIGHT_LETTERS` characters.
+/// On a phone, tight columns (`Column::is_tight`) are only used if the table is at most this many narrow columns wide. Their labels may
+/// have at most `MAX_TIGHT_LETTERS` characters.
 pub(super) const MAX_TIGHT: u64 = 12;
 pub(super) const MAX_TIGHT_LETTERS: usize = 5;
 
@@ -167,7 +168,8 @@ impl Table {
         // Unless the tools are open, a lesson shows its step's annotations below the logs, instead of the counts and the deleted entries.
         let has_marks = plan.is_some() && sight.is_none();
         let mut argument = if has_marks { player.argument() } else { Argument::default() };
-        // The reader's own moves may delete entries although the lesson reserved no row to show them, so drop the rows that don't fit.
+        // The reader's own actions can delete entries even if the lesson has reserved no space for rows of deleted entries. Drop the rows
+        // that don't fit.
         argument.ghosts.truncate(plan.map_or(0, |plan| plan.logs.mark_lines / GHOST_LINES));
         let code = counts::code().filter(|_| !has_marks);
         let counts = code.map(|code| (code.of)(&cx.view)).unwrap_or_default();
@@ -181,7 +183,7 @@ impl Table {
             Some(sight) => sight.cells.iter().map(|cell| cell.index.0).collect(),
             None => framed.iter().copied().chain(pointed()).collect(),
         };
-        // Lessons show matchIndex and nextIndex with labeled pointers instead of these small marks.
+        // Lessons show matchIndex and nextIndex with labeled pointers instead of the small ticks in the cells.
         let has_indexes = cx.screen.draws(Symbol::Indexes, player)
             && (has_tools || player.current_lesson().is_none() || player.practice().is_some());
         let progress = |host: &Host| match sight {
@@ -437,8 +439,8 @@ fn known(host: &Host, player: &Player) -> Option<u64> {
     (!hides_commits(player)).then(|| Commits::of(&player.run).known_at(host).0)
 }
 
-/// Decides which entries need their own columns, and which of those should be wide. The selected entry and the entries that the step names
-/// come first, followed by the newest entries.
+/// Decides which entries need their own columns, and which of those should be wide. An entry has the highest priority if it is selected, or
+/// if the current step mentions it. The newest entries come next.
 fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &FeatureContext<State>) -> Wanted {
     let start = logs.iter().map(|log| log.base).min().unwrap_or(0) + 1;
     let ends = logs.iter().map(|log| log.host.log().last_index().0);
@@ -454,7 +456,8 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     let newest = |count: u64| (start..=longest).rev().take(count as usize);
     let is_told = cx.player.has_scenario() || cx.player.has_guests();
     if is_told && last < start + MAX_UNFOLDED {
-        // Commands mean nothing in a log that the scenario sets up directly, or in a check of the visitor's own Raft code.
+        // Commands aren't worth a wide column if the scenario has set up the log directly, or if the visitor's own Raft implementation is
+        // being checked.
         let letters = |index: u64| {
             let cells =
                 logs.iter().filter_map(|log| Cell::new(log.host, Column::single(index), cx.player, false));
@@ -502,8 +505,8 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     Wanted { last, focus, single, narrow: Vec::new(), room, is_tight }
 }
 
-/// Whether a scenario labels this entry with full words. The words may be short in one language, but the columns must be the same in all
-/// languages.
+/// Whether this entry's label consists of words, such as *new session*, and so counts as long. The label's actual length isn't used,
+/// because it depends on the language, and the columns must be the same in all languages.
 pub(super) fn has_long_words(entry: &raft::Entry) -> bool {
     matches!(entry.command, raft::Command::Configure(_) | raft::Command::OpenSession(_))
 }

@@ -31,7 +31,7 @@ pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <Beside view={view(background(inputs), inputs)} {name} {on} /> }
 }
 
-/// The name of the current branch, during a comparison.
+/// Draws the name of the current branch, for use while two branches are compared.
 pub(crate) fn name_of_shown(player: &Player) -> Html {
     html! { <p class="branch-name">{ name(player, player.run.branch().id()) }</p> }
 }

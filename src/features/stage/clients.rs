@@ -1,4 +1,5 @@
-//! Draws the clients. Each has a portrait, a line (its wire) to the server that it is waiting for, and the answer that it received.
+//! Draws the clients: each client's portrait, the answer that the client received, and a line (a wire) to the server that the client is
+//! waiting for.
 
 mod card;
 mod harm;
@@ -75,8 +76,8 @@ fn named(names: Names<'_>) -> impl Iterator<Item = ClientId> {
         .filter_map(|(subject, _)| if let Subject::Client(client) = subject { Some(client) } else { None })
 }
 
-/// The server that sold a client its ticket, if the client holds one. A client gets a ticket by receiving an answer that the scenario has
-/// given a name, and holds the ticket until its next successful write.
+/// In the ticket shop lessons, the server that sold a client its ticket, if the client holds one. A scenario can give a name, such as
+/// “ticket”, to an answer. A client that receives such an answer holds a ticket until the client's next successful write.
 pub(super) fn seller(client: ClientId, run: &Experiment) -> Option<ServerId> {
     let own = || run.chronicle().receipts().filter(|receipt| receipt.client == client);
     // A client whose write got no answer can learn from a later read that the write succeeded.
@@ -211,9 +212,10 @@ pub(super) fn wires(
             .receipts()
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
-        // In a figure that shows a server's decision, a wire would look like a message. The client's status already names the server.
+        // In a figure (a static picture of a run) that shows a server's decision, the line to the server would look like a message. The
+        // client's status already names the server.
         let is_aside = inputs.controls.sends_taps && inputs.decider().is_some();
-        // The wire would cross the arrow of an answer to another request that is drawn at the same client.
+        // Several clients can share one portrait. If an answer's arrow already leads to that portrait, the line would cross the arrow.
         let has_answer = labels.iter().any(|label| matches!(label.anchor, Anchor::Arrow { to: Endpoint::Client(to), .. } if to != client && figure_of(to) == figure_of(client)));
         if !waits
             || has_answer
@@ -250,7 +252,8 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     }
     let is_own =
         |receipt: &&Receipt| figure_of(receipt.client) == client && receipt.client != World::START_PAGE;
-    // In a figure, the wire leads to the server of a pending request, so the status must describe that request.
+    // In a figure (a static picture of a run), the client has a line to the server that it is waiting for. The status must match that line,
+    // so prefer a pending request.
     let prefers_waiting = inputs.player.replays_taps() || inputs.is_figure_step;
     let latest = inputs.run.chronicle().receipts().filter(is_own).max_by_key(|receipt| {
         (prefers_waiting.then_some((receipt.fate == Fate::Waiting, receipt.changed)), receipt.asked)
@@ -295,7 +298,8 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     if 0 < queued {
         return (Outcome::Waiting, tr!("{} requests", queued + 1));
     }
-    // The client's previous answer would look like the answer to the request that this step announces.
+    // If this step says that the client is about to send a request, hide the previous answer. It would look like the answer to the new
+    // request.
     let is_about_to_ask = upcoming(inputs.player).is_some_and(|(sender, ..)| sender == client);
     if is_about_to_ask && inputs.player.is_at_question() && asked.is_none_or(|asked| asked.end.is_some()) {
         return (Outcome::Idle, String::new());
@@ -332,8 +336,8 @@ fn was_stood_in_for(client: ClientId, inputs: StageInputs<'_>) -> bool {
     inputs.run.chronicle().receipts().any(|receipt| names.written(receipt.operation) == names.client(client))
 }
 
-/// Whether this is a read, in a scenario with names, that was already answered at the previous step. Its answer is hidden, because it would
-/// look as if it belonged to the current step.
+/// Whether this request is a read that was already answered at the previous step. The answer to such a read is hidden, because it would
+/// seem to belong to the current step. This only applies to scenarios that define names, such as Ana for a client.
 fn is_old_read(asked: &Asked, inputs: StageInputs<'_>) -> bool {
     let is_old = match inputs.player.step_before(inputs.run) {
         Some(step) => asked.end.is_some_and(|(answered, _)| answered <= step),
@@ -366,7 +370,8 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     let line = |class, words, room| fitted_line(class, words, 0.0, layout.font_size, room);
     let (name, result) = match (style, outcome) {
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
-        // The shop draws the ticket itself. In a tight shop, the ticket and the status share one position, so the status is omitted.
+        // The `shop` module draws the buyer's ticket. In a compact layout, the ticket takes the position of the status text, so the status
+        // is omitted.
         (ClientStyle::Shop(shop), _) if shop.is_tight && seller(client, inputs.run).is_some() => {
             (if outcome == Outcome::Refused { name + outcome.sign() } else { name }, Html::default())
         }

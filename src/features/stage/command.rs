@@ -26,9 +26,9 @@ commands! {
             .help("Draw a line across links or around servers, or select two servers by number").keys(&["q"]);
         /// Cancel the tool.
         CancelTool = button("put-away", "Cancel", "Cancel").keys(&["Escape", "q"]).always();
-        /// Cut or heal the chosen link from the lower to the higher number.
+        /// Cut or heal one direction of the chosen link: from the server with the lower ID to the server with the higher ID.
         ToggleForward = button("turn-forth", "→", "Cut or heal the link one way").keys(&["j"]);
-        /// Cut or heal the chosen link from the higher to the lower number.
+        /// Cut or heal one direction of the chosen link: from the server with the higher ID to the server with the lower ID.
         ToggleBackward = button("turn-back", "←", "Cut or heal the link the other way").keys(&["J"]);
         /// Cut the links that a drawn line has crossed. Each pair of servers is listed once.
         Stroke(Vec<(ServerId, ServerId)>) = one_of(&["cut"]);
@@ -38,7 +38,7 @@ commands! {
         Split(ServerSet) = button("part", "Partition", "Separate the selected servers");
         /// Open the request card of the client *You*.
         Compose = one_of(&["send", "request", "read"]);
-        /// Read the value of the request's key from the server that *Send* would ask.
+        /// Read the key that is named in the request field. The read goes to the same server that *Send* would use.
         Read = one_of(&["read"]);
         /// Send the request with this number again.
         AskAgain(u64);
@@ -140,7 +140,7 @@ impl CommandHandler<State> for Command {
             },
             Command::AskAgain(number) => player.ask_again_for(number),
             Command::TapReceipt(number) => player.tap_receipt(number),
-            // Without the tools, there is no toolbar for the chosen link, so toggle the link without choosing it.
+            // The basic view of free play has no toolbar for a selected link, so toggle the link without selecting it.
             Command::ToggleLink(one, other) if screen.plays_by_hand(player) => {
                 toggle_between(one, other, true, player)
             }
@@ -152,8 +152,8 @@ impl CommandHandler<State> for Command {
             Command::Resize(width, height) | Command::ResizeRows(width, height) => {
                 let was_in_rows =
                     std::mem::replace(&mut state.is_in_rows, matches!(self, Command::ResizeRows(..)));
-                // A tap on the prerendered picture may have opened the drawer before the first measurement, so the prerendered size may not
-                // fit.
+                // The visitor may have opened the drawer before the picture was first measured, in which case the prerendered size may be
+                // too large.
                 let fits = state.size.is_some_and(|kept| kept.0 <= width && kept.1 <= height);
                 // If the prerendered layout were scaled to twice its size, its text would be huge and leave no room for labels.
                 let is_close = state.size.is_some_and(|kept| width < 2 * kept.0 || height < 2 * kept.1);

@@ -1,5 +1,5 @@
-//! The panel of facts below the cluster. It shows durations as bars on a common scale, and the values of options. `focus::facts` chooses
-//! the facts.
+//! The panel of facts below the cluster. The panel shows the values of options, and draws durations as bars on a common scale.
+//! `focus::facts` chooses the facts.
 
 use sim::Span;
 

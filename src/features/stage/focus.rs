@@ -4,12 +4,12 @@
 //! | the sentence is about | its labels come from |
 //! | --- | --- |
 //! | the selected server | `sight` |
-//! | an episode of the account | `episode` |
-//! | a step of a lesson or a figure | `step` and `sentence`, and the author's own from `callouts` |
+//! | an episode of the run, such as an election or a request | `episode` |
+//! | a step of a lesson or a figure | `step` and `sentence`, plus `callouts` for labels that the author wrote |
 //! | a key moment, in the picture of a recorded run | `still` |
 //!
-//! `facts` chooses the durations and options that are shown below the cluster. A step's marks, such as outlines around groups of servers,
-//! have their own labels (see `stage/marks`).
+//! `facts` chooses the durations and options that are shown below the cluster. A step's annotations, such as outlines around groups of
+//! servers, have their own labels (see `stage/marks`).
 
 mod callouts;
 pub(super) mod counters;
@@ -34,7 +34,7 @@ pub(super) use step::link_sentences;
 /// What stands out in the picture.
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct StageFocus {
-    /// The servers that a step names.
+    /// The servers that the current lesson step mentions.
     pub(super) named: ServerSet,
     /// The messages that the sentence above the picture is about. All other messages are drawn as small gray dots.
     pub(super) messages: Vec<MessageId>,
@@ -78,9 +78,9 @@ impl StageFocus {
     }
 }
 
-/// Whether the labels follow the account (the generated narration of the run) instead of a lesson's step. They do in free play, and once
-/// the reader has changed a lesson's run. They don't if the account uses terminology that the reader hasn't learned, or if it could give
-/// away the answer to a question.
+/// Whether the labels illustrate the generated summary of the run (`Account`) instead of a lesson's step. The summary is used in free play,
+/// and once the reader has changed a lesson's run. It isn't used if its terminology hasn't been taught yet, or if it could give away the
+/// answer to a question.
 fn follows_account(inputs: StageInputs<'_>) -> bool {
     let player = inputs.player;
     let is_own_run = player.is_free() || player.has_changed_run() && !player.is_at_step();

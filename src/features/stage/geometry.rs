@@ -1,4 +1,5 @@
-//! Computes the positions of everything on the stage. Lengths are in SVG units, in which the radius of a server is always about `BODY`.
+//! Computes the positions of everything in the picture of the cluster. Lengths are in SVG units, in which the radius of a server is always
+//! about `BODY`.
 //!
 //! `fit` chooses a [`Layout`] for the size of the picture, which positions the servers and the `clients`. Lessons can also use the layouts
 //! in `rows` and `shop`. All text outside of the servers and clients is drawn on a [`Plate`], a small box. A plate takes the first free

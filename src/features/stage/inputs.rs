@@ -31,7 +31,8 @@ pub(crate) struct StageInputs<'a> {
     /// The run that is shown: the player's own run, or the run of another branch.
     pub(crate) run: &'a Experiment,
     pub(crate) reader: Reader,
-    /// Whether this is a step of a figure, which shows one decision with its messages, and no other messages.
+    /// Whether this picture is one step of a figure (a sequence of static pictures). Such a step shows one decision, and only the messages
+    /// that belong to that decision.
     pub(crate) is_figure_step: bool,
     /// The moment of the previous step, for a run that has no steps of its own.
     pub(crate) step_before: Option<Moment>,
@@ -171,7 +172,8 @@ impl<'a> StageInputs<'a> {
                     && screen.mode(player) == Mode::Playing
                     && !cx.view.is_locked(super::Command::Compose)
                     || player.replays_taps() && !player.names().are_given(),
-                // In all other cases, *Heal* is one of the four main action buttons, or the lesson heals the partition itself.
+                // Where the picture has no *Heal* button, either *Heal* is one of the four main action buttons, or the lesson heals the
+                // partition itself.
                 offers_healing: has_tools && !has_guests
                     || is_by_hand && !is_plain && !player.has_own_buttons(),
                 offers_restart: plays_freely
@@ -234,21 +236,21 @@ impl<'a> StageInputs<'a> {
         }
     }
 
-    /// The step's marks, such as outlines around groups and comparisons of terms. They are empty on another branch, and while the picture
-    /// shows only what one server knows.
+    /// The current step's annotations, such as an outline around a group of servers, or a comparison of two terms. There are none in the
+    /// picture of another branch, or while the picture shows only what one server knows.
     pub(super) fn argument(self) -> Argument {
         let is_onlooker = self.viewpoint.sight.is_none() && std::ptr::eq(self.run, &self.player.run);
         if is_onlooker { self.player.argument() } else { Argument::default() }
     }
 
-    /// The server whose decision is shown, if this is a step of a figure.
+    /// The server whose decision is shown. This is always `None` outside of figures (static pictures of a run).
     pub(super) fn decider(self) -> Option<ServerId> {
         let (moment, server) = self.run.last_decision()?;
         (self.is_figure_step && moment == self.run.moment()).then_some(server)
     }
 
-    /// Whether messages are moved so that they don't overlap, as they are at a step. Otherwise they stay on their normal course, so that
-    /// nothing jumps, even when playback pauses.
+    /// Whether messages are shifted along their paths so that they don't overlap, which happens at a lesson step, for example. Otherwise,
+    /// messages keep their normal positions even when playback pauses, so that they don't jump.
     pub(super) fn is_arranged(self) -> bool {
         self.motion.style == MotionStyle::Reduced
             || self.is_figure_step
@@ -268,8 +270,8 @@ impl<'a> StageInputs<'a> {
     }
 }
 
-/// The maximum number of messages that are drawn waiting on one link to a paused server. Thousands can accumulate while the page stays
-/// open.
+/// Messages to a paused server wait on their link. At most this many waiting messages are drawn per link. Thousands can accumulate while
+/// the page stays open.
 const MAX_ROW_LENGTH: usize = 4;
 
 /// Whether a message is emphasized even if it is routine, like a heartbeat. This is the case if the visitor has selected, held or traced

@@ -41,7 +41,7 @@ pub(crate) enum Anchor {
         from: Endpoint,
         to: Endpoint,
     },
-    /// A message in flight, which carries its label along its arrow.
+    /// A message in flight. The label moves with the message along its arrow.
     Flight {
         id: MessageId,
         from: Endpoint,
@@ -147,7 +147,8 @@ impl Label {
         self
     }
 
-    /// The ways to draw this label, in order of preference. A counter tries all of its texts with dots before it omits the dots.
+    /// The ways to draw this label, in order of preference. If the label has a row of counting dots, all versions with the dots are
+    /// preferred to the versions without them.
     fn plates(&self, layout: Layout) -> Vec<Plate> {
         let mut plates = Vec::new();
         if let Some(counter) = self.counter {
@@ -207,8 +208,8 @@ pub(crate) struct Placed {
 /// How close to other things a label may come.
 #[derive(Clone, Copy, PartialEq)]
 enum Fit {
-    /// The label keeps a margin around itself. Unless it is on its own arrow, it stays outside the ring, and covers neither a client's wire
-    /// nor a partition's zigzag line.
+    /// The label keeps a margin around itself. A label that isn't on a message's arrow must also stay outside the ring, and must not cover
+    /// a client's line to a server or a partition's zigzag line.
     Clear,
     /// The label only has to avoid the servers and the other labels.
     Tight,
@@ -217,7 +218,7 @@ enum Fit {
 /// How much the sentence above a picture relies on its labels.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(crate) enum Reliance {
-    /// The sentence is a headline, which can be understood without labels.
+    /// The sentence is a generated headline, which can be understood without labels.
     #[default]
     None,
     /// The sentence was written by an author and needs the first few labels. In a cramped picture, these labels may be packed tightly.
@@ -231,8 +232,8 @@ pub(super) fn most_at_a_step(layout: Layout) -> usize {
     if layout.is_phone { MAX_ON_A_PHONE } else { MAX_AT_A_STEP }
 }
 
-/// Places labels in order until the limit is reached, and skips any that don't fit. `taken` is the number of labels that the step's marks
-/// have already used.
+/// Places labels in order until the limit is reached, and skips any that don't fit. `taken` is the number of labels that the step's
+/// annotations, such as outlines around servers, have already used.
 pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &mut Space) -> Placed {
     let layout = space.layout;
     let must_show = reliance != Reliance::None;
@@ -250,10 +251,11 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
     };
 
     let mut placed = Placed::default();
-    // Each distinct text, with the plate that fit. Later labels with the same text use the same plate.
+    // Each distinct label text, with the version (`Plate`) that was small enough to place. Later labels with the same text reuse that
+    // version.
     let mut different: Vec<(&String, Plate)> = Vec::new();
     // `crowded` also reserves room for the labels of messages in flight, so that other labels avoid them. `space` doesn't, because those
-    // labels are positioned again in each frame.
+    // labels are positioned again in each animation frame.
     let mut crowded = space.clone();
     for label in labels.iter().filter(|label| label.anchor.is_in(&layout)) {
         let twin =

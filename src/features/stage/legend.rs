@@ -1,5 +1,5 @@
-//! The legend of the stage's symbols, for the help. The stage's own functions draw the symbols from a short run of a real cluster, so the
-//! legend always matches the stage.
+//! The legend in the help, which explains the symbols in the picture of the cluster. The symbols come from a short run of a real cluster,
+//! and are drawn by the same functions as the picture, so the legend always matches the picture.
 
 use sim::{ServerAction, Setup, Status};
 

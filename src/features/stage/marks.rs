@@ -13,19 +13,19 @@ use super::inputs::{Contents, StageInputs};
 use crate::features::prelude::*;
 use crate::ui::spoken;
 
-/// The marks in one picture.
+/// The rendered annotations (marks) of a lesson step, such as outlines around groups of servers.
 #[derive(Default)]
 pub(super) struct DrawnMarks {
     /// The layer that is drawn underneath the links and the servers.
     pub(super) below: Html,
     pub(super) above: Html,
-    /// The number of labels that the marks use.
+    /// The number of labels that the annotations use.
     pub(super) labels: usize,
     /// Whether to hide idle links, because they make overlapping outlines hard to follow.
     pub(super) hides_idle_links: bool,
 }
 
-/// Draws the marks, and reserves their space so that later labels don't cover them.
+/// Draws the current step's annotations, and reserves their space so that later labels don't cover them.
 pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> DrawnMarks {
     let argument = inputs.argument();
     let is_on_stage = |callout: &&Callout| matches!(callout.target, Target::One(_) | Target::Message { .. });

@@ -1,4 +1,4 @@
-//! Draws the messages that are in flight, have arrived, or were lost. Only the messages in focus have labels.
+//! Draws the messages that are in flight, have arrived, or were lost. Only the messages that the `focus` module selects have labels.
 
 pub(super) mod arrow;
 pub(super) mod causes;

@@ -1,4 +1,4 @@
-//! The stage: the clients, the servers, and the messages between them.
+//! Composes the picture of the cluster (the stage) from the clients, the servers, and the messages between them.
 
 use player::Named;
 use player::sight::Sight;
@@ -31,7 +31,7 @@ use crate::features::shared::timer_arc::{Left, Remaining, arc, lease};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 use crate::ui::{keyed, memo, moving, use_size};
 
-/// The parts of the stage that change only with an event, rather than in every frame.
+/// The elements of the picture that change only when an event happens, rather than in every animation frame.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Background {
     layout: Layout,
@@ -45,13 +45,14 @@ pub(crate) struct Background {
     /// Whether the inspector is open. If so, a tap on the background closes it.
     has_inspector: bool,
     glides: bool,
-    /// The server whose knowledge is shown.
+    /// The server from whose point of view the picture is drawn, if any.
     seen_by: Option<ServerId>,
     focus: StageFocus,
     placed: Placed,
-    /// The clients, the notes on links, and the labels of the marks.
+    /// The clients, the notes on links, and the labels of a lesson step's annotations.
     notes: Html,
-    /// A lesson's ticket shop and panel of facts, the lines from clients to servers, and the arrows of one-way cuts.
+    /// The lines from clients to servers, and the arrows of links that are cut in one direction. In a lesson, this layer also has the
+    /// ticket shop and the panel of facts.
     wires: Html,
     offers: Vec<Offer>,
     you: Option<clients::YouButton>,
@@ -59,10 +60,11 @@ pub(crate) struct Background {
     space: Space,
 }
 
-/// Most frames share the same background. Implementing `Eq` lets an [`Rc`] compare addresses first, and skip comparing the contents.
+/// Most animation frames share the same background. Implementing `Eq` lets an [`Rc`] compare addresses first, and skip comparing the
+/// contents.
 impl Eq for Background {}
 
-/// The content of the stage.
+/// Everything that is needed to draw the cluster in one animation frame.
 #[derive(Clone, PartialEq)]
 pub(crate) struct PictureView {
     background: Rc<Background>,
@@ -96,7 +98,7 @@ const UNMEASURED: (u32, u32) = (374, 300);
 /// The maximum number of gray dots at a lesson's step. More would hide what the step is about, so above this limit no gray dots are drawn.
 const MAX_GRAY_DOTS: usize = 8;
 
-/// How far inside its leader's rim the arc of a lease runs.
+/// A leader's lease is drawn as an arc, this far inside the leader's rim.
 const LEASE_INSET: f64 = 3.0;
 
 /// The layout for the picture's size. A scenario uses one layout for all its steps. In free play, the servers are reordered to match the
@@ -125,7 +127,7 @@ struct PlannedCode {
 player::linked! {
     static PLANNED: PlannedCode = PlannedCode { layout: planned::layout, scenery: planned::scenery, marks: marks::draw };
     fn planned_code();
-    /// Registers the lazily loaded code that draws a scenario's layout, scenery and marks.
+    /// Registers the lazily loaded code that lays out a scenario, and draws its ticket shop, panel of facts and annotations.
     pub(super) fn link_planned();
 }
 
@@ -147,7 +149,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     background_in(layout(inputs), StageFocus::of(inputs), inputs)
 }
 
-/// The background in a given layout, and with a given focus.
+/// Like `background`, but the caller chooses the layout, and the labels and messages to emphasize.
 pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInputs<'_>) -> Rc<Background> {
     let sides = if inputs.viewpoint.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
@@ -170,7 +172,8 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
     let you = clients::YouButton::of(layout, inputs);
     offers.extend(you.as_ref().and_then(|you| clients::ask_again(you, &mut space, inputs.player)));
     let (cuts, faults) = links::labels(&links, &mut space, inputs);
-    // Even a label on its own arrow must avoid a partition's zigzag line, unless an author's sentence depends on the label.
+    // Keep all labels off a partition's zigzag line, including labels on arrows. Skip this if the sentence above the picture needs its
+    // labels.
     for corner in partition.tears.into_iter().filter(|_| focus.reliance == Reliance::None) {
         space.reserve(Rect::new(corner, vector(1.0, 1.0)));
     }
@@ -227,8 +230,8 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
     }
 }
 
-/// Draws the stage. `is_main` is false for the picture of another branch. The moving parts are rendered in every frame, and the other parts
-/// only when they change.
+/// Draws the picture of the cluster. `is_main` is false for the picture of another branch. The moving parts are rendered in every animation
+/// frame, and the other parts only when they change.
 pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command>)) -> Html {
     let background = &view.background;
     let layout = background.layout;
@@ -397,7 +400,8 @@ struct StageBackdrop {
     sight: Option<Rc<Sight>>,
 }
 
-/// The cache key of the background: the number of events, the leaders with a valid lease, and what the step names.
+/// The cache key of the background: the number of events, the leaders with a valid lease, and the servers, entries and keywords that the
+/// current step mentions.
 fn depends_on(player: &Player) -> (u64, ServerSet, Named) {
     let world = player.world();
     let holders = world.hosts().iter().filter(|host| lease(world, host).is_some());

@@ -1,4 +1,5 @@
-//! The stage for a scenario, which uses one layout for all its steps. This code is in the lazy chunk for lessons.
+//! Lays out the picture of the cluster for a scenario. All steps of the scenario share one layout. This code is in the lazy chunk for
+//! lessons.
 
 use player::servers::{all_servers, sides};
 use scenario::Symbol;
@@ -31,8 +32,8 @@ pub(crate) fn include(plan: &mut StagePlan, player: &Player) {
     include_split(plan, world);
 }
 
-/// With one row per server, the height of the content below the last log: hypothetical logs (ghost rows), a comparison, or the line that
-/// says which entries match.
+/// The height of the content below the last log, in the layout with one row per server. That content can be hypothetical logs (ghost rows),
+/// a comparison, or the line that says which entries match.
 fn below_logs_px(player: &Player) -> u32 {
     match player.argument().rows_below_logs() as u32 {
         0 if player.shows(Symbol::Matches) => 22,
@@ -48,7 +49,7 @@ pub(super) fn include_split(plan: &mut StagePlan, world: &World) {
     }
 }
 
-/// The layout for a picture of this many pixels, with room for the facts at its bottom.
+/// The layout for a picture of this many pixels, with room at the bottom for the panel of durations and options (the facts).
 pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) -> Layout {
     /// The minimum height for the cluster. The panel of facts is omitted if it would leave less than this.
     const MIN_CLUSTER_PX: f64 = 70.0;
@@ -89,7 +90,8 @@ fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
         for (index, group) in groups.iter().enumerate() {
             let mut parts: Vec<ServerSet> = sides.iter().map(|side| side.intersection(*group)).collect();
             parts.push(sides.iter().fold(*group, |rest, side| rest.difference(*side)));
-            // Reverse every other group, so that the last part of one group is on the same side as the first part of the next.
+            // Reverse the parts of every second group. Then the last part of one group and the first part of the next group are on the same
+            // side of the partition.
             if index % 2 == 1 {
                 parts.reverse();
             }
@@ -112,7 +114,7 @@ pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
 }
 
 /// Reserves the space of the logs, so that labels don't cover them. The logs are a separate table underneath the picture, so their widths
-/// have to be calculated from the plan.
+/// have to be calculated from the precomputed column widths in `plan`.
 fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     let (player, layout) = (inputs.player, space.layout);
     let hosts = inputs.run.world().hosts();
@@ -135,8 +137,8 @@ fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
         space.reserve(layout.below_rows(last, below_logs_px(player).into()));
     }
     let Some(first) = hosts.first().map(|host| layout.cells(host.id(), 1.0)) else { return };
-    // Reserve the row of indexes above the first log. When the reader plays a server, a panel (the desk) replaces the logs, so reserve
-    // their whole area.
+    // Reserve the row of indexes above the first log. When the reader acts as a server, a panel with that server's state replaces the logs,
+    // so reserve the whole area of the logs.
     let bottom = if has_desk { layout.column.min().y } else { first.min().y };
     let top = Rect::new(vector(first.center.x, layout.view.min().y), vector(first.size.x, 0.0));
     space.reserve(top.joined(Rect::new(vector(first.center.x, bottom), top.size)));

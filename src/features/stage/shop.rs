@@ -1,5 +1,5 @@
-//! Draws the ticket shop of the story lessons: the sale on each server's disk, a ticket for each buyer, and the single seat that is for
-//! sale. Everything is derived from the state of the run.
+//! Draws the scenery of the ticket shop lessons: the single seat that is for sale, a ticket for each buyer, and each server's disk with its
+//! record of the sale. Everything is derived from the state of the run.
 
 use player::Commits;
 use raft::LogIndex;
@@ -17,9 +17,9 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 use crate::ui::point::{Rect, Vector, scale, translate, vector};
 
-/// The SVG paths in this file assume that the shop's unit has this length.
+/// The SVG paths in this file are drawn at their original size if `Shop::unit` has this value, and are scaled otherwise.
 const DRAWN_UNIT: f64 = 18.0;
-/// The value that the seat's key has while the seat is unsold.
+/// The value in the key-value store that means that the seat is unsold.
 const FREE: i64 = 0;
 const SMALL_SEAT: &str = "M-5.5 1.5V-6q0-4.5 4.5-4.5h2q4.5 0 4.5 4.5v7.5zM-9.5-.5a1.4 1.4 0 0 1 2.8 0V3h13.4V-.5a1.4 1.4 0 0 1 2.8 0V4q0 3-3 3v3.5h-2V7h-9v3.5h-2V7q-3 0-3-3z";
 
@@ -68,8 +68,8 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     }
 }
 
-/// Whether the leader's state machine says that the seat is sold, once the leader has applied its whole log. The seat can be sold although
-/// nobody holds a ticket, for example if the buyer got no answer.
+/// Whether the leader's state machine says that the seat is sold. This is false until the leader has applied its whole log. The seat can be
+/// sold although nobody holds a ticket, for example if the buyer got no answer.
 fn is_taken(inputs: StageInputs<'_>) -> bool {
     let (player, world) = (inputs.player, inputs.run.world());
     let leader = world.leader().and_then(|leader| world.host(leader));

@@ -1,4 +1,5 @@
-//! The cluster in a figure: the stage without the visitor's tools, selection and routine messages.
+//! Draws the cluster for a figure, which is a captioned sequence of static pictures. Unlike the live picture, a figure has no tools, no
+//! selection and no routine messages.
 
 use player::Highlight;
 use player::servers::{all_servers, sides};
@@ -17,10 +18,10 @@ use super::planned;
 use crate::features::prelude::*;
 use crate::features::shared::plan::StagePlan;
 
-/// The width of a figure in pixels. Two figures fit side by side on a page.
+/// The width of a static picture in pixels. Two such pictures fit side by side on a page.
 const WIDTH: u32 = 356;
 
-/// The extra information that is needed to draw a moment of a recorded run as a step of a figure.
+/// The extra information that is needed to draw one moment of a recorded run as a static picture.
 pub(crate) struct StillStep {
     /// The moment of the previous step. The picture marks what has happened since then.
     pub(crate) since: Moment,
@@ -28,7 +29,7 @@ pub(crate) struct StillStep {
     pub(crate) has_clients: bool,
 }
 
-/// The space that all steps of a figure need, combined. Sharing it gives each server the same position in every step.
+/// The combined space requirements of all pictures in a figure. Every picture is laid out from them, so each server keeps its position.
 #[derive(Clone, Default)]
 pub(crate) struct StillPlaces {
     plan: StagePlan,

@@ -15,7 +15,7 @@ fn latest_request(client: ClientId, run: &Experiment) -> Option<&Receipt> {
     run.chronicle().receipts().rfind(|receipt| figure_of(receipt.client) == client)
 }
 
-/// What is wrong with a client's latest request.
+/// What is wrong with the result of a client's latest request, if anything.
 pub(super) fn of(client: ClientId, run: &Experiment) -> Option<Harm> {
     Harm::of(latest_request(client, run)?, run)
 }
@@ -24,16 +24,16 @@ fn lines(harm: Harm, run: &Experiment) -> Vec<String> {
     [harm.name()].into_iter().chain(harm.truth(Names(run.scenario()))).collect()
 }
 
-/// The text that tells a screen reader what is wrong with a client's answer. It is appended to the answer, and is empty if nothing is
-/// wrong.
+/// Describes for screen readers what is wrong with the answer that a client got. The text is appended to the answer, and is empty if
+/// nothing is wrong.
 pub(super) fn in_words(client: ClientId, run: &Experiment) -> String {
     let lines = of(client, run).into_iter().flat_map(|harm| lines(harm, run));
     lines.map(|line| translated(", ").to_owned() + &line).collect()
 }
 
-/// Whether the picture shows that a client's answer was wrong. A lesson shows this only until its next step, because a later sentence may
-/// describe a healthy cluster. The exception is a lost write, which can be lost long after it was answered: later steps show it if they
-/// have the keyword `lost`, or no `# focus` comment.
+/// Whether the picture shows that a client's answer was wrong. A lesson shows a wrong answer only until the next step, because a later
+/// sentence may describe a healthy cluster. Lost writes are the exception, because a write can be lost long after it was acknowledged. A
+/// later step shows a lost write if its `# focus` comment has the keyword `lost`, or if the step has no such comment.
 pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
     let Some(request) = latest_request(client, inputs.run) else { return false };
     let Some(harm) = Harm::of(request, inputs.run) else { return false };
@@ -47,7 +47,7 @@ pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
 
 /// A label for each client whose latest answer has turned out to be wrong.
 pub(crate) fn harm_labels(inputs: StageInputs<'_>) -> Vec<Label> {
-    // In the ticket shop, the drawing of the seat shows the failure instead, and only once the failure has happened.
+    // The ticket shop lessons need no label. Their drawing of the seat that is for sale shows the failure once it has happened.
     let is_story = inputs.is_plain() && inputs.room.plan.is_some_and(|plan| plan.has_shop);
     let label = |client: &sim::Client| {
         let harm = of(client.id(), inputs.run).filter(|_| {

@@ -94,8 +94,8 @@ fn is_active(client: ClientId, named: &Named, inputs: StageInputs<'_>) -> bool {
     is_news || is_meant && (is_latest || asked.end.is_none()) || harm::is_told(client, inputs)
 }
 
-/// Whether a step is about a request that hasn't been sent yet. This is the case if the step has the keyword `client`, or if it is an open
-/// question without a `# focus` comment.
+/// Whether a step is about a request that hasn't been sent yet. This is the case if the step's `# focus` comment has the keyword `client`,
+/// or if the step is an unanswered question without such a comment.
 pub(crate) fn announces_request(named: &Named, player: &Player) -> bool {
     named.has(Keyword::Client) || !named.has_focus && player.waits_for_answer()
 }

@@ -11,7 +11,7 @@ use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::features::stage::servers::offers::{self, Offer};
 use crate::ui::spoken;
 
-/// The request that a receipt records, as a short text.
+/// A short text for a client's request. A `Receipt` is the record of a request and its outcome.
 pub(super) fn request(receipt: &Receipt) -> String {
     if receipt.operation.is_read() { tr!("read") } else { text::operation(receipt.operation) }
 }
@@ -62,7 +62,7 @@ pub(super) fn fate_class(receipt: &Receipt, harm: Option<Harm>) -> &'static str 
 pub(crate) struct YouButton {
     /// The latest request and its result, for screen readers.
     latest: String,
-    /// Whether the requests are the visitor's own. They aren't in a figure, where the reader only watches the author's requests.
+    /// Whether the visitor sent these requests. This is false in a figure (a static picture of a run), which shows the author's requests.
     is_own: bool,
 }
 
@@ -90,8 +90,8 @@ impl YouButton {
     }
 }
 
-/// The *Ask again* button. It retries the latest write that was committed but never answered, because the headline suggests retrying such a
-/// write. If there is none, it retries the latest request.
+/// The *Ask again* button. The button retries the latest write that was committed but never answered, because the headline above the
+/// picture suggests retrying such a write. If there is no such write, the button retries the latest request.
 pub(crate) fn ask_again(you: &YouButton, space: &mut Space, player: &Player) -> Option<Offer> {
     let receipts = player.receipts();
     let untold = receipts.iter().rfind(|receipt| receipt.fate == Fate::Untold);

@@ -23,13 +23,13 @@ pub(super) fn labels(named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
     named.callouts.iter().filter_map(label).collect()
 }
 
-/// A callout's tone, and its text in the reader's language.
+/// The `Tone` of a label that the author wrote, and the label's text in the reader's language.
 pub(super) fn words(callout: &Callout) -> (Tone, String) {
     (Tone::of(callout.label.sign), lesson_line(&callout.label.words))
 }
 
-/// The anchor for a label on a message from `from` to `to`. A held message is preferred, and then the latest message that isn't routine, as
-/// heartbeats are. If there is no such message, the label is attached to an arrow.
+/// The anchor for a label on a message from `from` to `to`. A held message is preferred. The second choice is the latest message, not
+/// counting routine messages such as heartbeats. If there is no such message, the label is attached to an arrow.
 fn message(from: Endpoint, to: Endpoint, inputs: StageInputs<'_>) -> Anchor {
     let flights = visible(inputs).into_iter().filter(|(_, flight)| {
         let packet = &flight.packet;

@@ -1,4 +1,4 @@
-//! Labels with a row of dots that count a candidate's votes, or the copies of a value that isn't on a majority yet.
+//! Labels with a row of dots. The dots count either a candidate's votes, or the copies of a value that a majority hasn't stored yet.
 
 use raft::Role;
 
@@ -16,8 +16,8 @@ pub(super) fn votes(host: &Host, some: u32, all: u32, is_pre_vote: bool) -> Labe
     }
 }
 
-/// The vote counts of the candidates in `among` that have the highest term. A picture has at most one row of dots, so if there are several
-/// such candidates, their labels have only text.
+/// The labels that count the votes of the candidates in `among`. Only the candidates with the highest term get a label. A picture has at
+/// most one row of dots, so if there are several such candidates, their labels have only text.
 pub(super) fn of_candidates(among: ServerSet, world: &World) -> Vec<Label> {
     let candidates = || {
         world

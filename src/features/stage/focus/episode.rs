@@ -1,4 +1,5 @@
-//! Chooses the labels and messages for the episode that the headline describes, such as an election or a client's request.
+//! Chooses the labels and messages that illustrate the headline above the picture. The headline describes one episode of the run, such as
+//! an election or a client's request.
 
 use player::account::{
     Account, Delivery, Effect, Election, ElectionOutcome, Episode, Hindrance, Kind, Obstacle, Outlook,
@@ -27,7 +28,7 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     flights.retain(|(id, flight)| episode.is_open() && owns(episode, *id, &flight.packet, world));
     let mut labels = match episode.election() {
         Some(election) => of_election(election, &outlook, inputs),
-        // In an election, the vote counter explains the messages. In any other episode, the messages need their own labels.
+        // Outside of elections, the messages need their own labels, because there is no vote counter to explain them.
         None => {
             let in_flight = flights.iter().map(|(id, flight)| messages::in_flight(*id, flight, inputs));
             outlook
@@ -39,7 +40,7 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
                 .collect()
         }
     };
-    // The headline can still describe an episode after the server involved has crashed. A crashed server gets no label.
+    // A crashed server gets no label, although the headline may still describe what the server did before it crashed.
     labels.retain(|label| !matches!(label.anchor, Anchor::Server(server) if world.server(server).is_none()));
     let lacks_links = |hindrance: &Hindrance| matches!(hindrance.obstacle, Obstacle::TooFew { .. });
     StageFocus {
@@ -52,15 +53,15 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     }
 }
 
-/// Whether any link is cut between servers on the same side. If only the links between sides are cut, the drawing of the partition already
-/// shows which servers can reach each other.
+/// Whether any link is cut between servers that no partition separates. If only the links between the sides of a partition are cut, the
+/// drawing of the partition already shows which servers can reach each other.
 fn has_single_cuts(world: &World) -> bool {
     let sides = player::servers::sides(world);
     player::servers::cut(world)
         .any(|(from, to)| sides.iter().all(|side| side.contains(from) == side.contains(to)))
 }
 
-/// Whether a message belongs to an episode that is still in progress.
+/// Whether a message belongs to `episode`, such as an election or a request that is still in progress.
 fn owns(episode: &Episode, id: MessageId, packet: &Packet, world: &World) -> bool {
     match (&episode.kind, packet) {
         (Kind::Message(handled), _) => handled.id == id,

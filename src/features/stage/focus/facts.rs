@@ -15,7 +15,7 @@ use crate::features::stage::inputs::StageInputs;
 /// The maximum number of facts. More rows would leave too little room for the cluster.
 const MAX_FACTS: usize = 5;
 
-/// An option of the servers: its keyword, its label, and its value.
+/// A server option that is either on or off: its `# focus` keyword, its label, and a function that reads its value.
 type Switch = (Keyword, &'static str, fn(&Config) -> bool);
 
 const SWITCHES: [Switch; 6] = [
@@ -27,7 +27,8 @@ const SWITCHES: [Switch; 6] = [
     (Keyword::Backtracking, translatable("Backtracking"), |config| config.backtracking),
 ];
 
-/// The facts of the latest step. They stay visible until the next step, so that the cluster doesn't change size between steps.
+/// The durations and options that the latest step shows below the cluster. They stay visible until the next step, so that the cluster
+/// doesn't change size between steps.
 pub(crate) fn of_step(inputs: StageInputs<'_>) -> Vec<Fact> {
     if inputs.viewpoint.sight.is_some() && !inputs.has_tools() || inputs.is_figure_step {
         return Vec::new();

@@ -15,7 +15,7 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
     let packet = &flight.packet;
     let wording = wording::of(packet, inputs.run, !inputs.player.has_taught_entries());
     let words = wording.entry.map_or(wording.words, |(cell, _)| cell);
-    // A reader who plays a server already knows that the message is waiting for their decision.
+    // A reader who acts as one of the servers already knows that the message is waiting for their decision.
     let addition = if flight.held.is_some() {
         let words = if inputs.player.is_at_step() { tr!("delayed") } else { tr!("held") };
         inputs.player.you().is_none().then_some(words)
@@ -34,7 +34,7 @@ pub(super) fn reason_for_label(reason: raft::Reason, inputs: StageInputs<'_>) ->
     refusal::because(reason, inputs.player).filter(|_| inputs.argument().comparison.is_none())
 }
 
-/// The label of the request that a client will send right after the current step, for a step whose sentence mentions that request.
+/// The label of the request that a client will send right after the current step. It is used if the step's sentence mentions that request.
 pub(super) fn upcoming_request(inputs: StageInputs<'_>) -> Option<Label> {
     let (client, server, operation) = clients::upcoming(inputs.player)?;
     let anchor = Anchor::Arrow { from: Endpoint::Client(client), to: Endpoint::Server(server) };

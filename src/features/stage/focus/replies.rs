@@ -64,8 +64,8 @@ pub(super) fn step_down(server: ServerId) -> Label {
     Label::at(server, Tone::Neutral, text::capitalize(&tr!("stepped down")))
 }
 
-/// Labels for the mistake that a server written by the visitor has just made. The run pauses before the server's reply is sent, and the
-/// picture has no other labels.
+/// If the visitor's own Raft implementation has just made a mistake, returns the labels that show the mistake. The run pauses before the
+/// server's reply is sent, and the picture has no other labels.
 pub(super) fn mistake(inputs: StageInputs<'_>) -> Option<Vec<Label>> {
     use sim::Mistake;
     let (server, mistake) = inputs.player.mistaken_guest()?;
@@ -101,7 +101,8 @@ pub(super) fn mistake(inputs: StageInputs<'_>) -> Option<Vec<Label>> {
     })
 }
 
-/// In a figure's step that shows a server's decision, the label of the message that caused the decision.
+/// The label of the message that caused a server's decision. Only a figure (a static picture of a run) that shows the decision has this
+/// label.
 pub(super) fn deciding_message(inputs: StageInputs<'_>) -> Option<Label> {
     let decider = inputs.decider()?;
     let (packet, message) = inputs.run.happened().iter().find_map(|event| match &event.kind {
@@ -116,7 +117,7 @@ pub(super) fn deciding_message(inputs: StageInputs<'_>) -> Option<Label> {
     Some(Label::new(Anchor::between(message.from, decider), wording.kind.tone(), wording.words).or(shorter))
 }
 
-/// The label for the first of a server's recent refusals that is relevant to the step.
+/// The label for a request that a server has recently refused. The first refusal that is relevant to the current step is used.
 pub(super) fn refusal(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label> {
     let marks = inputs.marks()?;
     marks
@@ -139,7 +140,7 @@ fn of_refusal(
     let is_over = matches!(response.reason, Reason::RefusedVote { term, because: Refusal::LogBehind { .. }, .. } if term < host.term());
     // Most elections and all log repairs include refusals that are irrelevant to the step.
     let is_in_focus = match response.reason {
-        // A figure that shows a decision only includes the refusals of the same request.
+        // A picture of a single decision only shows refusals of the request that the decision is about.
         _ if inputs.decider().is_some() => {
             let latest =
                 inputs.run.recent().responses().last().filter(|latest| latest.moment == inputs.run.moment());
@@ -188,7 +189,7 @@ pub(super) fn heartbeat(host: &Host, world: &World) -> Option<Label> {
     if is_fresh && is_between { plain(leader, host.id(), tr!("Heartbeat"), world) } else { None }
 }
 
-/// Labels for the followers' replies that have just allowed a leader to commit an entry that the step names.
+/// If a leader has just committed an entry that the step mentions, returns labels for the followers' replies that allowed the commit.
 pub(super) fn confirmations(marks: Marks<'_>, named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
     let mut replies = Vec::new();
     for (server, reason) in marks.decisions() {

@@ -12,7 +12,7 @@ use crate::features::stage::inputs::{Contents, StageInputs};
 use crate::features::stage::label::{Label, Tone};
 use crate::features::stage::servers::{news, timers};
 
-/// When a label is shown.
+/// The condition under which a label is shown. It depends on the keywords in the step's `# focus` comment.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Shown {
     /// The label is shown whatever keywords the step has.
@@ -29,7 +29,7 @@ pub(super) struct SentenceLabels {
     pub(super) written: Vec<Label>,
     /// The labels that take priority over the labels of votes and messages.
     pub(super) first: Vec<(Shown, Label)>,
-    /// The labels of answers and replicated entries that have arrived since the previous step.
+    /// The labels for answers and log entries that have arrived since the previous step.
     pub(super) happened: Vec<(Shown, Label)>,
     /// The labels with the lowest priority.
     pub(super) last: Vec<(Shown, Label)>,
@@ -64,7 +64,7 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     if clients::announces_request(named, inputs.player) {
         add(Shown::Always, messages::upcoming_request(inputs));
     }
-    // A picture has only one counter.
+    // A picture has only one row of counting dots, so copies are only counted if no votes are.
     let counts_copies = inputs.symbols.contents == Contents::Cells
         && inputs.symbols.has_counts
         && inputs.viewpoint.alone.is_none()
@@ -81,8 +81,8 @@ fn news_at_step(inputs: StageInputs<'_>) -> Option<Marks<'_>> {
     inputs.marks().filter(|_| is_at_step(inputs))
 }
 
-/// When to show a label for a recent event. Events before the first step are only setup, so the first step has to request their labels by
-/// keyword.
+/// When to show a label for a recent event. Events before the first step only set up the scenario, so they are only labeled if the first
+/// step's `# focus` comment has the keyword.
 fn if_news(keyword: Keyword, inputs: StageInputs<'_>) -> Shown {
     let has_step_before = inputs.step_before.or(inputs.player.step_before(inputs.run)).is_some();
     if has_step_before { Shown::Usually(keyword) } else { Shown::OnlyIf(keyword) }
@@ -102,7 +102,7 @@ fn happened(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
         add(Usually(Keyword::Candidate), replies::unsent_requests(world));
     }
     let Some(marks) = news_at_step(inputs) else { return all };
-    // Named clients already display their own answers, so these answers need no arrow.
+    // A client with a name has its answer drawn next to its portrait, so that answer needs no arrow.
     let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
         !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
     });

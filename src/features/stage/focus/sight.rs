@@ -1,5 +1,5 @@
-//! Shows how the selected server learned what it knows. The picture labels the message that caused the server's decision or, if there is
-//! none, the messages that the server receives regularly.
+//! Shows how the selected server learned what it knows. If a message caused the server's decision, that message gets a label. Otherwise,
+//! the messages that the server receives regularly get labels.
 
 use player::knowledge::Peer;
 use player::sight::Sight;
@@ -25,7 +25,7 @@ pub(super) fn focus(sight: &Sight, inputs: StageInputs<'_>) -> StageFocus {
         labels.extend(counters::of_candidates(ServerSet::from_iter([own]), world));
     }
     labels.extend(flights.iter().map(|(id, flight)| messages::in_flight(*id, flight, inputs)));
-    // While the run is playing, the messages themselves are visible, so these arrows are unnecessary.
+    // Add an arrow from each server that the selected server has heard from. During playback, the moving messages already show this.
     if sight.message.is_none() && !inputs.player.shows_decision() && !inputs.player.is_playing() {
         let busy = labels.iter().fold(ServerSet::EMPTY, |busy, label| busy.union(label.anchor.servers()));
         labels.extend(

@@ -1,5 +1,6 @@
-//! Chooses the labels and messages for a step of a lesson or a figure. The state of the run determines the possible labels, and the step's
-//! keywords select among them. A step without keywords shows the most important events since the previous step.
+//! Chooses the labels and messages for one step of a lesson or of a figure (a sequence of static pictures). The state of the run determines
+//! the possible labels, and the keywords in the step's `# focus` comment select among them. A step without keywords shows the most
+//! important events since the previous step.
 
 use player::Named;
 use player::servers::all_servers;
@@ -34,11 +35,11 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     }
 }
 
-/// The focus of a step that mentions the servers, entries and keywords in `named`.
+/// Chooses the labels and messages to emphasize at a step. `named` has the servers, entries and keywords that the step mentions.
 pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     let mut flights = flights_in_focus(&named, inputs);
     if inputs.player.scene == Scene::Welcome {
-        // A newcomer would take a red refusal for a failure of Raft.
+        // The start page doesn't emphasize refusals. They are red, so a newcomer would think that Raft has failed.
         flights.retain(|(_, flight)| when_shown(flight, &named, inputs) != Shown::Usually(Keyword::Refuse));
     }
     let SentenceLabels { written: mut labels, first, happened, last } =
@@ -56,7 +57,7 @@ pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     if player.turning_point().is_some() {
         labels.retain(|label| label.anchor.servers().difference(named.servers).is_empty());
     } else if player.lesson().is_some() && player.is_past_last_step() && !player.has_changed_run() {
-        // The labels would refer to the final sentence, which is no longer shown.
+        // The lesson is over. Its final sentence is no longer shown, so remove the labels that illustrate that sentence.
         labels.clear();
     }
     if inputs.is_read() && inputs.viewpoint.alone.is_none() {
@@ -81,8 +82,9 @@ fn is_asked_for(shown: Shown, named: &Named) -> bool {
     matches!(shown, Shown::Usually(keyword) | Shown::OnlyIf(keyword) if named.has(keyword))
 }
 
-/// Selects the labels that the step requests, and sorts them. Each kind of label (each value of `Shown`) appears once before any kind
-/// appears twice. Within a kind, labels at the servers that the step names come first.
+/// Selects the labels to show at a step, and sorts them by priority. Labels with the same `Shown` value are of the same kind. The result
+/// starts with one label of each kind, and the remaining labels follow. Within a kind, a label has a higher priority if the step mentions
+/// the servers that the label is attached to.
 fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     candidates.retain(|(shown, _)| match shown {
         Shown::Always => true,
@@ -101,8 +103,8 @@ fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     chosen.into_iter().map(|(_, label)| label).collect()
 }
 
-/// All possible labels, the most informative first. The labels in `of_sentence` follow the labels that are always shown. The labels in
-/// `happened` follow the labels of messages in flight, except heartbeats.
+/// All possible labels, the most informative first. `of_sentence` is inserted after the labels that are always shown. `happened` is
+/// inserted near the end, just before the labels of heartbeats.
 fn candidates(
     of_sentence: Vec<(Shown, Label)>,
     happened: Vec<(Shown, Label)>,
@@ -195,14 +197,16 @@ fn of_flight(id: MessageId, flight: &Flight, named: &Named, inputs: StageInputs<
     label
 }
 
-/// The messages between the servers that a step names, except routine messages such as heartbeats, and messages that no longer matter.
+/// The messages in flight between the servers that a step mentions. Messages that no longer matter are omitted, and so are routine messages
+/// such as heartbeats.
 fn flights_in_focus<'a>(named: &Named, inputs: StageInputs<'a>) -> Vec<(MessageId, &'a Flight)> {
     let world = inputs.run.world();
     let ends =
         |flight: &Flight| Anchor::Arrow { from: flight.packet.from(), to: flight.packet.to() }.servers();
     let named_ends = |flight: &Flight| ends(flight).intersection(named.servers).len();
     let mut flights = visible(inputs);
-    // A sentence such as *S1 asks the others* names only one end of each message, so both ends can't always be required.
+    // A sentence such as *S1 asks the others* mentions only the sender. So only require both the sender and the receiver to be mentioned if
+    // some message meets that condition.
     let most = flights.iter().map(|(_, flight)| named_ends(flight)).fold(1, u32::max);
     let needed = if !named.servers.is_empty() && inputs.player.narrows_focus() { most } else { 0 };
     flights.retain(|(id, flight)| {

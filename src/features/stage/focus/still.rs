@@ -1,7 +1,7 @@
-//! Chooses the labels for a figure's step that shows a key moment of an episode, such as the end of an election.
+//! Chooses the labels for a static picture of a key moment in a run, such as the end of an election.
 //!
-//! The usual focus includes everything since the previous step, such as the votes of a finished election, which would contradict the
-//! caption.
+//! The usual labels cover everything since the previous step, such as the votes of a finished election. Those labels would contradict the
+//! picture's caption.
 
 use player::Named;
 use player::account::{Account, Campaign, ElectionOutcome, Kind, Milestone};
@@ -15,7 +15,7 @@ use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::label::{Anchor, Label, Reliance, Tone};
 use crate::features::stage::servers::description;
 
-/// The focus for the current moment, or `None` if it isn't a key moment with labels of its own.
+/// The labels and messages to emphasize at the current moment. Returns `None` unless this is a key moment that has special labels.
 pub(in crate::features::stage) fn of_key_moment(inputs: StageInputs<'_>) -> Option<StageFocus> {
     let run = inputs.run;
     let world = run.world();

@@ -1,4 +1,5 @@
-//! The positions of the clients: in a column beside the servers, in a strip below them, or around the seat that the ticket shop sells.
+//! The positions of the clients: in a column beside the servers, in a strip below them, or, in the ticket shop lessons, around the seat
+//! that is for sale.
 
 use raft::ClientId;
 use sim::{Client, World};
@@ -11,7 +12,8 @@ const FACE: f64 = 29.0;
 /// The height of a client's name and status, in em.
 const CLIENT_WORDS: f64 = 2.9;
 
-/// The client whose portrait represents `client` in the picture. All one-shot clients are drawn as the visitor.
+/// The client whose portrait represents `client` in the picture. All one-shot clients, which don't retry automatically, share the visitor's
+/// portrait.
 pub(crate) fn figure_of(client: ClientId) -> ClientId {
     if Client::is_one_shot(client) { World::VISITOR } else { client }
 }
@@ -34,7 +36,7 @@ impl ClientSet {
     }
 }
 
-/// What is drawn of each client. In a column, this depends on the height that is available per client.
+/// How much detail each client is drawn with. If the clients form a column, the style depends on the height that is available per client.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[expect(clippy::large_enum_variant, reason = "a layout has one style, and is `Copy`")]
 pub(crate) enum ClientStyle {
@@ -65,7 +67,7 @@ impl ClientStyle {
     }
 }
 
-/// Where the parts of a client are.
+/// The positions of a client's portrait, name and status.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct ClientPlace {
     /// The client's bounding box.
@@ -81,7 +83,8 @@ pub(crate) struct ClientPlace {
     pub(crate) status: Vector,
 }
 
-/// The positions of the ticket shop's buyers, their tickets, and the seat that is for sale. `shop.rs` computes them.
+/// The layout for the ticket shop lessons: the positions of the buyers, their tickets, and the seat that is for sale. `shop.rs` computes
+/// these positions.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Shop {
     pub(crate) seat: Vector,
@@ -99,7 +102,7 @@ pub(crate) struct Shop {
 }
 
 impl ClientStyle {
-    /// The place of one of `count` clients that share an area. `rank` counts from 0, and `em` is the font size.
+    /// Lays out one of the `count` clients in the area `shared`. `rank` is the client's index, from 0, and `em` is the font size.
     pub(super) fn place(self, rank: usize, count: u32, shared: Rect, em: f64) -> ClientPlace {
         let each = shared.size / f64::from(count.max(1));
         let corner = shared.min() + each * rank as f64;

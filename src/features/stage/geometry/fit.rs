@@ -10,7 +10,7 @@ use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
 /// The cosine and sine of the angle between neighbors in a ring of 1 to 9 servers.
 ///
-/// This is a table because `sin` and `cos` would add more bytes to the bundle than all the drawing code that uses them.
+/// The values are precomputed because `sin` and `cos` would add more bytes to the bundle than all the drawing code that uses them.
 const TURNS: [(f64, f64); 9] = [
     (1.0, 0.0),
     (-1.0, 0.0),
@@ -23,7 +23,8 @@ const TURNS: [(f64, f64); 9] = [
     (0.766_044_4, 0.642_787_6),
 ];
 
-/// The server radius [`BODY`] in pixels: on a laptop, on a phone, when space is tight, and the smallest that a finger can tap.
+/// The server radius [`BODY`] in pixels: on a laptop, on a phone, and when space is tight. `TAPPABLE_PX` is the smallest radius that a
+/// finger can tap.
 const LARGE_PX: u32 = 41;
 const PHONE_PX: u32 = 26;
 const SMALL_PX: u32 = 23;
@@ -43,10 +44,11 @@ const MAX_FONT_PX: f64 = 14.0;
 /// The width of the column of clients, in em. Next to a `Shape::Ring`, the column is at least `MIN_COLUMN` SVG units wide.
 const COLUMN: f64 = 6.3;
 const MIN_COLUMN: f64 = 125.0;
-/// The width of the room for a label, in em.
+/// The width that is reserved for a label, in em.
 const LABEL_WIDTH: f64 = 6.2;
 
-/// What a layout must have room for. This excludes anything that appears or disappears within a step, so that the servers don't move.
+/// What a layout must have room for. Anything that appears or disappears during a lesson step is left out, because it would make the
+/// servers move.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Needs {
     pub(crate) servers: ServerSet,
@@ -72,7 +74,7 @@ struct RingStyle {
 
 /// A ring in which a message's label fits between any two servers.
 const ROOMY: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 1.3, min_distance: 178.0 };
-/// A roomy ring for more than five servers, most of whose links cross the ring.
+/// Replaces `ROOMY` for more than five servers. With that many servers, most links run through the middle of the ring.
 const CROWDED: RingStyle = RingStyle { min_distance: 148.0, ..ROOMY };
 const FLAT: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 2.2, min_distance: 134.0 };
 const TIGHT: RingStyle = RingStyle { shape: Shape::TightRing, max_stretch: 4.0, min_distance: 100.0 };
@@ -163,7 +165,7 @@ impl Needs {
     /// The largest ring of this style, if the picture has room for one.
     fn ring(self, style: &RingStyle, pixels: Vector, radius_px: f64) -> Option<Layout> {
         const MAX_RADIUS: f64 = 300.0;
-        /// The margin between the shape around a partition's side (its island) and the edge of the picture.
+        /// The margin between the edge of the picture and the background shape that is drawn around each side of a partition.
         const MARGIN: f64 = 7.0;
         let mut layout = self.scaled(style.shape, pixels, radius_px);
         let label = vector(LABEL_WIDTH * layout.font_size, plate_height(layout.font_size));
@@ -207,14 +209,14 @@ impl Needs {
         radius_in_row((pixels.x - column) / f64::from(self.servers.len().max(1)))
     }
 
-    /// Lays out the servers in a row. Spare height goes first to the servers' own labels, then to the arcs on which messages travel, and
-    /// then to other labels below the row.
+    /// Lays out the servers in a row. Spare height is used first for the servers' permanent labels, then for the arcs on which messages
+    /// travel, and then for temporary labels below the row.
     fn row(self, pixels: Vector) -> Layout {
         const MAX_PITCH: f64 = 240.0;
-        /// The height of a label, and the height that the arcs need to carry labels, in pixels.
+        /// The height of a label, in pixels. `ARCS_PX` is the height that the arcs above the row need if their messages have labels.
         const LABEL_PX: f64 = 22.0;
         const ARCS_PX: f64 = 32.0;
-        /// How far a tag on the rim of a server sticks out, in em.
+        /// How far a small label on the rim of a server sticks out, in em.
         const TAG: f64 = 0.8;
         let label_px = if self.has_labels { LABEL_PX } else { 0.0 };
         let wanted =

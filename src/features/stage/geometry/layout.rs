@@ -31,7 +31,7 @@ pub(crate) enum Shape {
 pub(crate) struct Radii {
     pub(crate) body: f64,
     pub(crate) timer: f64,
-    /// The radius of the outermost circle, which shows that the server is selected and receives taps.
+    /// The radius of the outermost circle. This circle is the server's tap target, and is highlighted when the server is selected.
     pub(crate) halo: f64,
 }
 
@@ -53,13 +53,13 @@ impl Shape {
         self.radii().halo
     }
 
-    /// How far the shape around a partition's side (its island) extends from the center of a server.
+    /// Each side of a partition has a background shape, called an island. This is how far the shape extends from the center of a server.
     pub(crate) fn shore(self) -> f64 {
         self.radii().halo + if self == Shape::Ring { 4.0 } else { 1.0 }
     }
 }
 
-/// The servers and the clients, in a picture of a certain size.
+/// The positions and sizes of the servers and the clients, for a picture of a certain size.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Layout {
     pub(crate) shape: Shape,
@@ -70,7 +70,7 @@ pub(crate) struct Layout {
     /// Whether the picture is as narrow as a phone.
     pub(crate) is_phone: bool,
     pub(crate) servers: ServerSet,
-    /// For each server, in the order of their IDs, the index of its position (its seat) in `centers`.
+    /// Each server's index into `centers`. The servers are listed in the order of their IDs.
     pub(super) seats: [u8; MAX_SERVERS],
     /// The center of each position that a server can take.
     pub(super) centers: [Vector; MAX_SERVERS],
@@ -136,7 +136,7 @@ impl Layout {
         servers.iter().map(|server| self.position(server).distance(from)).fold(f64::MAX, f64::min)
     }
 
-    /// The direction that points from a server away from the area where messages travel.
+    /// The outward direction at a server, which leads away from the area where messages travel.
     pub(crate) fn away(&self, server: ServerId) -> Vector {
         match self.shape {
             // The small offset makes this point up for a single server at the origin.
@@ -170,7 +170,8 @@ impl Layout {
         }
     }
 
-    /// Half the width of the widest band from `from` to `to` that stays clear of the shapes (islands) around the servers outside `group`.
+    /// Half the maximum width of a straight band between the points `from` and `to`. The band must stay clear of every server that isn't in
+    /// `group`, including the background shape around that server.
     pub(crate) fn band(&self, from: Vector, to: Vector, group: ServerSet) -> f64 {
         const WATER: f64 = 4.0;
         const MIN_BAND: f64 = 3.0;
@@ -187,7 +188,8 @@ impl Layout {
         }
     }
 
-    /// Whether a path can be drawn between two endpoints. In a column, a line to or from a client would cross the logs.
+    /// Whether a path can be drawn between two endpoints. In the column layout, only paths between servers are drawn, because a line to or
+    /// from a client would cross the logs.
     pub(crate) fn has_way(&self, from: Endpoint, to: Endpoint) -> bool {
         let is_between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
         self.has(from) && self.has(to) && (is_between_servers || self.shape != Shape::Column)

@@ -13,7 +13,7 @@ pub(crate) const BASELINE: f64 = 0.35;
 pub(crate) struct Plate {
     pub(crate) words: String,
     pub(crate) size: Vector,
-    /// The room before the words, for the dots of a counter.
+    /// The space to the left of the text, for a row of dots that counts votes or copies.
     pub(crate) indent: f64,
     font_size: f64,
 }

@@ -1,4 +1,4 @@
-//! The layout for a lesson in a small frame: one row per server, with the server to the left of its own log.
+//! The layout for a lesson on a small screen or in a small embed: one row per server, with the server to the left of its own log.
 //!
 //! The logs are a separate table underneath the picture. `www/styles/panels/planned.css` uses the same lengths as this file, so that the
 //! table's rows line up with the servers.
@@ -17,7 +17,7 @@ const TAIL_PX: f64 = 12.0;
 const SERVERS_PX: f64 = 55.0;
 const CELLS_PX: f64 = 88.0;
 const MAX_RADIUS_PX: f64 = 27.0;
-/// The vertical gap between the cells of two logs, which has room for a label.
+/// The vertical gap between two logs. The gap is high enough for a label.
 const GAP_PX: f64 = 27.0;
 const CELL_PX: (f64, f64) = (20.0, 44.0);
 
@@ -39,7 +39,7 @@ impl Needs {
     }
 }
 
-/// The height in pixels of a picture whose rows are `pitch` pixels apart, without the clients and the facts.
+/// The height in pixels of a picture whose rows are `pitch` pixels apart, not counting the clients and the panel of facts below the rows.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn height_of_rows(servers: u32, pitch: u32) -> u32 {
     (HEAD_PX + TAIL_PX) as u32 + servers * pitch

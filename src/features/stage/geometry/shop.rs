@@ -1,4 +1,5 @@
-//! The layout of the ticket shop: a disk next to each server, and the buyers with their tickets around the seat that is for sale.
+//! The layout for the ticket shop lessons. Each server has a disk next to it. The buyers and their tickets are arranged around the seat
+//! that is for sale.
 //!
 //! Lengths are in the shop's own unit, which is about the height of a letter.
 
@@ -18,7 +19,7 @@ const CABLE: f64 = 0.9;
 /// The shop's unit on a laptop, in SVG units. In a small picture, the unit grows with the font size.
 const MIN_UNIT: f64 = 15.5;
 
-/// How the buyers are arranged around the seat.
+/// How the buyers are arranged around the seat that is for sale.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
     /// Above and below the seat, with each buyer next to their ticket.
@@ -29,7 +30,7 @@ enum Form {
     Strip,
 }
 
-/// Where the lower servers have their disks.
+/// Where the disks are drawn for the servers in the lower half of the ring.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Disks {
     None,
@@ -38,7 +39,7 @@ enum Disks {
 }
 
 impl Form {
-    /// The shop with its seat at the origin, and its bounds.
+    /// Lays out the ticket shop so that the seat for sale is at the origin. Also returns the shop's bounding box.
     fn shop(self, unit: f64, em: f64, buyers: u32) -> (Shop, Rect) {
         let seat_unit = if self == Form::Strip { 0.64 * unit } else { unit };
         let seat = SEAT * seat_unit;
@@ -131,7 +132,7 @@ impl Layout {
 }
 
 impl Needs {
-    /// The largest ring with a shop, if the picture has room for one.
+    /// The largest layout that has both a ring of servers and the ticket shop, or `None` if the picture is too small.
     pub(crate) fn with_shop(self, pixels: Vector, has_disks: bool) -> Option<Layout> {
         /// A larger picture is laid out at this size, and then scaled up together with its text. The size is smaller for a single server,
         /// which has no ring to fill the space.
@@ -140,7 +141,7 @@ impl Needs {
         let full = if self.servers.len() == 1 { FULL_SIZE_OF_ONE_PX } else { FULL_SIZE_PX };
         let zoom = (pixels.x / full.x).min(pixels.y / full.y).max(self.min_zoom);
         let pixels = vector(pixels.x.max(1.0), pixels.y.max(1.0)) / zoom;
-        // Each form, with the smallest and the largest radius in pixels.
+        // The arrangements to try, each with the smallest and the largest server radius in pixels.
         let attempts = [
             (Form::Wide, 31, 41),
             (Form::Narrow, 26, 36),
@@ -171,7 +172,7 @@ impl Needs {
         shop.disk_unit = if disks == Disks::None { 0.0 } else { unit * if count == 1 { 1.35 } else { 1.0 } };
         shop.has_disks_below = disks == Disks::Below;
 
-        // The size of the cluster is that of the ring through the servers' centers, plus the outermost servers and their disks.
+        // The ring runs through the servers' centers, so the cluster is larger than the ring: the servers and their disks stick out.
         let centers = &mut layout.centers[..count];
         let ring = unit_ring(centers);
         let reach = 2.0 * Shape::Ring.shore();

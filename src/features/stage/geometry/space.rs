@@ -45,7 +45,7 @@ impl Space {
             && self.taken.iter().all(|other| !other.overlaps(area))
     }
 
-    /// Takes the first of these places that is free, and returns its center.
+    /// Reserves the first free area in `places`, and returns its center.
     pub(crate) fn place(&mut self, places: &[Rect]) -> Option<Vector> {
         let area = *places.iter().find(|area| self.is_free(**area))?;
         self.taken.push(area);
@@ -57,8 +57,8 @@ impl Space {
         self.taken.push(area);
     }
 
-    /// Records the lines that labels should not cover. `points` are along the clients' wires and the zigzag lines of partitions. The links
-    /// inside the ring are added here.
+    /// Records the lines that labels should not cover. The caller passes `points` along the lines from clients to servers, and along the
+    /// zigzag lines of partitions. This function adds the links inside the ring.
     pub(crate) fn set_lines(&mut self, mut points: Vec<Vector>) {
         points.extend(self.layout.points_inside_ring());
         self.lines = points.into();
@@ -71,8 +71,8 @@ impl Space {
 
     // ── At a server ──
 
-    /// The positions around a server that are at least `gap` away from it, and that `suits` accepts. The positions that face away from the
-    /// messages come first.
+    /// Lists the possible positions for a label around a server. Each position is at least `gap` away from the server, and passes the
+    /// `suits` check. The list starts on the side of the server that faces away from the messages.
     pub(crate) fn around(
         &self,
         server: ServerId,
@@ -85,7 +85,7 @@ impl Space {
         const HALF_CIRCLE: usize = 12;
         /// Two positions are tried in each direction. The second is this much further from the server.
         const FURTHER: f64 = 22.0;
-        /// With this factor, a label that lies diagonally from its server has a corner pointing at the server.
+        /// If a label lies diagonally from its server, this factor shifts the label so that one of its corners points at the server.
         const TO_CORNER: f64 = 1.6;
         let (layout, center) = (&self.layout, self.layout.position(server));
         let (mut headings, mut places) = ([layout.away(server); 2], Vec::new());
@@ -118,7 +118,7 @@ impl Space {
                 .all(|client| own < area.distance(layout.client(client).face) - layout.client(client).radius)
     }
 
-    /// Takes the first free place beside a server.
+    /// Reserves the first free position next to a server, and returns its center.
     pub(crate) fn beside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
         if self.layout.shape == Shape::Column {
             return self.place(&self.layout.places_in_row(server, size));
@@ -126,15 +126,15 @@ impl Space {
         self.place(&self.around(server, size, Space::BESIDE, &|area| self.belongs_to(server, area)))
     }
 
-    /// Takes the first free position next to a server that is outside the ring, and covers neither a client's wire nor a partition's zigzag
-    /// line.
+    /// Reserves the first free position next to a server. The position must be outside the ring, and must not cover a client's line to a
+    /// server or a partition's zigzag line.
     pub(crate) fn outside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
         self.place(
             &self.around(server, size, GAP, &|area| self.belongs_to(server, area) && self.is_off_lines(area)),
         )
     }
 
-    /// Takes a place below, above or beside a client.
+    /// Reserves a free position below, above or next to a client.
     pub(crate) fn beside_client(&mut self, client: raft::ClientId, size: Vector) -> Option<Vector> {
         let layout = self.layout;
         let ClientPlace { area: own, face, radius, words, .. } = layout.client(client);
@@ -156,7 +156,7 @@ impl Space {
 
     // ── On a path ──
 
-    /// The free position on a path that is nearest to `wanted`. Both positions are in thousandths of the path.
+    /// Finds a free position on a path, as close to `wanted` as possible. Both positions are in thousandths of the path.
     pub(crate) fn along(&self, way: Trajectory, size: Vector, wanted: u64) -> Option<u64> {
         let around =
             (0..=1_000 / STEP).flat_map(|step| [wanted.wrapping_sub(step * STEP), wanted + step * STEP]);
@@ -170,7 +170,7 @@ impl Space {
         Some(part)
     }
 
-    /// Takes the free place on a path that is nearest to its middle.
+    /// Reserves a free position on a path, as close to the middle of the path as possible.
     pub(crate) fn on(&mut self, way: Trajectory, size: Vector) -> Option<Vector> {
         self.take_along(way, size, 500).map(|part| way.at(part))
     }

@@ -1,5 +1,5 @@
-//! The path of a message. It is straight in a ring, and an arc beside a row or a column. A path from a client bends to avoid other servers
-//! and clients.
+//! The path of a message. The path is straight if the servers form a ring, and an arc if they form a row or a column. A path from a client
+//! bends to avoid other servers and clients.
 
 use crate::ui::point::{Rect, Vector};
 

@@ -98,7 +98,8 @@ pub(crate) struct Symbols<'a> {
     pub(crate) contents: Contents,
     pub(crate) routine: Routine,
     pub(crate) timers: Timers,
-    /// Whether the picture counts votes, copies and the servers on each side. A count could answer an open question.
+    /// Whether the picture shows the number of votes, of copies, and of servers on each side of a partition. These numbers could give away
+    /// the answer to an open question.
     pub(crate) has_counts: bool,
     /// Whether slow and lossy links have labels.
     pub(crate) labels_faults: bool,
@@ -112,7 +113,7 @@ pub(crate) struct Symbols<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Timers {
     None,
-    /// All timers except those that a task has lengthened to prevent elections.
+    /// All timers except very long ones, which a lesson's task uses to prevent elections.
     Usual,
     All,
 }
@@ -126,11 +127,11 @@ pub(crate) struct Room<'a> {
     pub(crate) min_zoom: f64,
     /// While the inspector is open, how many pixels it covers at the left.
     pub(crate) inspector: Option<u32>,
-    /// What all steps of the scenario need room for.
+    /// The precomputed space requirements of the scenario, which cover all of its steps.
     pub(crate) plan: Option<&'a StagePlan>,
-    /// The layout plan for the logs, if the servers form a column with each server to the left of its own log.
+    /// The precomputed layout of the logs. This is only set if the servers form a column, with each server to the left of its own log.
     pub(crate) rows: Option<&'a LogsPlan>,
-    /// The sides of the partition that determine the order of the servers. If this is `None`, the current sides are used.
+    /// The sides of a network partition, by which the servers are ordered in the picture. If this is `None`, the current sides are used.
     pub(crate) seated_by: Option<&'a [ServerSet]>,
 }
 

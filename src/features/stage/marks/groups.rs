@@ -1,4 +1,4 @@
-//! Groups of servers, each with an outline and a label that counts them.
+//! Draws an outline around each group of servers, and a label with the number of servers in the group.
 
 use player::argument::{Argument, Group};
 use raft::Term;
@@ -10,8 +10,8 @@ use crate::features::stage::geometry::{Plate, Shape, Space};
 use crate::features::stage::label::{Counter, Tone, most_at_a_step};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// Draws the groups. `written` is the number of other labels that the author wrote for the step. They take priority over the *In both*
-/// label on the servers that two groups share.
+/// Draws the groups. `written` is the number of other labels that the author wrote for the step. Those labels take priority over the label
+/// *In both*, which points out the servers that two groups share.
 pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> DrawnMarks {
     let layout = space.layout;
     let shared = argument.shared().intersection(layout.servers);
@@ -56,8 +56,8 @@ pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> Dr
     }
 }
 
-/// Draws the longest version of a group's label that fits, either on the outline or next to one of the `own` servers, which are in no other
-/// group.
+/// Draws a group's label, using the longest text that fits. The label goes on the outline, or next to a server in `own`, which holds the
+/// servers that are in no other group.
 fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space: &mut Space) -> Option<Html> {
     let layout = space.layout;
     let em = layout.font_size;

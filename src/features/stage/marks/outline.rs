@@ -30,7 +30,8 @@ fn hull(servers: ServerSet, others: ServerSet, radius: f64, layout: Layout) -> O
     if let ClientStyle::Shop(shop) = layout.client_style
         && shop.disk_unit > 0.0
     {
-        // Add points such that the outline, which runs `radius` away from them, just encloses each disk's corners but stays in the picture.
+        // The outline is drawn at a distance of `radius` from the points. Add four points per disk, so that the outline just encloses the
+        // disk without leaving the picture.
         let room = layout.view.inflated(-radius);
         for disk in servers.iter().map(|server| shop.disk(server, &layout)) {
             let [x, y] =
@@ -60,7 +61,7 @@ fn hull(servers: ServerSet, others: ServerSet, radius: f64, layout: Layout) -> O
         let room = layout.band(from, to, layout.servers.difference(strangers)) + INSET;
         let pinch = (radius - room).max(0.0);
         let middle = from.towards(to, 0.5) + normal * (radius - pinch);
-        // The control point of a curve is twice as far from the straight line as its middle.
+        // A quadratic curve bends only half as far as its control point is displaced, so apply `pinch` a second time.
         path += &format!("Q{} {}", middle - normal * pinch, to + normal * radius);
         path += &arc(to + outward(edge(index + 1)) * radius);
         let places = [0.5, 0.3, 0.7].map(|part| (from.towards(to, part) + normal * (radius - pinch), normal));

@@ -11,7 +11,7 @@ pub(crate) fn draw_chain(arrows: &[(Endpoint, Endpoint, u32)], layout: Layout) -
     /// The arrowhead's length, and half its width.
     const HEAD: (f64, f64) = (12.0, 6.0);
     let cause = |&(from, to, number): &(Endpoint, Endpoint, u32)| {
-        // The other branch may have fewer servers.
+        // When two branches are compared, the picture of the other branch may lack some of the servers.
         if from == to || !layout.has(from) || !layout.has(to) {
             return None;
         }

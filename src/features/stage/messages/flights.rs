@@ -11,7 +11,7 @@ use crate::features::stage::inputs::{LOST_AFTER, StageInputs, is_singled_out, pr
 use crate::ui::Movement;
 use crate::ui::point::{Rect, Vector, vector};
 
-/// The section of its path that a labeled message stays within, in thousandths. The ends of a path are too crowded for labels.
+/// A labeled message stays between these two positions, given in thousandths of its path. The ends of a path are too crowded for labels.
 const MIDDLE: [u64; 2] = [300, 800];
 /// The size of a dot, with its margin.
 const DOT: Vector = vector(20.0, 20.0);
@@ -82,7 +82,8 @@ impl Glide<'_> {
         let pieces = if self.way.is_straight() { 1 } else { 8 };
         let moves =
             (0..=pieces).map(|piece| from + (to - from) * piece / pieces).map(|part| (time(part), part));
-        // Hold the message at the end until the app notices that it has arrived. Starting another animation later would cost a frame.
+        // Keep the message at the end of its path until the app notices that the message has arrived. Starting a second animation for this
+        // would cost an animation frame.
         let end = (time(self.reach().max(to)) + 1_000.0, to);
         let schedule = [(time(0), from)].into_iter().chain(moves).chain([end]).collect();
         Placement { schedule, ..Placement::still(self.way, from) }
@@ -95,7 +96,7 @@ struct Placer<'a, 'b> {
     space: &'b mut Space,
     /// The space without any labels in it. Dots use this space, because they can pass underneath labels.
     bare: Space,
-    /// The labels that move.
+    /// The moving messages with labels that have been placed so far.
     glides: Vec<Glide<'a>>,
 }
 

@@ -36,7 +36,7 @@ struct Loss<'a> {
 }
 
 fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
-    // When a server written by the visitor has made a mistake, only the mistake is shown in red.
+    // If the visitor's own Raft implementation has made a mistake, hide the lost messages, so that only the mistake is shown in red.
     if inputs.player.mistaken_guest().is_some() {
         return Vec::new();
     }
@@ -93,8 +93,8 @@ pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView
     recent(inputs).into_iter().filter_map(place).collect()
 }
 
-/// The labels about lost messages. There is a label for each rule that drops a client's requests or answers and, at a lesson's step, for
-/// each recent loss.
+/// The labels about lost messages. Each `intercept` rule that drops a client's requests or answers gets a label. At a lesson's step, each
+/// recent loss also gets a label.
 pub(crate) fn labels(inputs: StageInputs<'_>) -> Vec<Label> {
     let world = inputs.run.world();
     let lost = |from, to, words| Label::new(Anchor::Arrow { from, to }, Tone::No, words).or(tr!("Lost"));
@@ -123,8 +123,8 @@ pub(crate) fn labels(inputs: StageInputs<'_>) -> Vec<Label> {
     labels
 }
 
-/// The leader whose answer to a client's open request was lost. An answer counts as lost if the leader has applied the request since the
-/// client's latest attempt, and so must have answered, but no answer is in flight.
+/// The leader whose answer to a client's open request was lost. If the leader has applied the request since the client's latest attempt, it
+/// must have sent an answer. That answer counts as lost if it is no longer in flight.
 fn sender_of_lost_answer(client: ClientId, run: &Experiment) -> Option<ServerId> {
     let asked = run.operations().latest(client).filter(|asked| asked.end.is_none())?;
     let (attempt, world) = (asked.attempts.last()?, run.world());

@@ -13,7 +13,7 @@ use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::ui::point::{Vector, vector};
 use crate::ui::spoken;
 
-/// The distance from a message's label to the center of the badge with its number in a chain of causes.
+/// A message in a highlighted chain of causes has a numbered badge. This is the distance from the message's label to the badge's center.
 const BADGE_OFFSET: f64 = 9.0;
 
 /// How a message is drawn.
@@ -24,7 +24,7 @@ pub(crate) enum Look {
     Dot {
         heading: Vector,
     },
-    /// A small gray dot, because the picture is about something else.
+    /// A small gray dot, for a message that is irrelevant to the sentence above the picture.
     Quiet,
 }
 

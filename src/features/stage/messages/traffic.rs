@@ -39,7 +39,7 @@ impl Traffic {
         }
     }
 
-    /// The width of the flow from one end to another, from 0 for none to 4.
+    /// How wide the traffic from `from` to `to` is drawn, on a scale of 0 (no traffic) to 4.
     pub(crate) fn flow_width(&self, from: Endpoint, to: Endpoint) -> u8 {
         match self.rates[index(from)][index(to)].weight(self.now) / (MESSAGE_WEIGHT / 2) {
             0 => 0,
@@ -52,7 +52,7 @@ impl Traffic {
 
     /// The traffic between servers as an SVG path, in wedges that are wide at the sender and pointed at the receiver.
     pub(crate) fn flows(&self, layout: Layout) -> String {
-        /// Half the width of a wedge, for each step of `flow_width`.
+        /// Half the width of a wedge is this constant times `flow_width`.
         const WIDTH_STEP: f64 = 2.3;
         let mut path = String::new();
         for from in layout.servers.iter() {

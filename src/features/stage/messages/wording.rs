@@ -135,8 +135,8 @@ pub(crate) fn asked(operation: Operation) -> String {
     }
 }
 
-/// The text and the term for drawing an AppendEntries request as a log cell. With several entries, the text is their number, except that
-/// beginners see only the last entry.
+/// The text and the term for drawing an AppendEntries request as a log cell. If the request has several entries, the text says how many.
+/// Beginners see the last entry instead.
 fn cell(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> Option<(String, Term)> {
     let Entry { index, term, command } = request.entries.last()?;
     let label = match command {
@@ -180,7 +180,8 @@ fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
     })
 }
 
-/// A text that spells out a heartbeat's consistency check (§5.3), if the step names the entry at the heartbeat's `prev_log_index`.
+/// A text that spells out a heartbeat's consistency check (§5.3). Returns `None` unless the current step mentions the entry at the
+/// heartbeat's `prev_log_index`.
 pub(crate) fn check(packet: &Packet, entries: &[(ServerSet, u64)]) -> Option<String> {
     let Packet::Raft(Message { body: Body::AppendEntries(request), .. }) = packet else { return None };
     let (index, term) = (request.prev_log_index, request.prev_log_term);

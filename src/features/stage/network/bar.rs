@@ -12,7 +12,7 @@ struct Bar {
     buttons: Vec<CheckedCommand>,
     /// How to use the selected tool.
     hint: Option<String>,
-    /// The directions of the chosen link, from the lower number to the higher one and back, and whether each is cut.
+    /// The two directions of the chosen link, each as (sender, receiver, is cut). The direction from the lower server ID comes first.
     link: Option<[(ServerId, ServerId, bool); 2]>,
     /// The number of the visitor's requests that are queued.
     waiting: usize,
@@ -23,8 +23,8 @@ struct Bar {
     is_passing: bool,
 }
 
-/// Draws the toolbar. If `offers_tools` is false, the toolbar has only the buttons of the active tool and the extra buttons in `named`. In
-/// a task, it offers only the tools that the task needs.
+/// Draws the toolbar. If `offers_tools` is false, the toolbar has only the buttons of the active tool and the extra buttons in `named`.
+/// During a lesson's task, the toolbar offers only the tools that the task needs.
 pub(crate) fn toolbar(
     cx: &FeatureContext<State>,
     offers_tools: bool,

@@ -9,14 +9,15 @@ use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::servers::offers::Offer;
 use crate::ui::point::{Vector, points, px};
 
-/// The width of an island's outline.
+/// The width of the outline of an `Island`.
 const OUTLINE: f64 = 1.5;
-/// Half the width of a band that connects two servers of an island. `ARC_BAND` is for a band that arcs over other servers in a row, and
-/// `CROSSING_BAND` for a band that crosses another island.
+/// Half the width of a band that connects two servers on the same side of a partition. `ARC_BAND` is for a band that arcs over other
+/// servers in a row. `CROSSING_BAND` is for a band that crosses the background shape of another side.
 const ARC_BAND: f64 = 3.0;
 const CROSSING_BAND: f64 = 12.0;
 
-/// The shape of an island: discs around its servers, connected by bands that are as wide as the other islands allow.
+/// The background shape of one side of a partition. It consists of a disc around each server, and bands that connect the discs. The bands
+/// are as wide as possible without touching the other sides.
 struct Island {
     discs: Vec<Vector>,
     bands: Vec<Band>,
@@ -31,7 +32,7 @@ struct Band {
 
 /// The drawings of a partition.
 pub(crate) struct PartitionView {
-    /// The bottom layer: the islands, and the zigzag lines (tears) between them.
+    /// The bottom layer: the background shape of each side, and the zigzag lines (tears) between the sides.
     pub(crate) ground: Html,
     pub(crate) buttons: Vec<Offer>,
     /// Points along the zigzag lines.
@@ -42,8 +43,8 @@ pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs
     let layout = space.layout;
     let groups: Vec<ServerSet> = sides.iter().map(|side| side.servers).collect();
     let mut tears = tears::between(&groups, layout);
-    // When the reader plays a server, a panel with that server's state replaces the logs. Shorten the zigzag lines so that they don't cross
-    // the panel.
+    // When the reader acts as a server, a panel with that server's state replaces the logs. Shorten the zigzag lines so that they don't
+    // cross the panel.
     if layout.shape == Shape::Column
         && let Some(you) = inputs.player.deciding_as()
     {
@@ -92,7 +93,8 @@ fn island(layout: Layout, servers: ServerSet, groups: &[ServerSet]) -> Island {
     Island { discs, bands, is_filled: has_area && is_alone }
 }
 
-/// Whether the islands of two groups cross. This can happen while the inspector is open, because the servers aren't reordered then.
+/// Whether the background shapes of two groups cross, because their servers alternate around the ring. This can happen while the inspector
+/// is open, because the servers aren't reordered then.
 fn cross(layout: Layout, one: ServerSet, other: ServerSet) -> bool {
     let sides: Vec<bool> =
         layout.in_order(one.union(other)).into_iter().map(|server| one.contains(server)).collect();

@@ -16,8 +16,8 @@ use crate::features::stage::inputs::{LinkUse, StageInputs, press_handlers};
 
 use crate::ui::point::Rect;
 
-/// The largest cluster in which all links are drawn. With more servers, idle links would fill the picture, and only the leader's links have
-/// room for their round-trip times.
+/// The largest cluster in which all links are drawn. In a larger cluster, idle links would fill the picture. A larger cluster also has room
+/// for round-trip times only on the leader's links.
 const MAX_WITH_ALL_LINKS: usize = 5;
 const NARROW_PX: u32 = 400;
 
@@ -132,7 +132,7 @@ fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
     }
 }
 
-/// By how much a rule delays all messages on a link.
+/// The delay that an `intercept` rule adds to all messages on a link, if there is such a rule.
 fn delay(world: &World, from: ServerId, to: ServerId) -> Option<Duration> {
     let is = |end: Option<Endpoint>, server| end.is_none_or(|end| end == Endpoint::Server(server));
     world.rules().iter().find_map(|(pattern, how)| match *how {
@@ -204,7 +204,8 @@ pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Comma
     let are_buttons = view.usage != LinkUse::None;
     let draws_idle = layout.shape.is_ring() && layout.servers.len() as usize <= MAX_WITH_ALL_LINKS;
     let (role, label) = are_buttons.then_some(("group", translated("Links"))).unzip();
-    // Draw the links through the middle of a large ring first. On top, they would completely cover a shorter link.
+    // In a large ring, first draw the long links that run through the middle. If they were drawn last, they would completely cover a
+    // shorter link.
     let (long, short): (Vec<_>, Vec<_>) = view.links.iter().partition(|link| {
         let DirectionView { from, to, .. } = link.directions[0];
         let between = layout.servers.iter().filter(|server| from < *server && *server < to).count();
@@ -273,8 +274,8 @@ fn draw(
     }
 }
 
-/// Returns two layers: the arrows of one-way cuts, and the labels of cuts and faults that fit. Screen readers get the same facts from each
-/// link's description.
+/// Returns two layers. The first has the arrows of links that are cut in one direction. The second has the labels for cuts and faults, as
+/// far as there is room. Screen readers get the same facts from each link's description.
 pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_>) -> (Html, Html) {
     let (layout, mut drawn) = (space.layout, Vec::new());
     let mut arrows = Vec::new();

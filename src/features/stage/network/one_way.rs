@@ -1,5 +1,5 @@
-//! Draws a link that is cut in one direction. The working direction is an arrow. The cut direction is a short line beside the arrow that
-//! ends in a cross.
+//! Draws a link that is cut in one direction. The working direction is an arrow. The cut direction is a short line that runs beside the
+//! arrow and ends in a cross.
 
 use crate::features::prelude::*;
 use crate::features::stage::geometry::{Shape, Space};

@@ -127,8 +127,8 @@ fn pairs(servers: ServerSet) -> impl Iterator<Item = (ServerId, ServerId)> {
     servers.iter().flat_map(after)
 }
 
-/// Whether two lines cross. An end point on the other line belongs to only one side, so that no crossing
-/// counts twice.
+/// Whether two line segments cross. An end point that lies exactly on the other segment is assigned to one side of that segment, so that no
+/// crossing counts twice.
 fn intersect((a, b): (Vector, Vector), (c, d): (Vector, Vector)) -> bool {
     let is_right = |from: Vector, to: Vector, at: Vector| 0.0 < (to - from).turned().dot(at - from);
     is_right(a, b, c) != is_right(a, b, d) && is_right(c, d, a) != is_right(c, d, b)

@@ -1,4 +1,4 @@
-//! The sides of a partition, and what each can do.
+//! The sides of a partition, and whether each side can elect a leader and commit entries.
 
 use player::servers::{available, halves, has_quorum, membership, sides};
 use raft::Flaw;
@@ -11,21 +11,21 @@ use crate::features::stage::inputs::StageInputs;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct NetworkSide {
     pub(crate) servers: ServerSet,
-    /// The number of running voters in the group, and of all voters.
+    /// The number of running voters in this group, and the total number of voters in the cluster.
     votes: (u32, u32),
     /// In a joint configuration, the same two numbers as in `votes`, separately for the old and the new voters.
     halves: Option<[(u32, u32); 2]>,
     quorum: QuorumStatus,
 }
 
-/// What a group can do.
+/// Whether one side of a partition can elect a leader and commit entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum QuorumStatus {
     /// The group has a majority, so it can elect a leader and commit entries.
     Majority,
     /// The group has a leader, but cannot commit entries.
     LeaderWithoutMajority(ServerId),
-    /// The group has a leader but no majority. Because of the flaw `CommitWithoutQuorum`, the leader may commit entries anyway.
+    /// The group has a leader but no majority. Because of the deliberate bug `CommitWithoutQuorum`, the leader may commit entries anyway.
     Flawed,
     /// The group has no leader and cannot elect one.
     NoLeader,

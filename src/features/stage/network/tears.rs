@@ -12,14 +12,14 @@ const SWING: f64 = 5.5;
 /// The distance from the edge of the picture.
 const MARGIN: f64 = 2.0;
 
-/// A line between a group and other servers.
+/// A zigzag line that separates one side of a partition from the other servers.
 pub(super) struct Tear {
     group: ServerSet,
     pub(super) corners: Vec<Vector>,
 }
 
 impl Tear {
-    /// A zigzag along `line`, without the parts that are outside the picture or on the clients.
+    /// A zigzag along `line`. Sections that would leave the picture or cover the clients are omitted.
     fn along(line: &[Vector], group: ServerSet, layout: Layout) -> Tear {
         let (mut at, mut corners) = (line[0], Vec::new());
         let clearance = layout.shape.clearance();
@@ -53,7 +53,7 @@ impl Tear {
         let [one, other] = [1, all.len() - 1].map(|step| layout.position(all[(seat + step) % all.len()]));
         let middles = [one, other].map(|neighbor| own.towards(neighbor, 0.5));
         let along = if one == other { (one - own).turned() } else { other - one }.unit();
-        // In a large ring, the neighbors are almost in one line with the server.
+        // In a large ring, a server is almost in line with its two neighbors. Shift the zigzag inward, so that it doesn't touch the server.
         let inward = along.turned() * along.turned().dot(one - own).signum();
         let deeper =
             inward * (layout.shape.clearance() + 2.0 * SWING - (middles[0] - own).dot(inward)).max(0.0);
@@ -112,8 +112,8 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
     let last = first + group.len() as usize - 1;
     let position = |index: usize| layout.position(all[index % size]);
     let (before, after) = (position(first + size - 1), position(last + 1));
-    // Use directions that are perpendicular to the lines between servers. In a flattened ring, directions from the center aren't
-    // perpendicular.
+    // The outward direction must be perpendicular to the line between two servers. The direction from the ring's center can't be used,
+    // because it isn't perpendicular if the ring is flattened.
     let outward = |one: Vector, other: Vector| (one - other).turned();
     let middle = if before == after { (position(first) - before).unit() } else { outward(before, after) };
     // How far the background shapes (islands) of the two sides extend toward the center.

@@ -256,7 +256,7 @@ fn each_step(name: &str, mut check: impl FnMut(&mut Page, &str)) {
     }
 }
 
-/// The picture at a lesson's `say` with this index.
+/// The picture at one of a lesson's `say` statements. The parameter `say` is the index of that statement.
 fn at_step(name: &str, say: usize) -> PictureView {
     let sentence = crate::features::tests::words_of(name, "say", say);
     let mut found = None;

@@ -9,7 +9,8 @@ use crate::features::prelude::*;
 use crate::features::shared::timer_arc::lease;
 use crate::features::stage::inputs::StageInputs;
 
-/// A server's role, or why it has none, or what is wrong with its disk after a crash.
+/// The status that is shown for a server. This is usually its Raft role, but can be a special condition, such as being paused or having an
+/// empty disk after a crash.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Standing {
     Usual(Status),
@@ -108,14 +109,15 @@ fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
     let world = inputs.run.world();
     let (id, membership, mut notes) = (host.id(), membership_for(host, world), Vec::new());
     match (membership.outgoing.contains(id), membership.voters.contains(id)) {
-        // In a scenario with names, the configuration entry is labeled with the same words, and this server may not have that entry.
+        // A scenario that defines names labels the configuration entry with the same words (*old*, *new*). Omit the note there, because it
+        // would suggest that this server has that entry.
         _ if inputs.player.names().are_given() => {}
         (true, true) => notes.push(tr!("old + new")),
         (true, false) => notes.push(tr!("old")),
         (false, true) if membership.is_joint() => notes.push(tr!("new")),
         (false, _) => {}
     }
-    // Only a candidate needs this note. A follower shows *not a member* instead of its role.
+    // Only a candidate needs the note *not a member*. A follower already shows these words in place of its role.
     if host.status() == Status::Candidate && !membership.all().contains(id) {
         notes.push(Standing::NoMember.words());
     }

@@ -29,8 +29,9 @@ pub(super) fn has_disks(layout: Layout) -> bool {
     matches!(layout.client_style, ClientStyle::Shop(shop) if shop.disk_unit > 0.0)
 }
 
-/// Reserves a position for a server's label, and returns it relative to the server. The usual position is preferred, if possible with a gap
-/// for the widest selection ring. Otherwise, any free position next to the server is used.
+/// Reserves a position for a server's label, and returns it relative to the server. The usual position above or below the server is tried
+/// first with a gap for the widest selection ring, and then without the gap. If neither is free, any free position next to the server is
+/// used.
 fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
     let usual = [Space::BESIDE, 0.0].map(|gap| space.layout.label(server, size + vector(0.0, 2.0 * gap)));
     let usual = if space.layout.shape == Shape::Column { &[] } else { &usual[..] };
@@ -87,7 +88,7 @@ pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html>
     Some(plate.label("role", at - space.layout.position(host.id())))
 }
 
-/// Draws the numbers that refer to this server in the evidence for a violated guarantee.
+/// The evidence for a violated guarantee is numbered. Draws the numbers of the items that refer to this server.
 pub(super) fn evidence(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     let numbers = inputs.marked.highlight.numbers_of(host.id());
     if numbers.is_empty() {

@@ -31,7 +31,7 @@ pub(crate) fn lost_value(host: &Host, inputs: StageInputs<'_>) -> Option<String>
     })
 }
 
-/// A remark on another recent event at a server: a refused configuration change, stepping down, a restart, or a redirected client.
+/// A remark on one of these recent events at a server: a refused configuration change, stepping down, a restart, or a redirected client.
 fn remark(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let marks = inputs.marks()?;
     let refusals = marks.refusals(host);

@@ -16,14 +16,14 @@ use crate::features::stage::inputs::StageInputs;
 pub(crate) struct StoredValue {
     /// The value with its key, as in *x=7*.
     pub(crate) text: String,
-    /// A shorter text, which omits the key if the scenario names the key's values.
+    /// A shorter text. If the scenario defines names for the key's values, this text omits the key.
     pub(crate) short: String,
     pub(crate) index: LogIndex,
     pub(crate) term: Term,
     /// The number of servers that have this entry in their logs.
     pub(crate) copies: u32,
-    /// Whether a majority has stored the value. This is `None` while it would give away the answer to a question, or if counting copies
-    /// proves nothing (§5.4.2).
+    /// Whether a majority has stored the value. This is `None` while it would give away the answer to a question. It is also `None` for an
+    /// uncommitted entry from an earlier term that is on a majority, because such an entry can still be replaced (§5.4.2).
     pub(crate) safe: Option<bool>,
 }
 
@@ -42,8 +42,8 @@ impl StoredValue {
     }
 }
 
-/// The values in a server's log, oldest first, except values that a later safe write has overwritten. A retried write appears only once. A
-/// value is safe when more than half of the servers have stored it, including servers that have crashed since.
+/// The values in a server's log, oldest first. A value is omitted if a later write has overwritten it and that write is safe. A write is
+/// safe when more than half of the servers have stored it, including servers that have crashed since. A retried write appears only once.
 pub(crate) fn values(run: &Experiment, host: &Host, hides_commits: bool) -> Vec<StoredValue> {
     let mut values: Vec<(Key, StoredValue)> = Vec::new();
     for (entry, operation) in operations(host) {
@@ -83,8 +83,8 @@ fn operations(host: &Host) -> impl Iterator<Item = (&Entry, Operation)> {
     host.log().iter().filter_map(|entry| Some((entry, operation_in(&entry.command)?)))
 }
 
-/// The values that the picture shows for a server. If the scenario names the values of a key, there is only one: the value that results
-/// from applying the server's whole log.
+/// The values that the picture shows for a server. If the scenario defines names for a key's values, only one value is shown: the value
+/// that the key would have after applying the server's whole log.
 pub(crate) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
     let (run, names, hides_commits) = (inputs.run, inputs.player.names(), inputs.player.hides_commits());
     let Some(key) = names.key() else { return values(run, host, hides_commits) };
@@ -128,7 +128,8 @@ pub(super) fn label(host: &Host, inputs: StageInputs<'_>) -> String {
     }
 }
 
-/// A text version of what only the picture shows but a question may depend on: the timers, and the values that aren't on a majority yet.
+/// Describes the timers, and the values that aren't on a majority yet. A question may depend on these facts, which are otherwise only
+/// visible in the picture.
 pub(crate) fn drawn(player: &Player) -> String {
     let mut sentences = Vec::new();
     if player.shows(Symbol::Timers) {

@@ -1,4 +1,4 @@
-//! A server on the stage: its name, its term by number and color, and its role in words.
+//! Draws a server with its name, its term and its role. The term is shown both as a number and as a color.
 
 use player::knowledge::Peer;
 use player::servers::membership_for;
@@ -31,7 +31,7 @@ pub(crate) struct ServerView {
     drawing: Html,
 }
 
-/// Draws all servers. Their values and remarks are positioned first, because those stay visible longer than role labels.
+/// Draws all servers. The labels with values and remarks are positioned first, because they stay visible longer than the role labels.
 pub(crate) fn views(space: &mut Space, named: ServerSet, inputs: StageInputs<'_>) -> Vec<ServerView> {
     let hosts = inputs.run.world().hosts();
     let labels: Vec<_> = hosts.iter().map(|host| labels::lasting(host, space, inputs)).collect();

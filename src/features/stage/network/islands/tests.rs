@@ -4,7 +4,7 @@ use crate::ui::point::vector;
 
 const MAX_SERVERS: u8 = 9;
 
-/// The maximum number of groups. Partitions into three would take a minute for more servers.
+/// The maximum number of groups to test. With more than six servers, testing all partitions into three groups would take a minute.
 const fn groups_of(servers: u8) -> usize {
     if servers <= 6 { 3 } else { 2 }
 }

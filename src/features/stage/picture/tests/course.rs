@@ -7,8 +7,8 @@ use crate::features::tests::inventing::{read_until, tap};
 use crate::features::tests::last_seat::at_task;
 use crate::features::tests::texts;
 
-/// All text on the stage, and in the logs or the panel that replaces them (`desk`). Text for screen readers is included, so a visible label
-/// occurs twice.
+/// All text in the picture of the cluster and in the logs. While the reader acts as a server, the `desk` panel replaces the logs. Text for
+/// screen readers is included, so a visible label occurs twice.
 fn words(page: &Page) -> String {
     let logs = page
         .screen
@@ -66,7 +66,7 @@ fn a_rule_that_loses_answers_is_seen_before_any_is_lost() {
 
 #[test]
 fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one() {
-    // Count the labels directly, whether or not the step's sentence requests that counter.
+    // Call `copies` directly, so that the label with the number of copies is counted even if the current step doesn't show it.
     let tallies = |page: &Page| {
         focus::counters::copies(StageInputs::of(&page.view_context().for_feature())).iter().count()
     };

@@ -1,5 +1,5 @@
-//! Tests that a step without a `# focus` comment shows recent events in any language, and that marks take their counts and their ✓ or ✕
-//! from the run.
+//! Tests that a step without a `# focus` comment shows recent events, whatever language the step is written in. Also tests that annotations
+//! take their counts and their ✓ or ✕ from the run.
 
 use super::record::{drawn, rehearse};
 use super::*;

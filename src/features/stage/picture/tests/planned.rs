@@ -67,7 +67,8 @@ fn the_plan_of_a_very_long_scenario_is_made_from_its_beginning() {
 const SHOP: &str = "servers 3; name C1 Ana; name C2 Ben; name seat 0 free; name seat 1 Ana; name seat 2 Ben; name answered 0 ticket; \
                     # focus shop; elect S1; request C3 S1 set seat 0; until C3 answered";
 
-/// The CSS class for the state of the shop's seat, and the number of tickets that are held, after these requests.
+/// Sends these requests to the ticket shop. Returns the CSS class that says whether the seat is sold, and the number of tickets that the
+/// buyers hold.
 fn shop_after(requests: &[&str]) -> (String, usize) {
     let answered = |request: &&str| format!("; request {request}; until {} answered", &request[..2]);
     let mut page =

@@ -1,4 +1,5 @@
-//! Property tests for the picture at many sizes. They parse the rendered SVG, so they also catch a label that bypasses the `Space`.
+//! Property tests for the picture at many sizes. They parse the rendered SVG, so they also catch a label that was drawn without reserving
+//! its position in `Space`.
 
 use super::*;
 use crate::ui::point::{ORIGIN, Rect};
@@ -24,7 +25,7 @@ struct Drawn {
     /// The servers and the faces of the clients, each with its radius.
     discs: Vec<(Vector, f64)>,
     font_sizes: Vec<f64>,
-    /// The texts of the labels, except the labels of server groups.
+    /// The texts of all labels, except the labels on outlines around groups of servers.
     words: Vec<String>,
 }
 
@@ -49,7 +50,7 @@ fn drawn(page: &Page) -> Drawn {
                 ));
             }
             ("/g", _) => _ = groups.pop(),
-            // Skip the parts of the ticket shop, because they are scaled. The layout check measures them in the browser.
+            // Skip the parts of the ticket shop, because they are scaled. A separate layout check measures them in the browser.
             _ if groups.iter().any(|(_, class)| class.starts_with("ticket") || *class == "disk") => {}
             ("rect", "box") => {
                 // Coordinates are rounded.
@@ -70,7 +71,8 @@ fn is_label(class: &str) -> bool {
     class.split(' ').any(|class| class == "tag")
 }
 
-/// Describes the first violation, if any: too many labels or, in free play, a label that is too close to a server or to another label.
+/// Describes the first problem with the labels, if there is one. There must not be too many labels. In free play, a label also must not be
+/// too close to a server or to another label.
 fn fault_of_labels(drawn: &Drawn, clearance: f64, is_phone: bool, is_free: bool) -> Option<String> {
     let labels: Vec<&(Rect, String)> = drawn.plates.iter().filter(|(_, class)| is_label(class)).collect();
     let different: std::collections::BTreeSet<&String> = drawn.words.iter().collect();

@@ -17,7 +17,8 @@ fn stage_of(cx: &ViewContext) -> String {
     render(picture(&(super::super::view(background(inputs), inputs), false, Callback::noop())))
 }
 
-/// A one-line summary of a step's picture: its labels, the facts below the cluster, what is emphasized in the logs, and the marks.
+/// A one-line summary of a step's picture: its labels, the facts below the cluster, what is emphasized in the logs, and the step's
+/// annotations.
 pub(super) fn drawn(cx: &ViewContext) -> String {
     let inputs = StageInputs::of(&cx.for_feature());
     let shown = stage_of(cx).replace("&#39;", "'");
@@ -45,7 +46,7 @@ pub(super) fn rehearse(text: &str, mut visit: impl FnMut(String, &ViewContext)) 
         let mut cx = page.view_context();
         cx.player = player;
         let here = player.current_line().filter(|_| player.is_at_step());
-        // The first step of a replay is shown at the end of the task.
+        // If a replay is offered at the end of a task, the replay's first step is already shown, so use the line of that step.
         let offer = player.whole_scenario().and_then(|whole| whole.lines.last()?.statement.block()?.first());
         let Some(line) = offer.filter(|_| player.replay_offer().is_some()).or(here) else { return };
         if !seen.contains(&line.number) {
@@ -76,7 +77,8 @@ fn each_step_of_each_lesson_draws_what_is_recorded() {
     assert_eq!((difference, recorded.lines().count()), (None, record.lines().count()));
 }
 
-/// A sentence in which every word has become “bla”, except for the exact names that the manual lists.
+/// Replaces every word of a sentence with “bla”, except the names that can affect the picture, such as S1 or AppendEntries. The manual
+/// lists these names.
 fn in_nonsense(sentence: &str) -> String {
     const NAMES: [&str; 8] =
         ["RequestVote", "AppendEntries", "InstallSnapshot", "TimeoutNow", "no-op", "C-old,new", "C-new", "="];
@@ -156,7 +158,8 @@ fn sweep_every_lesson_draws_the_same_pictures_when_all_its_other_words_are_repla
     assert_that_words_choose_no_picture(lessons::LESSONS.iter());
 }
 
-/// For each set of voters that any server knows, whether `servers` are a majority of that set. A joint configuration counts as two sets.
+/// For each server's configuration, whether `servers` are a majority of its voters. A joint configuration gives two results, one for the
+/// old voters and one for the new.
 fn verdicts(servers: ServerSet, world: &World) -> Vec<bool> {
     let more_than_half = |voters: ServerSet| 2 * servers.intersection(voters).len() > voters.len();
     let lists = world.hosts().iter().flat_map(|host| [host.membership().voters, host.membership().outgoing]);
