@@ -10,8 +10,8 @@ use crate::features::stage::geometry::{Plate, Shape, Space};
 use crate::features::stage::label::{Counter, Tone, most_at_a_step};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// Draws the groups. `written` is the number of other labels that the author wrote for the step. Those labels take priority over the label
-/// *In both*, which points out the servers that two groups share.
+/// Draws the groups. `written` is the number of other labels that the author wrote for the step. The author's labels take priority over the
+/// automatic *In both* label, which points out the servers that two groups share.
 pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> DrawnMarks {
     let layout = space.layout;
     let shared = argument.shared().intersection(layout.servers);
