@@ -1,8 +1,8 @@
-//! Asides: extra runs derived from a scenario. An aside is the detour after a wrong answer (`if`) or the replay of a task
-//! (`again`).
+//! Asides: extra runs derived from a scenario. An aside either shows what follows from a wrong answer (an `if` block, called a
+//! detour), or replays the reader's task with other settings (an `again` block).
 //!
 //! Each aside is an ordinary scenario that starts by repeating the original's actions, without the text for the reader. The
-//! director therefore needs no special code for asides, and an aside can't change the original run.
+//! interpreter (`Director`) therefore needs no special code for asides, and an aside can't change the original run.
 
 use raft::Duration;
 use sim::{ServerAction, Setting};
@@ -19,7 +19,8 @@ impl Statement {
         }
     }
 
-    /// Whether an aside repeats this statement. Only statements that change the run or the picture are repeated.
+    /// Whether an aside (the extra run for an `if` or `again` block) repeats this statement. Only statements that change the
+    /// run or the picture of the cluster are repeated.
     fn sets_the_scene(&self) -> bool {
         use Statement::{At, Do, Elect, End, Name, Repeat, Show, Try, Until, Wait, You};
         matches!(
@@ -60,12 +61,12 @@ impl Scenario {
         lines.map(|line| &line.statement)
     }
 
-    /// The longest pause between two moves of a replay. A reader who thought for a minute before a move shouldn't have to wait
-    /// that long in the replay.
+    /// The longest pause between two of the reader's actions when a task is replayed. A reader who thought for a minute before
+    /// acting shouldn't have to wait that long in the replay.
     pub const MAX_PAUSE: Duration = Duration::from_millis(500);
 
     /// The scenario to play if the reader gives `answer` to the question in line `asked`. `None` if the question has no `if`
-    /// block for that answer. The detour's first step is at the moment when the question is asked.
+    /// block for that answer. The first step of the returned scenario is at the moment when the question is asked.
     #[must_use]
     pub fn detour(&self, asked: u32, answer: QuizAnswer) -> Option<Scenario> {
         let mut question = self.lines.iter().skip_while(|line| line.number != asked);
@@ -84,9 +85,9 @@ impl Scenario {
         Some(aside)
     }
 
-    /// A scenario that replays the task, with the settings of the `again` line in effect from the start. `None` if there is no
-    /// `again` line. `moves` lists the reader's actions, each with the pause before it. The moves are inserted after the first
-    /// line of the `again` block.
+    /// A scenario that replays the reader's task. The settings in the `again` line apply from the start of the replay. `None`
+    /// if there is no `again` line. `moves` lists the reader's actions, each with the pause before it. These actions are
+    /// inserted after the first line of the `again` block.
     #[must_use]
     pub fn replay(&self, moves: &[(Duration, Instruction)]) -> Option<Scenario> {
         let Line { number, statement: Statement::Again(settings, Block(block)) } = self.lines.last()? else {
@@ -102,7 +103,7 @@ impl Scenario {
             aside.setup.set(*setting);
         }
         aside.lines.push(first.clone());
-        // The new settings may make a move impossible, so each move becomes a `try` line.
+        // The new settings may make some of the reader's actions impossible, so each action becomes a `try` line.
         let moves = moves.iter().flat_map(|(pause, instruction)| {
             [Statement::Wait(Scenario::MAX_PAUSE.min(*pause)), Statement::Try(instruction.clone())]
         });
@@ -111,7 +112,7 @@ impl Scenario {
         Some(aside)
     }
 
-    /// A scenario that repeats the run up to line `number`, without any steps for the reader.
+    /// A scenario that repeats the run up to line `number`, without the lines that show text to the reader.
     fn scene_before(&self, number: u32) -> Scenario {
         let is_kept = |line: &&Line| {
             line.number < number && line.statement.sets_the_scene()

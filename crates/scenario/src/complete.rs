@@ -1,5 +1,5 @@
-//! Completion. The parser reads the text before the cursor and reports what it expected next, so that the
-//! suggestions always follow the grammar.
+//! Autocompletion. The parser reads the text before the cursor and reports what it expected next, so that the suggestions
+//! always follow the grammar.
 
 use sim::{Setup, World};
 
@@ -20,7 +20,7 @@ pub struct Completion {
     pub problem: Option<String>,
 }
 
-/// The maximum number of messages in flight to suggest.
+/// The maximum number of message IDs, such as `#17`, to suggest.
 const MAX_MESSAGES: usize = 16;
 /// The number of clients that a scenario can name.
 const CLIENTS: u32 = 9;
@@ -98,7 +98,8 @@ fn last_word_start(text: &str) -> usize {
     if text.ends_with("->") || text.ends_with(['|', ':', '：']) {
         return text.len();
     }
-    // Any other operator may be the start of a longer one (`<` of `<=`), so it counts as the word being typed.
+    // An operator that wasn't handled above may be the start of a longer operator, as `<` is the start of `<=`. It therefore
+    // counts as the word being typed.
     let after_operator = text.ends_with(is_operator_char);
     text.trim_end_matches(|c: char| if after_operator { is_operator_char(c) } else { !ends_word(c) }).len()
 }

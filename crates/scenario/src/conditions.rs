@@ -23,13 +23,14 @@ pub(crate) struct View<'a> {
 /// The facts from past events that conditions can refer to.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecordExcerpt {
-    /// The reasons that each server gave since the last instruction started, as a bit set of kinds.
+    /// For each server, the reasons that it gave for its decisions since the last instruction started. They are stored as a bit
+    /// set with one bit per `ReasonKind`.
     reasons: Vec<(ServerId, u64)>,
     /// Each client's last answer since its last `request`.
     answers: Vec<(ClientId, Answer)>,
     /// The clients that gave up since their last `request`.
     gave_up: Vec<ClientId>,
-    /// The most recent refusals by servers, counted from the start of the last instruction.
+    /// The most recent refusals by servers since the last instruction started.
     refusals: Vec<(ServerId, Reason)>,
 }
 
@@ -181,19 +182,19 @@ impl<'a> View<'a> {
         };
         let hosts = among.iter().filter_map(|id| self.world.host(id));
         let have = hosts.filter(|host| self.is_true_of(host, *fact) != *not).count() as u32;
-        // Don't count a claim about commits. A count would wrongly suggest that the number of copies alone commits an entry
-        // (§5.4.2).
+        // Return no count for a claim about a commit index. A count would wrongly suggest that an entry is committed as soon as
+        // enough servers have it (§5.4.2).
         let is_clear = 1 < needed && have < needed && !matches!(fact, ServerFact::Commit(..));
         (is_clear && rest.iter().all(|claim| self.is_true(*claim))).then_some((have, needed))
     }
 
-    /// Describes the actual state that makes the first false claim false.
+    /// Finds the first claim of `condition` that is false, and describes the actual state instead.
     pub(crate) fn found(self, condition: &Condition) -> String {
         let wrong = condition.0.iter().find(|claim| !self.is_true(**claim));
         wrong.map_or_else(String::new, |claim| self.describe(claim.fact))
     }
 
-    /// The *why not?* question whose answer explains the first false claim, if there is such a question.
+    /// The *why not?* question that explains why the first false claim of `condition` doesn't hold. `None` if no question fits.
     pub(crate) fn question(self, condition: &Condition) -> Option<Question> {
         let Claim { not: false, fact } = *condition.0.iter().find(|claim| !self.is_true(**claim))? else {
             return None;
@@ -238,7 +239,7 @@ impl<'a> View<'a> {
                 n
             }
             ServerFact::Entry(index, ..) if number(host, fact).is_none() => index,
-            // A missing value or configuration may be in the first uncommitted entry.
+            // The expected value or configuration may be in an entry that isn't committed yet, so ask about the first such entry.
             ServerFact::Value(..)
             | ServerFact::Votes
             | ServerFact::Voters(_)
@@ -303,7 +304,7 @@ impl<'a> View<'a> {
         }
     }
 
-    /// The value that a client got since its last `request`.
+    /// The value in the answer that a client has received since its last `request`.
     pub(crate) fn answered(self, client: ClientId) -> Option<i64> {
         if let Some(Answer::Done { value }) = self.excerpt.answer(client) { value } else { None }
     }
@@ -611,7 +612,7 @@ impl Compare {
     }
 }
 
-/// The server's actual value for the number that `fact` tests. For a crashed server, the value comes from the disk.
+/// The number that `fact` is about, such as the server's term or commit index. For a crashed server, the number comes from the disk.
 fn number(host: &Host, fact: ServerFact) -> Option<u64> {
     let (log, state) = (host.log(), host.server().map(Server::state));
     let snapshot = host.snapshot().map_or(LogIndex::ZERO, raft::Snapshot::index);

@@ -6,13 +6,13 @@ use sim::{
     World,
 };
 
-/// Simulates ahead in copies of a world, within a total budget of events.
+/// Simulates the future in copies of a world. All copies share one budget of events.
 #[derive(Clone, Debug)]
 pub(crate) struct Lookahead {
     left: u32,
 }
 
-/// The lookahead of a scenario has used up its budget of events.
+/// The error when a `Lookahead` has used up its budget of events.
 #[derive(Debug)]
 pub(crate) struct OutOfEvents;
 
@@ -50,7 +50,8 @@ impl Lookahead {
         let (mut world, mut lost) = (world.clone(), 0);
         let mut winners = self.winners(&world)?;
         loop {
-            // Losing a server that can't reach a majority, such as a cut-off leader, would change nothing.
+            // Only crash a server that could win. Crashing a server that can't reach a majority, such as a cut-off leader,
+            // would change nothing.
             let leader = world.leader().filter(|leader| winners.contains(*leader));
             let next = leader.or_else(|| winners.iter().next());
             let crash = next.map(|next| Action::Server(next, ServerAction::Crash));
@@ -72,8 +73,7 @@ impl Lookahead {
         let Some(host) = world.host(server).filter(|host| !host.is_paused()) else {
             return Ok(false);
         };
-        // For a leader, the question is whether it could win again. Restart it, so that it loses the state that it only has as
-        // the leader.
+        // For a leader, the question is whether it could win again. Restart it, so that it has to start again as a follower.
         if host.leading().is_some() {
             for action in [ServerAction::CrashSynced, ServerAction::Restart] {
                 let _ = world.act(Action::Server(server, action), &mut record);
@@ -83,7 +83,7 @@ impl Lookahead {
         let rivals = rivals.flat_map(|rival| {
             [MessageKind::RequestVote, MessageKind::PreVote].map(|kind| (Some(Endpoint::Server(rival)), kind))
         });
-        // Drop client requests too. Otherwise a client's retry could add new entries to the log of an earlier leader.
+        // Drop client requests too. Otherwise a client could retry, and an old leader would append new entries to its log.
         for (from, kind) in rivals.chain([(None, MessageKind::Request)]).collect::<Vec<_>>() {
             let pattern = MessagePattern { from, to: None, kind: Some(kind) };
             let drop = ClusterAction::Intercept(pattern, Interception::Drop);

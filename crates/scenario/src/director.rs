@@ -1,4 +1,4 @@
-//! Steps through a scenario: decides what happens next in a world that the caller owns.
+//! The interpreter for scenarios. It decides what happens next, and the caller applies that to the simulated world.
 
 use std::sync::Arc;
 use std::vec;
@@ -23,7 +23,7 @@ use crate::{
 /// world, the world's `Judges` (the property checkers) and the newly recorded events.
 #[derive(Clone, Debug)]
 pub struct Director {
-    /// Shared between clones of the director, because a history keeps one clone for each keyframe.
+    /// Shared between clones of the director, because a history stores a clone in each keyframe (its periodic copy of the state).
     scenario: Arc<Scenario>,
     /// The index of the next line.
     next: usize,
@@ -35,16 +35,16 @@ pub struct Director {
     excerpt: RecordExcerpt,
     nevers: Vec<(u32, Condition)>,
     goals: Vec<Goal>,
-    /// The index of each question's line, and the answer once it is decided.
+    /// For each question so far: the index of its `ask` line, and the right answer once that is decided.
     questions: Vec<(usize, Option<QuizAnswer>)>,
     lookahead: Lookahead,
     failure: Option<Failure>,
     /// The warnings, each with its time.
     warnings: Vec<(Time, Failure)>,
     begun: u32,
-    /// The last action that `next` returned, and how to treat a refusal of it. Cleared when the action is done.
+    /// The action that `Director::next` returned last, and what to do if the action is refused. Cleared when the action is done.
     asked: Option<(Action, OnRefusal)>,
-    /// The event count at which to check the number of messages in flight again.
+    /// When the world's event count reaches this value, the director checks again whether too many messages are in flight.
     next_flight_check: u64,
     allows_partial: bool,
 }
@@ -79,7 +79,7 @@ enum DirectorTask {
     Wait(Time),
     /// Run until the condition holds. Fail if the deadline passes first.
     Until(Condition, Time),
-    /// Run until the event count is reached, if one is given, and then until the given time.
+    /// Run until this time. If an event count is given, first run until the world has reached that count.
     At(Time, Option<u64>),
     Elect(Election),
     Ended,
@@ -116,7 +116,7 @@ impl Director {
     pub const MAX_BEGUN: u32 = 100_000;
     /// The maximum number of messages in flight at once.
     pub const MAX_FLIGHTS: usize = 20_000;
-    /// The maximum number of elections that `elect` starts to reach a term.
+    /// The maximum number of elections that an `elect` line may start in order to reach the requested term.
     pub const MAX_ELECTIONS: u64 = 10_000;
 
     /// Starts a scenario, for a world that was just created from its setup.
@@ -173,8 +173,8 @@ impl Director {
         &self.nevers
     }
 
-    /// Progress towards a condition: how many servers satisfy its first claim, and how many must. `None` if the first claim
-    /// can't be counted or is already true, or if another claim is false.
+    /// Progress towards a condition, as two numbers: how many servers satisfy the condition's first claim, and how many have
+    /// to. `None` if the first claim can't be counted or is already true. Also `None` if a later claim is false.
     #[must_use]
     pub fn count(&self, condition: &Condition, world: &World, judges: &Judges) -> Option<(u32, u32)> {
         View { world, judges, excerpt: &self.excerpt }.count(condition)
@@ -245,7 +245,8 @@ impl Director {
         matches!(self.task, DirectorTask::Ended)
     }
 
-    /// Whether the caller must keep calling [`Director::saw`].
+    /// Whether the caller must keep calling [`Director::saw`]. Even after the last line, the director has to check `never`
+    /// lines and goals that aren't reached yet.
     #[must_use]
     pub fn is_attentive(&self) -> bool {
         !self.has_ended() || !self.nevers.is_empty() || self.goals.iter().any(|goal| !goal.reached)
@@ -325,8 +326,8 @@ impl Director {
             election.watch(record);
         }
         let view = View { world, judges, excerpt: &self.excerpt };
-        // A `never` line is a rule of the reader's task. No goal counts as reached after the rule is broken, and the rule stops
-        // applying once the task is solved.
+        // A `never` line is a rule that the reader must follow while solving the task. Once the rule is broken, no further goal
+        // can be reached. Once the task is solved, the rule no longer applies.
         let is_solved =
             self.has_ended() && !self.goals.is_empty() && self.goals.iter().all(|goal| goal.reached);
         let broken = self.nevers.iter().find(|(_, condition)| !is_solved && view.holds(condition));
@@ -448,8 +449,8 @@ impl Director {
         if self.allows_partial { instruction.actions(world) } else { instruction.whole(world) }
     }
 
-    /// Executes `expect refused`. The world's refusals are checked without acting. A membership change or a leadership transfer
-    /// has to be sent, because a server can only refuse a request that it receives.
+    /// Executes `expect refused`. Whether the world would refuse an action is checked without performing the action. But a
+    /// membership change or a leadership transfer has to be sent, because a server can only refuse a request that it receives.
     fn expect_refused(&mut self, instruction: &Instruction, world: &World) {
         // An instruction that matches no server counts as refused.
         let Ok(actions) = self.actions(instruction, world) else {

@@ -1,9 +1,10 @@
-//! The `# focus` comments, which say what the picture of a step shows. `docs/scenario-language.md` is the reference.
+//! The `# focus` comments, which say what the picture of the cluster shows at each step of a lesson.
+//! `docs/scenario-language.md` is the reference.
 //!
-//! Because they are comments, older versions can still read the scenario, and completion codes don't depend on them. A mistake
-//! in a `# focus` comment only causes a warning. [`Comments::parse`] reads the comments, and [`Names::in_sentence`] finds names
-//! such as *S3* in a step's own text. Nothing else in that text affects the picture, so a scenario has the same pictures in
-//! every language.
+//! Because they are comments, older versions can still read the scenario, and they don't affect a lesson's completion code. A
+//! mistake in a `# focus` comment only causes a warning. [`Comments::parse`] reads the comments, and [`Names::in_sentence`]
+//! finds names such as *S3* in a step's own text. Nothing else in that text affects the picture, so a scenario has the same
+//! pictures in every language.
 
 mod group;
 mod keywords;
@@ -32,9 +33,9 @@ pub const COUNT: &str = "{count}";
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]
 pub struct Comments {
-    /// The comments that belong to a step, in the order in which they appear.
+    /// The comments that follow a step (a `say`, `ask` or `decide` line), in the order of the text.
     pub of_steps: Vec<Comment>,
-    /// Whether the scenario has a `# focus shop` comment, which asks for the ticket shop.
+    /// Whether the scenario has a `# focus shop` comment, which asks for the ticket shop that some lessons use as their example.
     pub has_shop: bool,
     /// The author's replacements for the fixed words that the page adds, such as *Yes* and *Not quite*.
     pub words: Vec<(Word, String)>,
@@ -42,7 +43,7 @@ pub struct Comments {
     mistakes: Vec<(u32, Mistake)>,
 }
 
-/// A comment after a step.
+/// A `# focus` comment that follows a step (a `say`, `ask` or `decide` line).
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Comment {
@@ -64,8 +65,8 @@ pub enum Focus {
     Label(Vec<Target>, Label),
     /// `group voted S3: {count} voted`: a drawing that illustrates the step's reasoning, with an optional label.
     Mark(Mark, Option<Label>),
-    /// `sentence 2 needs logs`: the step's second sentence only makes sense next to the table of logs, so a figure may have to
-    /// omit the sentence. Sentences are counted from 1.
+    /// `sentence 2 needs logs`: the step's second sentence only makes sense next to the table of logs, so a figure (a captioned
+    /// sequence of pictures) may have to omit the sentence. Sentences are counted from 1.
     Sentences(Vec<usize>, Need),
 }
 

@@ -146,8 +146,8 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
     let (state, membership) = (server.state(), server.state().membership());
     let narrated = narrate_reason(s, reason);
     let (headline, detail) = match (reason, server.role()) {
-        // Use the configuration stored in the reason. The commit may have made the leader leave the joint configuration in
-        // which it counted the copies.
+        // Use the configuration stored in `reason`. The leader may have counted the copies in a joint configuration, and then
+        // left that configuration because of this commit.
         (Reason::Committed { index, holders, membership, .. }, _) => {
             (tr!("{s} counts {} and commits entry {index}", tally(*membership, *holders)), narrated.detail)
         }

@@ -7,12 +7,12 @@ use crate::{Instruction, MemberChange, Party, Pick, Route, Scenario, Selection, 
 
 /// Builds a scenario that repeats `actions` at their original moments, and ends at `end`.
 ///
-/// A moment is a pair of the number of earlier events and the virtual time. Running the scenario gives the same digest as the
-/// original run.
+/// A moment has two parts: the number of earlier events, and the virtual time. Running the scenario gives the same digest (a
+/// hash of the world) as the original run.
 #[must_use]
 pub fn scenario_of(setup: &Setup, actions: &[(u64, Time, Action)], end: (u64, Time)) -> Scenario {
     let mut statements = Vec::new();
-    // An action is also an event.
+    // The event count and the time that the scenario has reached so far. An action also counts as an event.
     let mut now = (0, Time::ZERO);
     for (events, time, action) in actions {
         statements.extend(advance_to((*events, *time), now));
@@ -37,7 +37,7 @@ fn advance_to((event, time): (u64, Time), now: (u64, Time)) -> Option<Statement>
     ((event, time) != now).then_some(Statement::At { time, event: Some(event) })
 }
 
-/// Writes the action in the scenario language, as the page lists it.
+/// Converts the action to the scenario language. The page lists actions in this form.
 impl From<&Action> for Instruction {
     fn from(action: &Action) -> Instruction {
         match *action {

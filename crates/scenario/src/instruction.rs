@@ -12,8 +12,8 @@ use crate::{Instruction, MemberChange, Party, Pick, Route, Selection, Servers, W
 
 impl Instruction {
     /// The actions for this instruction, chosen so that it takes effect completely or not at all. A group such as `all` means
-    /// only the servers in the group that can perform the action now. If the world would refuse the action for an explicitly
-    /// named server or for the whole group, only the first refused action is returned.
+    /// only the servers in the group that can perform the action now. If no server in the group can, or if a server that is
+    /// named by number can't, only the first refused action is returned.
     ///
     /// # Errors
     ///

@@ -11,12 +11,13 @@
 //!   it expected, for error messages and for completion (`complete`).
 //! * `instruction` turns a line into actions, and `conditions` evaluates conditions. `director` runs a scenario: it returns
 //!   the next action, and the caller reports the result.
-//! * [`focus`] reads the comments that say what the picture of a step shows.
+//! * [`focus`] reads the comments that say what the picture of the cluster shows at each step of a lesson.
 //! * `aside` builds a separate scenario from an `if` block or an `again` block.
-//! * `crates/trace` reads the `trace` lines. A [`sim::Trace`] keeps its lines, so that links and sessions contain them.
+//! * `crates/trace` reads the `trace` lines. A [`sim::Trace`] keeps the text of these lines, so that shared links and saved
+//!   sessions contain them.
 //! * `narrate` turns events into sentences. [`weigh`] rates how important an event is, and [`Topic`] groups events.
-//! * `why_not` explains why something hasn't happened, with the deciding reason first. `why_not/facts.rs` knows which
-//!   servers reach each other, and `could` finds out which servers could still win an election.
+//! * `why_not` explains why something hasn't happened, with the deciding reason first. `why_not/facts.rs` determines which
+//!   servers can reach each other, and `could` finds out which servers could still win an election.
 //! * `foresee` predicts what a message would do, by delivering it in a copy of the world.
 //!
 //! # Invariants
@@ -27,7 +28,7 @@
 //! * A line fails if the server refuses its request, except after `try` or `expect refused`, because a scenario must not
 //!   continue on a wrong assumption.
 //! * No input can cause a panic, a hang, or memory use beyond the limits of [`Scenario`] and [`Director`], because scenarios
-//!   are untrusted input: they arrive in links.
+//!   are untrusted input: anyone can put one in a shared link.
 
 mod syntax;
 

@@ -70,7 +70,7 @@ pub(crate) const ANSWERS: [(&str, QuizAnswer); 3 + QuizAnswer::MAX_CHOICES] = [
     ("H", QuizAnswer::Choice(7)),
 ];
 
-/// The value of a word in a table.
+/// Looks up a keyword in `table`, and returns its value.
 pub(crate) fn value_of<T: Clone>(table: &[(&'static str, T)], word: &str) -> Option<T> {
     table.iter().find(|(name, _)| *name == word).map(|(_, value)| value.clone())
 }

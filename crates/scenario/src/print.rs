@@ -68,8 +68,8 @@ impl Scenario {
     }
 }
 
-/// The `trace` lines for a trace. A line includes its number in the original log, unless that number directly follows the
-/// previous one.
+/// The `trace` lines for a trace. Each line includes its line number from the original log. The number is omitted if it is the
+/// previous number plus one.
 fn trace(trace: &Trace) -> Vec<String> {
     let Some(log) = trace.lines() else {
         return vec!["# The log of this run is too long for a scenario.".to_owned()];
@@ -91,7 +91,7 @@ fn needs_start(first: &Statement) -> bool {
     )
 }
 
-/// Formats a line, with the verb padded so that the rest of all lines is aligned.
+/// Formats a line. The verb is padded, so that the arguments of all lines start in the same column.
 fn line(verb: &str, rest: impl Display) -> String {
     format!("{verb:<8} {rest}")
 }

@@ -1,4 +1,4 @@
-//! Questions for the reader. The run decides the answers.
+//! Quiz questions for the reader. The right answers come from running the scenario.
 
 use std::fmt::{self, Display, Formatter};
 

@@ -1,4 +1,4 @@
-//! The setup of a world that replays a log.
+//! Builds the setup for replaying the log of another Raft implementation.
 
 use sim::{EventKind, Setup, Trace, World};
 use trace::Run;
@@ -6,7 +6,8 @@ use trace::Run;
 use crate::Statement;
 use crate::narrate::link_mistakes;
 
-/// The setup of a world that replays a run from a log, including the faults, such as crashes, that the log reports.
+/// The setup of a world that replays one run from an imported log. The replay includes the faults that the log reports, such as
+/// crashes.
 #[must_use]
 pub fn replayed(run: &Run) -> Setup {
     link_mistakes();

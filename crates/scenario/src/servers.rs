@@ -1,4 +1,4 @@
-//! The keywords and sentences for actions on servers. Parsing, printing, completion and narration all use this table.
+//! The keywords and sentences for actions on servers. Parsing, printing, completion and narration all use the list `VERBS`.
 
 use language::{gap, tr, translatable, translated};
 use raft::{DiskWrite, Duration, LogIndex, ServerId};
@@ -9,7 +9,8 @@ use crate::narrate::words::{list, range};
 /// A row of `VERBS`: an action whose only arguments are servers and at most one value.
 pub(crate) struct Verb {
     pub(crate) operand: Operand,
-    /// The keyword before the servers and the keyword after them, which may be empty: `crash S1 torn`. The value comes last.
+    /// The keywords before and after the list of servers, such as `crash` and `torn` in `crash S1 torn`. The second keyword may
+    /// be empty. If the action has a value, the value follows both keywords.
     pub(crate) words: [&'static str; 2],
     /// The headline and the detail, both in English. The headline has placeholders for the server and the value.
     pub(crate) sentence: [&'static str; 2],
@@ -104,7 +105,8 @@ verbs! {
     Resign = ["resign", ""], [translatable("{server} is told to resign"), ""];
 }
 
-/// Describes an event that results from a fault. Returns the server, the headline and the detail, or `None` for any other event.
+/// Describes an event that results from a fault. Returns the server, the headline and the detail, or `None` if the event
+/// doesn't result from a fault.
 pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, String)> {
     match *event {
         EventKind::CutOff { server, ref torn } => Some((

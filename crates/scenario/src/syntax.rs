@@ -73,7 +73,7 @@ impl Scenario {
         own.chain(self.buttons().map(|(action, label)| (label, vec![Statement::Do(action.clone())])))
     }
 
-    /// The label of the `goal`, `never` or action in the given line, if a `label` line follows it.
+    /// The label of the statement in the given line, if a `label` line follows it. A `goal`, a `never` or an action can have a label.
     #[must_use]
     pub fn label_of(&self, line: u32) -> Option<&Text> {
         let next = self.lines.iter().find(|next| line < next.number)?;
@@ -157,7 +157,7 @@ pub enum Statement {
 
     /// `say …`: a sentence for the reader.
     Say(Text),
-    /// `show timers`: the picture shows this symbol from the next step on.
+    /// `show timers`: from the next step on, the picture of the cluster shows this kind of detail.
     Show(Symbol),
     /// `expect S1 leads`: a condition must hold now.
     Expect(Condition),
@@ -170,9 +170,9 @@ pub enum Statement {
     Goal(Condition),
     /// `label …`: describes the `goal`, `never` or action of the previous line in plain words.
     ///
-    /// A label after an action creates a button. A host page that locks the controls for that action also locks the button. If
-    /// the action is a request, the button also appears on each server's card, where it sends the request to that server. The
-    /// button for a `cas` request is disabled once the same `cas` has succeeded.
+    /// A label after an action creates a button. If the page that embeds the playground locks the controls for that action, the
+    /// button is locked too. If the action is a request, the button also appears on each server's card, where it sends the
+    /// request to that server. The button for a `cas` request is disabled once the same `cas` has succeeded.
     Label(Text),
     /// `hint …`: help with the goals. The page shows the hints one at a time, when the visitor asks for them.
     Hint(Text),
@@ -200,9 +200,10 @@ pub enum Statement {
     /// `again flaw vote-twice off`: replays the task with these settings. The block consists of all remaining lines. See
     /// [`Scenario::replay`].
     ///
-    /// Until the block's second `say`, the page names each of the reader's moves by its button. The page stops at the first
-    /// decision that is new, and gives the reason for it. A decision is new if the server made no decision of that kind in that
-    /// term under the old settings. A host page that sets `panels` gets only the block's own steps.
+    /// Until the block's second `say`, the page describes each of the reader's actions with the label of its button. The page
+    /// stops at the first new decision by a server, and gives the reason for it. A decision is new if, under the old settings,
+    /// the server made no decision of that kind in that term. If the page that embeds the playground sets `panels`, only the
+    /// block's own steps are shown.
     Again(Vec<Setting>, Block),
 }
 
@@ -213,15 +214,16 @@ impl Statement {
         if let Statement::Say(text) | Statement::Quiz(QuizLine::Ask(text)) = self { Some(text) } else { None }
     }
 
-    /// Whether the line is a step for the reader: `say`, `ask`, or `decide`, which shows an answer.
+    /// Whether the line is a step of the lesson: a `say`, an `ask` or a `decide` line. A `decide` line counts because it shows
+    /// the answer.
     #[must_use]
     pub fn is_step(&self) -> bool {
         self.prose().is_some() || matches!(self, Statement::Quiz(QuizLine::Decide(_)))
     }
 
     /// Whether the line is `show`, `name`, `label`, `you`, `reply other` or `reply right`. These lines don't change the run,
-    /// the steps or the answers. Completion codes, sessions and host pages therefore treat a lesson as unchanged when such a
-    /// line is added.
+    /// the steps or the answers. So when such a line is added, a lesson counts as unchanged for its completion codes, for saved
+    /// sessions, and for pages that embed it.
     #[must_use]
     pub fn is_annotation(&self) -> bool {
         matches!(
@@ -242,11 +244,11 @@ pub enum Subject {
     Client(ClientId),
     /// `seat 1`: a value of a key.
     Value(Key, i64),
-    /// `answered 0`: the thing that a client holds after its request succeeded with this answer.
+    /// `answered 0`: whatever a client has obtained when its request succeeds with this answer.
     Answer(i64),
 }
 
-/// Something that the picture of a lesson leaves out until it matters.
+/// A detail that a lesson's picture of the cluster hides until it matters. A `show` line reveals it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Symbol {
     /// `timers`: the election timers.
@@ -261,7 +263,7 @@ pub enum Symbol {
     Logs,
     /// `disks`: what each server has in memory and what it has on disk.
     Disks,
-    /// `matches`: which entries of the server that the reader plays are equal to the leader's.
+    /// `matches`: which entries in the reader's log match the leader's log. The reader plays the role of one server.
     Matches,
     /// `majorities`: which servers have the latest entry, and which have voted for the latest candidate.
     Majorities,
@@ -458,8 +460,8 @@ pub enum Fact {
     Cuts(Compare, u64),
 }
 
-/// A fact about a server. A crashed server has the term, vote, log and snapshot that are on its disk, and
-/// has committed and applied only what the snapshot covers.
+/// A fact about a server. For a crashed server, the term, vote, log and snapshot come from its disk. Only the entries in its
+/// snapshot count as committed and applied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ServerFact {
     /// `leads term 2`: the server is a leader, in this term if a term is given.
@@ -500,8 +502,8 @@ pub enum ServerFact {
     Next(Who, Compare, u64),
     /// `match S2 >= 3`: the server's match index for a follower. False unless the server is a leader.
     Match(Who, Compare, u64),
-    /// `in-flight S2 < 4`: the number of AppendEntries to a follower that are unanswered, as far as the server knows. False
-    /// unless the server is a leader.
+    /// `in-flight S2 < 4`: how many of the server's AppendEntries messages a follower hasn't answered, as far as the server
+    /// knows. False unless the server is a leader.
     InFlight(Who, Compare, u64),
     /// `said withheld-commit`: the server has given this reason for a decision since the last instruction started.
     Said(ReasonKind),
@@ -571,14 +573,14 @@ pub enum QuizLine {
     Reply(QuizAnswer, Text),
     /// `reply other: It takes three`: the reply to any wrong answer that has no `reply` line of its own.
     OtherReply(Text),
-    /// `decide S1 leads`: the run answers the question.
+    /// `decide S1 leads`: the current state of the run determines the right answer.
     Decide(Decision),
     /// `reply right: It takes three`: explains why the right answer is right. Every reader sees it, whatever they answered.
     Reason(Text),
     /// `if yes`: the lines up to `end` are played if the reader gives this answer. See [`Scenario::detour`].
     ///
-    /// If the reader's first answer has such a block, the question doesn't come back for review as a missed question. The
-    /// answer still counts in homework.
+    /// If the reader's first answer has such a block, the question isn't added to the missed questions that the reader reviews
+    /// later. The answer still counts in homework.
     If(QuizAnswer, Block),
 }
 

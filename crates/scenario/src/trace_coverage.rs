@@ -4,7 +4,7 @@ use check::{Judges, Unjudged};
 use sim::{Event, EventKind, Key, Setup, World};
 use trace::Run;
 
-/// How much of a run from a log was checked. The run's own remarks list anything else that wasn't checked.
+/// How much of a run from a log was checked. Further things that weren't checked may be listed in the remarks of the `Run` itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct TraceCoverage {
@@ -60,8 +60,8 @@ fn unchecked_votes(run: &Run) -> Option<String> {
     )))
 }
 
-/// The keys for which the linearizability check of the clients' answers reaches one of its limits. The result doesn't depend on
-/// the servers, so only the other events are replayed.
+/// The keys whose answers were not fully checked for linearizability, because the check reached one of its limits. The result
+/// doesn't depend on the servers, so the servers' events are not replayed.
 fn unjudged_keys(run: &Run) -> Vec<Key> {
     let surroundings = run.trace.surroundings();
     if surroundings.is_empty() {

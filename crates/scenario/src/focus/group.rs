@@ -73,8 +73,8 @@ impl Count {
 }
 
 impl Group {
-    /// Creates a group without an `of` server. If `members` is relative to a server, as in `voted S3`, the group is counted in
-    /// that server's configuration. Otherwise it is counted in the leader's configuration.
+    /// Creates a group whose `of` field is `None`. If `members` refers to one server, as in `voted S3`, that server's
+    /// configuration decides whether the group is a majority. Otherwise the leader's configuration decides.
     #[must_use]
     pub fn new(members: Members, half: Option<Half>) -> Group {
         Group { members, of: None, half }
@@ -132,7 +132,8 @@ impl Group {
 }
 
 /// The servers with an intact copy of the entry at `index`. If `term` is `None`, the term comes from the log of `viewer`, or
-/// from the leader's log if there is no viewer. The fallback is the highest term that any log has at `index`.
+/// from the leader's log if there is no viewer. If that log has no such entry, the highest term that any log has at `index` is
+/// used.
 fn holders_of(
     index: LogIndex,
     term: Option<Term>,

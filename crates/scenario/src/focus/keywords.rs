@@ -31,7 +31,7 @@ macro_rules! keywords {
 }
 
 keywords! {
-    /// Something that the picture can label, a duration that it can draw as a bar, or an option.
+    /// A keyword in a `# focus` comment. It names something to label in the picture, a duration to draw as a bar, or a Raft option.
     Keyword {
         /// The votes that were given.
         Vote = "vote",
@@ -61,9 +61,9 @@ keywords! {
         Redirect = "redirect",
         /// A server's election timer.
         Timer = "timer",
-        /// The sides of a partition, as groups.
+        /// The sides of a partition. Each side is drawn as a group.
         Split = "split",
-        /// The servers that have the named entry, as a group.
+        /// The servers that store the entry named in the comment. They are drawn as a group.
         Majority = "majority",
         /// The same as `majority`.
         Committed = "committed",
@@ -149,9 +149,9 @@ keywords! {
         No = "no",
         /// The answer *None* or *No value*.
         None = "none",
-        /// *Right*, before the verdict.
+        /// *Right*, which starts the feedback on a right answer.
         Right = "right",
-        /// *Not quite*, before the verdict.
+        /// *Not quite*, which starts the feedback on a wrong answer.
         Wrong = "wrong",
         /// *The answer is {answer}.*
         Answer = "answer",
@@ -165,7 +165,8 @@ keywords! {
 keywords! {
     /// What the reader must be able to see for a sentence to make sense.
     Need {
-        /// The live page: the sentence tells the reader what to do, or points at something that no figure has.
+        /// The interactive page. The sentence tells the reader what to do, or mentions something that the pictures of a figure
+        /// never show.
         Page = "page",
         /// The picture of the cluster.
         Cluster = "cluster",

@@ -23,7 +23,7 @@ pub(super) enum Mistake {
     /// A step is followed by a comment that doesn't start with `# focus`. This only counts as a mistake if the comment's first
     /// word, which is stored here, looks like `focus`.
     OtherComment(String),
-    /// A word before a label's colon that is not something that a label can point at.
+    /// A word before a label's colon that is not a valid target for the label.
     Target(String),
     /// A word that is neither a name nor a keyword.
     Subject(String),
@@ -70,7 +70,7 @@ fn suggested(problem: String, word: Option<&str>) -> String {
     }
 }
 
-/// The warning about a word that is neither in `known` nor a keyword that can begin a comment.
+/// The warning about an unknown word. If a similar word is in `known`, `FORMS` or `ACTORS`, the warning suggests that word.
 fn unknown(word: &str, known: &[&[&'static str]]) -> String {
     let known = [&known.concat()[..], &FORMS.map(|(word, _)| word), &ACTORS].concat();
     let word: String = word.chars().take(30).collect();

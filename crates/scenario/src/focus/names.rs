@@ -4,13 +4,14 @@ use raft::{ClientId, ServerId, ServerSet};
 
 use super::Variable;
 
-/// What a sentence or a comment names.
+/// The servers, entries and other things that a sentence or a `# focus` comment mentions by name.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]
 pub struct Names {
     /// The servers, as in *S7*.
     pub servers: ServerSet,
-    /// The entry indexes, as in *entry 10* or *entries 2 to 4*. In a comment, an entry's owner is the servers named before it.
+    /// The entry indexes, as in *entry 10* or *entries 2 to 4*. In a `# focus` comment, an entry belongs to the servers that
+    /// are named before it.
     pub entries: Vec<(Owner, u64)>,
     /// The clients, as in *client 2* or *C2*.
     pub clients: Vec<ClientId>,
@@ -23,7 +24,7 @@ pub struct Names {
     pub commands: Vec<String>,
 }
 
-/// A variable, with what the text says about its owner.
+/// A Raft variable that a text mentions, together with the server that it belongs to, if the text says so.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct NamedVariable {
@@ -78,7 +79,8 @@ impl Names {
             owner = server(rest[0]).map_or(Owner::Unsaid, |id| Owner::Servers(ServerSet::from_iter([id])));
             rest = &rest[taken.max(1)..];
         }
-        // In a sentence, entries have no owner, because “S1's entry 2 differs from S3's” is about both logs.
+        // In a sentence, an entry isn't tied to the server named before it, because “S1's entry 2 differs from S3's” is about
+        // both logs.
         names.entries.iter_mut().for_each(|(owner, _)| *owner = Owner::Unsaid);
         names
     }

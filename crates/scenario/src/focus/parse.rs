@@ -1,4 +1,4 @@
-//! Parses `# focus` comments. Unknown words and malformed marks are skipped and recorded as mistakes.
+//! Parses `# focus` comments. Unknown words and malformed comments are skipped and recorded as mistakes.
 
 use raft::{Duration, ServerSet, Term};
 use sim::{Key, Span};
@@ -212,7 +212,7 @@ fn subjects(words: &[&str], mistakes: &mut Vec<Mistake>) -> Vec<Focus> {
             }
             _ => {
                 let length = names.take(rest, owner);
-                // `no-op` is both an entry and an option.
+                // A word can be both a name and a keyword: `no-op` names an entry and an option.
                 let keyword = Keyword::named(word).filter(|_| length <= 1);
                 keywords.extend(keyword);
                 taken = length.max(1);

@@ -1,5 +1,5 @@
-//! Finds which step each `# focus` comment belongs to. Printing a [`Scenario`](crate::Scenario) drops all comments, so sessions
-//! and figures store them separately.
+//! Finds which step each `# focus` comment belongs to. Printing a [`Scenario`](crate::Scenario) drops all comments, so saved
+//! sessions and figures (captioned sequences of pictures) store the comments separately.
 
 use super::PREFIX;
 

@@ -84,7 +84,7 @@ pub(super) fn describe(action: &Action) -> Sentence {
             tr!("From here on, the servers follow Raft"),
             translatable("They keep their terms, votes and logs, and the messages in flight."),
         ),
-        // Any other action is shown as the scenario language writes it.
+        // Actions that have no sentence above are shown in the scenario language.
         action => (None, Instruction::from(action).to_string(), ""),
     };
     Sentence { server, ..plain(headline, translated(detail)) }
@@ -117,8 +117,8 @@ fn fate(MessageId(id): MessageId, action: MessageAction) -> (String, &'static st
     }
 }
 
-/// The headline for a partition: *The network is partitioned: S1 and S2 | the others*. *The others* is only added after a
-/// single group, because several groups usually include all servers.
+/// The headline for a partition: *The network is partitioned: S1 and S2 | the others*. The words *the others* are only added if
+/// there is a single group, because several groups usually include all servers.
 fn partition(groups: &[ServerSet]) -> String {
     let mut groups: Vec<String> = groups.iter().map(|group| list(*group)).collect();
     if groups.len() == 1 {

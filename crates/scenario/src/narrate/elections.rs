@@ -40,7 +40,8 @@ pub(super) fn why(cause: ElectionCause) -> String {
     }
 }
 
-/// The server's current term, given the term of a vote request. A pre-vote is about the next term, which no server has entered yet.
+/// The candidate's current term, given the `term` in its vote request. A pre-vote request names the next term, which the
+/// candidate hasn't entered yet.
 pub(super) fn own_term(term: Term, pre_vote: bool) -> Term {
     if pre_vote { term.previous() } else { term }
 }

@@ -1,4 +1,4 @@
-//! Sentences about what was not checked.
+//! Sentences about the parts of a run that the property checkers could not check.
 
 use check::{Gap, Judges, Linearizability, Unjudged};
 use language::{tr, translated};

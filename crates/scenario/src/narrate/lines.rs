@@ -1,4 +1,4 @@
-//! Text from a scenario's own lines, and about its failed expectations.
+//! Sentences for a scenario's `say` and `ask` lines, and for its failed expectations.
 
 use language::{lesson_line, translated};
 

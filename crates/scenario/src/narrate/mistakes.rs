@@ -1,4 +1,5 @@
-//! Text about mistakes in a trace: what the server did, and what Raft does in the same state.
+//! Text about mistakes in a trace (the log of another Raft implementation): what the server did, and what Raft does in the same
+//! state.
 
 use std::sync::OnceLock;
 
@@ -14,8 +15,8 @@ type Wording = fn(ServerId, Mistake) -> (String, String);
 
 static LINKED: OnceLock<Wording> = OnceLock::new();
 
-/// Makes the texts about mistakes available. Only a replayed trace contains mistakes, so with the feature `split`, the texts
-/// are only linked into code that replays a trace.
+/// Makes the texts about mistakes available. Only a replayed trace contains mistakes, so with the Cargo feature `split`, these
+/// texts are only linked into the code that replays traces.
 pub(crate) fn link_mistakes() {
     LINKED.get_or_init(|| text);
 }

@@ -10,8 +10,8 @@ use super::{Sentence, Source, elections, membership, reads, replication, snapsho
 /// A server's decision, in words.
 pub(crate) fn narrate_reason(server: ServerId, reason: &Reason) -> Sentence {
     let ReasonText { term, headline, detail } = reason_text(server, reason);
-    // The reason alone doesn't tell which rule makes a message out of date. `Staleness` finds the rule from the other events of
-    // the step.
+    // `IgnoredStaleReply` doesn't say which Raft rule made the server ignore the message, so no rule is cited here. `Staleness`
+    // finds the rule later, from the other events of the same step.
     let has_rule = !matches!(reason, Reason::IgnoredStaleReply { .. });
     Sentence {
         headline,

@@ -74,7 +74,8 @@ pub fn narrate_refusal(refused: Refused) -> String {
                 "{server}'s configuration: a server can't be both voter and learner, and a joint configuration needs voters on both sides"
             )
         }
-        // `sim` can't translate text, so those of its error messages that have placeholders are repeated here.
+        // The `sim` crate can't translate text. So if one of its error messages has placeholders, the message is repeated here
+        // for translation.
         Refused::BadSetting(SetupError::SpanCrossed(span)) => {
             let [min, max] = [span.min, span.max].map(|end| format!("{end:?}"));
             tr!("from {min} to {max}: the longest must not be shorter than the shortest")

@@ -1,5 +1,6 @@
-//! Remarks about effects of an event on a server that the recorded events don't mention. New events can't be added for these
-//! effects, because links and completion codes depend on the number of events.
+//! Some events have an effect on a server that no recorded event mentions. A remark adds that effect to the event's sentence.
+//! The simulation can't record extra events instead, because shared links and lesson completion codes depend on the number of
+//! events.
 
 use language::{gap, tr};
 use raft::{DiskWrite, Membership, Reason, ServerId, Term};
@@ -17,8 +18,8 @@ pub enum Remark {
     /// A server starts with a different configuration than before, because the previous configuration is not on its disk or the
     /// disk was replaced.
     ConfigurationOnDisk(ServerId, Membership),
-    /// Writing this term to disk failed, but an earlier write had already saved the term. Only a server with a flaw repeats
-    /// such a write.
+    /// Writing this term to disk failed, but an earlier write had already saved the term. Only a server with a flaw (a
+    /// deliberate bug) repeats such a write.
     TermWasSaved(Term),
 }
 

@@ -35,7 +35,7 @@ pub(super) fn why_committed(
     tr!("{}. {whose}.", held_by(leader, holders, membership))
 }
 
-/// Which voters hold an entry, and how many of all voters they are.
+/// Names the voters that have an entry, and says whether they are a majority.
 pub(super) fn held_by(leader: ServerId, holders: ServerSet, membership: Membership) -> String {
     tr!("As far as it knows, {}: {}", words::held_by(leader, holders, membership), share(membership, holders))
 }

@@ -22,8 +22,8 @@ pub enum Staleness {
 }
 
 impl Staleness {
-    /// Classifies the event `step[place]`, if it says that a server ignored an out-of-date message. `world` is the state after
-    /// the step.
+    /// If the event `step[place]` says that a server ignored an out-of-date message, returns why the message was out of date.
+    /// `world` is the state after the step.
     #[must_use]
     pub fn of(step: &[Event], place: usize, world: &World) -> Option<Staleness> {
         let EventKind::Explained { server, reason: Reason::IgnoredStaleReply { from, term } } =
@@ -69,7 +69,7 @@ impl Staleness {
         }
     }
 
-    /// Replaces the detail and the source of `sentence` with the specific reason why the message was ignored, and its rule.
+    /// Updates `sentence`: its detail gives the specific reason why the message was ignored, and its source cites the matching rule.
     #[must_use]
     pub fn explain(self, sentence: Sentence) -> Sentence {
         let detail = match self {

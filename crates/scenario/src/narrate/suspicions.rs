@@ -1,5 +1,5 @@
-//! Text about decisions in a trace that look wrong but may have an innocent explanation (an `Excuse`), and about how to change
-//! the log to find out.
+//! Text about suspicious decisions in the log of another Raft implementation. Such a decision looks wrong, but may have an
+//! innocent explanation (an `Excuse`). The text also says what to change in the log to find out.
 
 use sim::{Excuse, Gap};
 
@@ -45,7 +45,7 @@ fn unless(excuse: Excuse, line: &dyn Fn(u32) -> String) -> String {
     }
 }
 
-/// Says what to change in the log to supply the information that `gap` stands for. `line` names the first line with this gap.
+/// Says how to add the missing information (`gap`) to the log. `line` names the first line that lacks the information.
 fn change(gap: Gap, line: &str) -> String {
     let field = |name| format!("add “{name}”, which {line} lacks");
     match gap {

@@ -15,7 +15,7 @@ pub enum Topic {
     Clients,
     /// The configuration of the cluster.
     Membership,
-    /// Actions by the visitor or a scenario, and what went wrong.
+    /// Faults, and actions by the visitor or a scenario.
     Faults,
     /// Disks and snapshots.
     Disks,

@@ -113,7 +113,7 @@ fn own_contradiction(server: &str, verdict: &Verdict, index: LogIndex) -> Option
     })
 }
 
-/// Why a cluster can't be in the state that was set by hand.
+/// Explains why a cluster state that was set by hand is impossible.
 pub(crate) fn narrate_clash(clash: &Clash) -> String {
     match clash {
         Clash::Logs { servers: [one, two], common, term, differs } => {

@@ -14,7 +14,7 @@ pub enum Weight {
     Step,
     /// A rule decides about a vote, a log match or a commit.
     Decision,
-    /// The cluster changes course: an election starts, or a server deletes entries.
+    /// A turning point: an election starts, or a server deletes entries.
     Turn,
     /// There is a new leader, a visitor or scenario has acted, or a fault has its effect.
     Change,
@@ -51,7 +51,7 @@ pub fn weigh(event: &Event) -> Option<Weight> {
         | EventKind::Applied { .. }
         | EventKind::Restored { .. }
         | EventKind::Returned { answer: Answer::SessionOpened { .. } | Answer::NotLeader { .. }, .. } => None,
-        // Other actions, and what faults lead to.
+        // The remaining actions, and the events that result from faults.
         _ => Some(Weight::Change),
     }
 }

@@ -88,8 +88,8 @@ pub(crate) fn list(servers: ServerSet) -> String {
 }
 
 /// Says how many of the voters are in `servers`, and whether they are a quorum: *3 of 5, a majority*. A joint configuration
-/// needs a majority of both the old and the new voters (§6). The text also covers less than a quorum, which a server with a
-/// flaw or a server of another implementation may accept.
+/// needs a majority of both the old and the new voters (§6). There is also a text for too few servers, because a server with a
+/// deliberate bug may act without a quorum. So may a server of another Raft implementation.
 pub(super) fn share(membership: Membership, servers: ServerSet) -> String {
     let tally = tally(membership, servers);
     match (membership.is_quorum(servers), membership.is_joint()) {

@@ -52,7 +52,7 @@ impl Words<'_> {
 pub(super) struct OpenBlock {
     /// The index of the `if` or `again` line in `Parser::lines`.
     index: usize,
-    /// The number of blocks that are waiting for an `end`, including this block if it is an `if`.
+    /// The number of open blocks that need an `end` line. An `if` block counts itself, but an `again` block has no `end`.
     depth: usize,
 }
 

@@ -18,7 +18,7 @@ const PRESETS: [&str; 3] = ["complete", "like-etcd", "like-hashicorp"];
 pub(super) struct Header {
     pub(super) title: Option<Text>,
     pub(super) setup: Setup,
-    /// The keywords seen so far, among those that may occur only once.
+    /// The setup keywords seen so far. Only keywords that may occur just once are recorded.
     seen: Vec<&'static str>,
     closed: bool,
     log: Option<Box<dyn LogParser>>,
@@ -127,8 +127,8 @@ impl Header {
         Ok(true)
     }
 
-    /// Validates the setup after a line. A later line can make the setup valid again, as with election-timeout and
-    /// heartbeat-interval.
+    /// Validates the setup after a line. A later line can make the setup valid again. For example, a very short
+    /// `election-timeout` becomes valid once `heartbeat-interval` is shortened too.
     fn revalidate(&mut self, line: u32) {
         self.broken = match self.setup.validate() {
             Ok(()) => None,

@@ -57,8 +57,8 @@ pub(super) fn verbs() -> Vec<&'static str> {
 /// large to be written in a scenario.
 const OPEN_TERM: Term = Term(u64::MAX);
 
-/// Fills in the term of each `state` line that has none, using the highest term in any `state` line plus one. A lower term
-/// could make the logs impossible, because some logs can only occur if a later leader has replicated them.
+/// Fills in the term of each `state` line that has none. The term is one higher than the highest term in any `state` line. A
+/// lower term could make the logs impossible, because some logs can only occur if a later leader has replicated them.
 pub(super) fn choose_open_terms(lines: &mut [Line]) {
     let states = lines.iter_mut().filter_map(|line| match &mut line.statement {
         Statement::Do(Instruction::Servers(ServerAction::SetState(state), _))
@@ -355,7 +355,8 @@ impl Words<'_> {
     }
 }
 
-/// The keywords that can follow the servers after `verb`, such as `torn` in `crash S1 torn`, each with its row of `VERBS`.
+/// The keywords that can follow `verb` and its list of servers, such as `torn` in `crash S1 torn`. Each keyword comes with its
+/// row of `VERBS`.
 fn endings(verb: &str) -> Vec<(&'static str, &'static Verb)> {
     let rows = VERBS.iter().filter(|row| row.words[0] == verb && !row.words[1].is_empty());
     rows.map(|row| (row.words[1], row)).collect()

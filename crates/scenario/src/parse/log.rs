@@ -12,7 +12,8 @@ use crate::{Scenario, ScenarioError, replayed};
 /// Parses `trace` lines. The trace reader is larger than the rest of the parser, so it is behind a trait and can be linked in
 /// later.
 pub(super) trait LogParser {
-    /// Reads one event. The event may be preceded by its line number in the original log, which defaults to the next number.
+    /// Reads one event. The event may be preceded by its line number in the original log. The default is the previous event's
+    /// line number plus one.
     fn read(&mut self, words: &mut Words<'_>) -> Result<(), ScenarioError>;
 
     /// Adds the trace to the setup. `has_size` tells whether the setup already has the number of servers.
@@ -34,13 +35,13 @@ impl Scenario {
         lines.any(|line| Words::new(1, line).peek().text == "trace")
     }
 
-    /// Lets [`Scenario::parse`] read `trace` lines. Only a program with the feature `split` has to call this.
+    /// Lets [`Scenario::parse`] read `trace` lines. This call is only needed if the Cargo feature `split` is on.
     pub fn link_log_reader() {
         LINKED.get_or_init(|| || Box::<TraceLines>::default());
     }
 }
 
-/// The `trace` lines that were read so far.
+/// The `trace` lines that have been read so far.
 #[derive(Default)]
 struct TraceLines {
     reader: Reader,

@@ -110,7 +110,7 @@ impl Statement {
 /// Whether a line of text is an [annotation](Statement::is_annotation).
 #[must_use]
 pub fn is_annotation(line: &str) -> bool {
-    // Parsing every line of a lesson would be slow.
+    // Check the first word before parsing, because parsing every line of a lesson would be slow.
     matches!(line.split_whitespace().next(), Some("show" | "name" | "label" | "reply" | "you"))
         && matches!(Statement::parse(line), Ok(Some(statement)) if statement.is_annotation())
 }

@@ -81,7 +81,8 @@ impl Words<'_> {
         self.condition().map(Decision::Condition).map_err(|error| match problem.column.cmp(&error.column) {
             Ordering::Less => error,
             Ordering::Equal => error.with_words(&problem.words),
-            // The parse that got further is probably the one that the author meant, so report its error.
+            // The text is neither a valid number nor a valid condition. Report the error of the attempt that got further,
+            // because that is probably what the author meant.
             Ordering::Greater => problem,
         })
     }

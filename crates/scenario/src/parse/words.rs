@@ -92,7 +92,7 @@ impl<'a> Words<'a> {
         there
     }
 
-    /// Consumes the next word if it is in a table, and returns its value.
+    /// Consumes the next word if it is a keyword in `table`, and returns its value.
     pub(super) fn take_named<T: Clone>(&mut self, table: &[(&'static str, T)]) -> Option<T> {
         let found = self.take_if(|text| value_of(table, text));
         if found.is_none() {

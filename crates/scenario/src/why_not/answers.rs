@@ -34,7 +34,7 @@ pub(super) fn why_not_answered(world: &World, judges: Option<&Judges>, id: Clien
     sentences
 }
 
-/// A sentence about the client's request or the answer to it, if either is in flight.
+/// A sentence about the latest message in flight to or from the client, if there is one.
 fn message_in_flight(world: &World, client: &Client) -> Option<Sentence> {
     let end = Endpoint::Client(client.id());
     let mine = |packet: &Packet| packet.from() == end || packet.to() == end;

@@ -48,7 +48,8 @@ pub(super) fn why_not_committed(
     {
         return vec![other];
     }
-    // A snapshot doesn't show which entry was at this index, so ask the judges whether a different entry was committed there.
+    // A snapshot doesn't show which entry was at this index, so ask the property checkers (`judges`) whether a different entry
+    // was committed there.
     let is_other =
         judges.is_some_and(|judges| index <= judges.last_committed() && !judges.is_committed(index, term));
     if !is_other && let Some(known) = known(world, host, index, term) {
@@ -62,8 +63,8 @@ pub(super) fn why_not_committed(
 }
 
 /// The explanation if a different entry is committed at this index, but the newest leader's log can't show that entry. Either
-/// there is no leader, or the leader's snapshot covers the index. `judges` can still tell, because they remember every entry
-/// that is still in a log.
+/// there is no leader, or the leader's snapshot covers the index. The property checkers (`judges`) can still tell, because they
+/// remember every entry that is still in a log.
 fn other_is_committed(
     world: &World,
     judges: &Judges,
@@ -92,8 +93,8 @@ fn other_is_committed(
     Some(because(Rule::AppendEntries3, headline, detail).predicting([lost]))
 }
 
-/// Extends a sentence about a committed entry, to say whether the entry can still be lost. Raft only rules out such a loss if
-/// no disk loses data.
+/// Extends a sentence about a committed entry, to say whether the entry can still be lost. Raft guarantees that a committed
+/// entry survives, but only if no disk loses data.
 pub(super) fn committed(world: &World, index: LogIndex, term: Option<Term>, sentence: Sentence) -> Sentence {
     let Some(term) = term else { return sentence };
     let without = |host: &&Host| !holds(host, index, term) && could_lead(world, host);
@@ -213,13 +214,13 @@ fn counts_on_lost(world: &World, leader: ServerId, follower: ServerId) -> bool {
     })
 }
 
-/// Whether the leader knows that the follower has the entry at `index`, and the leader's next index for the follower leaves no
-/// gap in the follower's log. Only then does the follower accept the leader's next message (§5.3).
+/// Whether the follower will accept the leader's next message (§5.3), and is known to have the entry at `index`. The leader's
+/// match index must have reached `index`, and its next index must leave no gap in the follower's log.
 fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogIndex) -> bool {
     let last = world.host(follower).map(|host| host.log().last_index());
     let has_entries = |body: &Body| matches!(body, Body::AppendEntries(append) if !append.entries.is_empty());
-    // Entries in flight only count if the leader and the follower can reach each other. If some entries get lost, the leader
-    // must be able to hear of it.
+    // Entries in flight only count if the leader and the follower can reach each other. If some entries get lost, the
+    // follower's reply must be able to tell the leader.
     let (reached, _) = reach(world, leader, [follower].into_iter().collect(), Rpc::ENTRIES);
     let gets_more =
         !reached.is_empty() && first_in_flight(world, [leader, follower], "", &has_entries).is_some();
@@ -331,8 +332,8 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
 ///
 /// This holds if the servers without the entry are not a majority, and none of their logs ends in a later term than the
 /// entry's. To win, such a server needs the vote of a server that has the entry, and that voter's log is more up-to-date
-/// (§5.4.1). Only a leader could give these servers entries from later terms. But that leader has the entry, and so does every
-/// log that it extends.
+/// (§5.4.1). These servers could only get entries of a later term from a leader. But that leader has the entry, and would
+/// replicate it to them first.
 fn stays(world: &World, host: &Host, index: LogIndex, term: Term) -> bool {
     let on_disk = holders(world, index, term).on_disk;
     let others = || world.hosts().iter().filter(|other| !on_disk.contains(other.id()));
@@ -445,7 +446,7 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
     }
     let progress = leader.followers().find(|(follower, _)| *follower == of).map(|(_, progress)| progress);
     let gets_snapshot = progress.is_some_and(|progress| matches!(progress.pace, Pace::Snapshot { .. }));
-    // A match index never decreases within a term (Figure 2).
+    // The leader won't resend the lost entries, because a match index never decreases within a term (Figure 2).
     if counts_on_lost(world, l, of) && !gets_snapshot {
         return tr!("its disk has lost entries that it had acknowledged. {l} won't resend them in this term, but a new leader will").into();
     }

@@ -382,7 +382,7 @@ pub(super) fn could_lead(world: &World, host: &Host) -> bool {
     may_stand && !host.is_witness() && membership.is_quorum(willing)
 }
 
-/// A sentence if too many voters would refuse a server because of its log.
+/// A sentence that says that a server's log is too far behind to get a majority of votes. `None` if the log is recent enough.
 fn log_behind(world: &World, host: &Host) -> Option<Sentence> {
     let (membership, refusing) = (host.membership(), refusing(world, host));
     if refusing.is_empty() || membership.is_quorum(membership.all().difference(refusing)) {

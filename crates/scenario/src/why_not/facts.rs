@@ -31,7 +31,7 @@ impl<T: Into<String>> From<T> for Clause {
     }
 }
 
-/// Something that keeps two servers from communicating for as long as nothing changes. Each direction is considered separately.
+/// Something that keeps two servers from communicating until the situation changes. Each direction is considered separately.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Obstacle {
     Crashed,
@@ -47,7 +47,7 @@ enum Obstacle {
     Held(Direction),
 }
 
-/// The direction of a message, as seen from the server that asks.
+/// The direction of a message, as seen from the server that sends the request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Direction {
     Outbound,
@@ -135,8 +135,8 @@ fn stopped(
     }
 }
 
-/// An RPC: the message kinds of its requests, the message kinds of its replies, and the words for the requests and the replies
-/// in a sentence.
+/// A type of RPC. The first field lists the message kinds of its requests, and the second those of its replies. The third field
+/// holds the words that a sentence uses for the requests and for the replies.
 #[derive(Clone, Copy)]
 pub(super) struct Rpc(&'static [MessageKind], &'static [MessageKind], [&'static str; 2]);
 
@@ -170,9 +170,9 @@ pub(super) fn reach(world: &World, from: ServerId, servers: ServerSet, rpc: Rpc)
     separated(world, from, servers, rpc, &|_| false)
 }
 
-/// Like [`reach`], but for servers that `from` has already sent a request to. While a request or a reply is in flight, a
-/// separate sentence describes that message, and the only obstacles are a cut link, a crashed or paused server, and a slow
-/// disk.
+/// Like [`reach`], but for servers that `from` has already sent a request to. If a request or a reply is still in flight, a
+/// separate sentence describes that message. In that case, only these obstacles are reported: a cut link, a crashed or paused
+/// server, and a slow disk.
 pub(super) fn awaited(
     world: &World,
     from: ServerId,
@@ -218,7 +218,7 @@ fn separated(
     (with(None), obstacles.collect())
 }
 
-/// The headline and the detail if a server's disk keeps it from winning an election.
+/// If a server's disk keeps it from winning an election, returns a headline and a detail that say so.
 pub(super) fn unfit_disk(world: &World, host: &Host) -> Option<(String, &'static str)> {
     let s = host.id();
     if host.is_disk_full() {
@@ -255,15 +255,16 @@ fn stops_at(world: &World, server: ServerId) -> Option<Time> {
         .find_map(|_| (world.step(&mut record) && world.server(server).is_none()).then(|| world.now()))
 }
 
-/// Whether a server's disk is too slow for an election: a vote must be durable before it is sent (Figure 2), and by then the
-/// candidate has started the next election.
+/// Whether the voter's disk is too slow for an election. A vote must be on disk before it is sent (Figure 2). If that write
+/// takes too long, the candidate has already started its next election.
 fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
     let Some(candidate) = world.host(candidate) else { return false };
     // The voter can repeat a vote that is already on its disk, without another write.
     if voter.vote() == Some(candidate.id()) && candidate.term() < voter.term() {
         return false;
     }
-    // A candidate that has forgotten its term can reach that term again, just as an old vote for that term arrives.
+    // A candidate that has lost its term restarts in an earlier term. It may reach the lost term again just as an old vote from
+    // that term arrives, and that vote needs no new write.
     let flying = world.flights().filter_map(|(_, flight)| {
         if let Packet::Raft(message) = &flight.packet { Some(message) } else { None }
     });
@@ -306,7 +307,8 @@ fn has_in_flight(world: &World, [from, to]: [ServerId; 2], Rpc(asks, answers, _)
 pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<Clause> {
     let host = world.host(leader)?;
     let nothing = Prediction::HearsNothing { server: to, from: leader };
-    // Unless the leader is paused, messages that are waiting for its disk will still be sent, so silence can't be predicted.
+    // Messages that are waiting for the leader's disk will still be sent, unless the leader is paused. If there are such
+    // messages, don't predict that the server hears nothing.
     let is_final = host.is_paused() || host.unsent().all(|message| message.to != to);
     let part = |text: String| Some(Clause::new(text, is_final.then_some(nothing)));
     let stops = |kind| stopped(world, [leader, to], kind, Direction::Outbound);

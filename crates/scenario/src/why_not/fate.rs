@@ -35,7 +35,7 @@ fn given(world: &World, host: &Host) -> Option<GivenServer> {
     is_plain.then(|| GivenServer { log: Some(log.iter().map(|entry| entry.term.0).collect()), term: None })
 }
 
-/// Whether a message in flight could change the outcome: it can change a log, or it carries a vote that was granted earlier.
+/// Whether a message in flight could change the outcome: it can change a log, or it carries a vote that has already been granted.
 fn can_matter(flight: &Flight) -> bool {
     let Packet::Raft(message) = &flight.packet else { return false };
     match &message.body {

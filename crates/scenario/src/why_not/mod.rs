@@ -1,6 +1,7 @@
 //! Answers to *why not?* questions, from the current state of the world.
 //!
-//! The first sentence of an answer gives the deciding reason. The other sentences give the obstacles that would come next.
+//! The first sentence of an answer gives the deciding reason. The other sentences give the obstacles that would remain without
+//! that reason.
 
 mod answers;
 mod commits;
@@ -43,8 +44,8 @@ pub fn why_not(world: &World, question: Question) -> Vec<Sentence> {
     answer(world, None, question)
 }
 
-/// Answers a question like [`why_not`], but also uses the history that `judges` have recorded. For example, an entry is still
-/// reported as committed after all servers that knew this have crashed.
+/// Answers a question like [`why_not`], but also uses the history that the property checkers (`judges`) have recorded. For
+/// example, an entry is still reported as committed after all servers that knew this have crashed.
 #[must_use]
 pub fn why_not_after(world: &World, judges: &Judges, question: Question) -> Vec<Sentence> {
     answer(world, Some(judges), question)
@@ -74,7 +75,8 @@ fn answer(world: &World, judges: Option<&Judges>, question: Question) -> Vec<Sen
     sentences
 }
 
-/// Drops the predictions that rely on Raft's guarantees, and adds a warning.
+/// Adjusts an answer after a new cluster was started without a majority: drops the predictions that rely on Raft's guarantees,
+/// and adds a warning.
 fn warn_of_two_clusters(sentences: &mut Vec<Sentence>) {
     use Prediction::*;
     sentences.truncate(MAX_SENTENCES - 1);

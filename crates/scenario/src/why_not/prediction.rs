@@ -17,14 +17,15 @@ pub enum Prediction {
         /// The time at which the election timer runs out.
         at: Time,
     },
-    /// As long as `from` stays the leader, `server` receives messages from it.
+    /// `server` keeps receiving messages from the server `from`, as long as that server stays the leader.
     Hears {
         /// The follower.
         server: ServerId,
         /// The follower's leader.
         from: ServerId,
     },
-    /// As long as `from` keeps its current role, `server` receives no message that `from` sends from now on.
+    /// `server` receives no new messages from the server `from`, as long as that server keeps its current role. Messages that
+    /// were already sent don't count.
     HearsNothing {
         /// The server that hears nothing.
         server: ServerId,
