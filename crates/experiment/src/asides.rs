@@ -1,4 +1,5 @@
-//! Runs a scenario's side runs ("asides"): the detours that follow wrong quiz answers, and the replay of the scenario's task.
+//! Executes a scenario's side runs ("asides"). A side run either shows what follows from a wrong quiz answer, or replays the
+//! reader's task with other settings.
 
 use raft::Time;
 use scenario::{Failure, Instruction, Scenario};
@@ -39,8 +40,8 @@ impl Experiment {
         Some(run)
     }
 
-    /// The scenario's side runs: a detour for each answer that has one in the questions asked so far, plus the replay of the task
-    /// (the `again` block) if all goals are reached.
+    /// The scenario's side runs. There is one for each `if` block of the questions asked so far. If all goals are reached,
+    /// there is also one for the `again` block, which replays the task.
     #[must_use]
     pub fn asides(&self) -> Vec<Scenario> {
         let (scenario, director) = (self.scenario(), self.director());

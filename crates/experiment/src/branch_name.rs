@@ -4,7 +4,7 @@ use language::{lesson_line, tr, translatable, translated};
 
 use crate::Experiment;
 
-/// The name of the branch that reruns the faults of an imported log on correct Raft.
+/// The name of the branch on which a correct Raft implementation faces the same faults as the servers in an imported log.
 pub(crate) const CORRECT_RAFT: &str = translatable("correct Raft");
 
 /// Translates a branch name into the current language, if the playground generated the name.

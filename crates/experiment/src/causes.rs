@@ -1,4 +1,4 @@
-//! Causes and consequences of steps.
+//! Tracks which simulation step caused which later step, through a message or a disk write.
 
 use raft::{Chunked, Mark, ServerId, Time};
 use sim::{Endpoint, Event, EventKind, MessageId, Moment, World};
@@ -25,7 +25,8 @@ pub(crate) struct Causes {
     dropped: u64,
     /// The number of messages sent so far.
     sent: u64,
-    /// The messages still in flight from steps that were dropped from `steps`, each with the moment it was sent and its sender.
+    /// Messages that are still in flight, although the step that sent them was dropped from `steps`. Each message is stored
+    /// with the moment it was sent and its sender.
     origins: Vec<(MessageId, Moment, Endpoint)>,
     /// The pending disk writes, with the steps that started them.
     writes: Vec<(ServerId, Mark, u64)>,
@@ -51,8 +52,8 @@ enum Trigger {
 }
 
 impl Causes {
-    /// Old steps are dropped each time this many steps have been added. Keyframes have the same spacing,
-    /// which keeps them small.
+    /// Old steps are dropped each time this many steps have been added. The history copies its state into a keyframe at the
+    /// same interval, so each keyframe contains only a few steps.
     const PRUNE_INTERVAL: u64 = 4_096;
     /// The number of steps that remain after pruning.
     const KEPT_STEPS: usize = 256;
@@ -100,7 +101,8 @@ impl Causes {
         let Some(mark) = world.host(server).and_then(|host| host.disk().last_writing()) else {
             return;
         };
-        // A server numbers its writes from the beginning after a restart, so drop its records whose marks aren't below the new mark.
+        // A `Mark` is the sequence number of a write, and the numbering starts again after a restart. So drop this server's
+        // records whose number is at least `mark`: they are from before the restart.
         self.writes.retain(|(writer, known, of)| *writer != server || *known < mark && *of < step);
         self.writes.push((server, mark, step));
     }
@@ -159,7 +161,7 @@ impl Causes {
         links
     }
 
-    /// The chain of causes of a step, as far as known, first cause first.
+    /// The known chain of causes that led to a step, earliest first.
     pub(crate) fn chain(&self, moment: Moment) -> Vec<Connection> {
         let mut chain = Vec::new();
         let mut next = self.cause(moment);
@@ -175,7 +177,8 @@ impl Causes {
 
     /// The step that sent a message, and the sender.
     fn sent_at(&self, id: MessageId) -> Option<(Moment, Endpoint)> {
-        // Binary search for the last step whose count of earlier messages is below this message's ID. That step sent the message.
+        // Messages are numbered in the order in which they are sent, and each step stores in `sent` how many were sent before
+        // it. So the sending step is the last step with `sent < id`. Find it by binary search.
         let (mut index, mut end) = (0, self.steps.len());
         while index < end {
             let middle = index.midpoint(end);

@@ -18,7 +18,8 @@ pub use feat::{Feat, Feats};
 pub use receipt::{Fate, Receipt, RequestEntry};
 use requests::Requests;
 
-/// The outcomes of a run's requests and elections, and the feats achieved, up to a given moment.
+/// What a run has led to up to a given moment: the outcomes of its requests and elections, and the classic Raft situations
+/// (`Feats`) that the visitor has brought about.
 #[derive(Clone, Default, Debug)]
 pub struct Chronicle {
     requests: Requests,
@@ -26,7 +27,7 @@ pub struct Chronicle {
     feats: Feats,
     /// The term and the index of the latest committed entry.
     committed: (Term, LogIndex),
-    /// For each server, the index in `committed` when the server was last running.
+    /// For each server, the index of the latest committed entry at the time when that server was last running.
     committed_while_running: [LogIndex; Setup::MAX_SERVERS as usize],
     intervention: Option<(Moment, Action)>,
     last_action: Option<Moment>,
@@ -39,14 +40,15 @@ pub struct Chronicle {
 pub enum Harm {
     /// The write with this [number](Receipt::number) was confirmed to its client, and then lost.
     LostWrite(u64),
-    /// The read with this receipt number returned a stale value: it missed a confirmed write.
+    /// The read with this number (`Receipt::number`) returned a stale value: it missed a confirmed write.
     StaleRead(u64),
     /// These two servers both won the election for this term.
     TwoWinners(ServerId, ServerId, Term),
 }
 
 impl Chronicle {
-    /// The most recent client requests, in the order in which they were first sent. Requests of the background load are excluded.
+    /// The most recent client requests, in the order in which they were first sent. Requests from the automatic background load
+    /// are excluded.
     pub fn receipts(&self) -> impl DoubleEndedIterator<Item = &Receipt> + Clone {
         self.requests.receipts.iter().map(Arc::as_ref)
     }
@@ -63,7 +65,7 @@ impl Chronicle {
         &self.elections
     }
 
-    /// The feats achieved so far.
+    /// The classic Raft situations, such as a split vote, that the visitor has brought about so far.
     #[must_use]
     pub fn feats(&self) -> Feats {
         self.feats
@@ -94,13 +96,14 @@ impl Chronicle {
         self.last_action
     }
 
-    /// The latest failure that a client or an operator would notice. Of consecutive failures of the same kind, the first is kept.
+    /// The latest failure that a client or an operator would notice. If several failures of the same kind occur in a row, this
+    /// is the first of them.
     #[must_use]
     pub fn harm(&self) -> Option<(Moment, Harm)> {
         self.harm
     }
 
-    /// Updates the chronicle with one step. `judges` must already have seen the step.
+    /// Updates the chronicle with one step. The property checkers (`judges`) must already have seen the step.
     pub(crate) fn note(&mut self, happened: &[Event], is_scripted: bool, world: &World, judges: &Judges) {
         let (now, mut may_change_fates) = (Moment::of(world), false);
         for Event { kind, .. } in happened {
@@ -124,7 +127,8 @@ impl Chronicle {
                         self.on_harm(Harm::TwoWinners(rival, *server, term), now);
                     }
                     self.elections.on_reason(*server, reason, self.committed, world, &mut self.feats);
-                    // Award no feats before the visitor's first action, because the very first election can end in a split vote by chance.
+                    // Don't credit the visitor with a `Feat` before their first action, because the very first election can end
+                    // in a split vote by chance.
                     if self.last_action.is_none() {
                         self.feats = Feats::default();
                     }
@@ -166,7 +170,8 @@ impl Chronicle {
         let (now, mut harm) = (Moment::of(world), None);
         let is_broken = !judges.violations().is_empty();
         for receipt in &mut self.requests.receipts {
-            // A final outcome can only change if Raft is broken, or if the request has several entries and so can be executed again.
+            // Skip a request whose outcome is final. The outcome can only change if Raft is broken, or if the request is in
+            // several log entries and so can be executed again.
             if receipt.fate.is_final() && !is_broken && receipt.entries.len() < 2 {
                 continue;
             }

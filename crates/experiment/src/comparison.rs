@@ -21,8 +21,8 @@ pub struct Comparison {
     pub events: [u64; 2],
     /// The last moment of each branch.
     pub ends: [Moment; 2],
-    /// The first differing event on each branch, ignoring routine events such as heartbeats. An inner `None` means that nothing
-    /// else happened on that branch up to that point. The outer `None` means that no difference has been found.
+    /// The first differing event on each branch, ignoring routine events such as heartbeats. The outer `None` means that no
+    /// difference has been found. An inner `None` means that only the other branch has such an event at that point.
     pub difference: Option<[Option<Told>; 2]>,
     /// Whether the search for the first difference was stopped because it took too long.
     pub gave_up: bool,
@@ -88,7 +88,8 @@ impl Experiment {
         Ok(second)
     }
 
-    /// The feed items after `moment` that the feed still keeps, newest first. Routine items such as heartbeats are excluded.
+    /// The items of the event log (`Feed`) that come after `moment` and are still kept, newest first. Routine items such as
+    /// heartbeats are excluded.
     pub fn told_since(&self, moment: Moment) -> impl Iterator<Item = &Item> {
         self.feed().latest(false).take_while(move |item| moment.events < item.moment().events)
     }

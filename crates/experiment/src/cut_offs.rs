@@ -8,7 +8,7 @@ use sim::{Action, ClusterAction, LinkAction, Links, World};
 #[derive(Clone, Default, Debug)]
 pub struct CutOffs {
     servers: ServerSet,
-    /// The links that would still be cut if `servers` hadn't been cut off, as (sender, receiver) pairs.
+    /// The links that were cut for some other reason than isolating `servers`, as (sender, receiver) pairs.
     other_cuts: Vec<(ServerId, ServerId)>,
 }
 

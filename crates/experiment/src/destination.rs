@@ -9,9 +9,9 @@ use crate::landmarks::Waypoint;
 /// A destination for the cursor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Destination {
-    /// A moment on the cursor's branch, or the end of the branch if that is earlier.
+    /// A moment on the cursor's branch. If the branch ends earlier, the cursor goes to its end.
     Moment(Moment),
-    /// The moment after all events up to and including this time on the cursor's branch, or the end of the branch if that is earlier.
+    /// A time on the cursor's branch, after all events at that time. If the branch ends earlier, the cursor goes to its end.
     Time(Time),
     /// The earliest moment available.
     Beginning,
@@ -19,13 +19,13 @@ pub enum Destination {
     End,
     /// The end of a branch.
     Branch(BranchId),
-    /// A moment on the given branch, or the end of that branch if that is earlier.
+    /// A moment on the given branch. If that branch ends earlier, the cursor goes to its end.
     On(BranchId, Target),
     /// One step back.
     Back,
-    /// The next landmark, even past the end of the branch.
+    /// The next moment of this kind, such as the next election. It may be past the end of the branch.
     Next(Landmark),
-    /// The previous landmark.
+    /// The previous moment of this kind, such as the previous election.
     Previous(Landmark),
     /// The step in which this message, currently in flight, arrives or is lost. The step may be past the end of the branch.
     Arrives(MessageId),
@@ -38,7 +38,7 @@ pub enum Arrival {
     There,
     /// The seek is still in progress.
     Underway,
-    /// There is no such landmark or moment. The cursor is back where it started.
+    /// The destination doesn't exist. The cursor is back where it started.
     Nowhere,
 }
 

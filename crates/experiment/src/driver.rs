@@ -1,15 +1,17 @@
 //! Drives a scenario's director, which executes the lines of the scenario.
 //!
-//! The experiment asks the director for its next action after every event, and when a time that the director is waiting for is
-//! reached. At the end of a branch, that action is added to the history. A replay uses the recorded actions instead
-//! (`TimedAction::was_wanted`). Saved sessions omit the director's actions, because running the scenario produces them again.
+//! The experiment asks the director for its next action after every event. If the director is waiting for a certain time, the
+//! experiment also asks at that time. At the end of a branch, that action is added to the history. A replay uses the recorded
+//! actions instead (`TimedAction::was_wanted`). Saved sessions omit the director's actions, because running the scenario
+//! produces them again.
 
 use check::Judges;
 use raft::Time;
 use scenario::{Director, Line, Next};
 use sim::{Action, Event, World};
 
-/// A director, together with what it wants to do next. That is computed after each event, so that a replay gets the same result.
+/// A scenario's interpreter (`Director`), together with its next request. The request is computed after each event, so that a
+/// replay gets the same result.
 #[derive(Clone, Debug)]
 pub(crate) struct Driver {
     director: Director,
@@ -44,8 +46,8 @@ impl Driver {
     pub(crate) fn advance(&mut self, world: &World, judges: &Judges) -> Vec<Line> {
         let mut begun = Vec::new();
         while !self.director.has_ended() {
-            // If the world refuses the action now, report that at once. The world would refuse it later, too, because only manual
-            // actions can happen in between.
+            // If the world refuses the action now, report that at once. Waiting wouldn't help, because only the visitor's
+            // actions can change the world before this action is executed.
             if let Next::Act(action) = &self.wanted {
                 match world.check(action) {
                     Ok(()) => return begun,

@@ -18,7 +18,7 @@ pub struct Evidence {
     pub witnesses: Vec<Witness>,
     /// If two leaders were elected in one term: each leader, with the servers that voted for it. Otherwise empty.
     pub majorities: Vec<(ServerId, ServerSet)>,
-    /// Whether witnesses are missing because finding them took too long.
+    /// Whether some steps are missing from `witnesses`, because finding them took too long.
     pub gave_up: bool,
 }
 
@@ -46,12 +46,12 @@ impl Evidence {
     }
 }
 
-/// How many steps before the first of the two election wins the search for votes begins.
+/// The search for votes starts this many steps before the first of the two election wins.
 const ELECTION_LOOKBACK: u64 = 1_000;
 
 impl Experiment {
-    /// Collects the evidence for a violation found up to the cursor. A second cursor replays the steps that `verdict` refers to,
-    /// and gives up after `max_steps` steps.
+    /// Collects the evidence for a violation found up to the cursor. A copy of the experiment replays the steps that `verdict`
+    /// refers to, and gives up after `max_steps` steps.
     #[must_use]
     pub fn evidence(&self, verdict: &Verdict, max_steps: u64) -> Evidence {
         let mut replay = LimitedCursor { second: self.clone(), left: max_steps };
@@ -91,7 +91,7 @@ impl Evidence {
     }
 }
 
-/// A second cursor that may only replay a limited number of steps.
+/// A copy of the experiment, with its own cursor, that may only replay a limited number of steps.
 struct LimitedCursor {
     second: Experiment,
     left: u64,
@@ -114,7 +114,7 @@ impl LimitedCursor {
         (self.second.moment().events == events).then_some(())
     }
 
-    /// Replays the next step and returns its events. Skips the director's steps, which produce no events.
+    /// Replays the next step and returns its events. Skips steps without events, in which the scenario only moves on to another line.
     fn next(&mut self) -> Option<Vec<Event>> {
         self.left = self.left.checked_sub(1)?;
         let mut happened = Vec::new();
@@ -216,7 +216,7 @@ fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> O
     }
     let is_own = |event: &&Event| match &event.kind {
         EventKind::Explained { server: owner, .. } => server == Some(*owner),
-        // If the step is a client's, use only its requests and answers, not the actions that caused them.
+        // For a step by a client, use only the client's requests and answers, not the actions that caused them.
         EventKind::Called { .. } | EventKind::Returned { .. } => true,
         _ => server.is_some(),
     };

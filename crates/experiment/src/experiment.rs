@@ -25,7 +25,8 @@ pub struct Experiment<W = Watchers> {
     /// The events that the most recent step produced.
     pub(crate) happened: Vec<Event>,
     pub(crate) pending_seek: Option<Seek>,
-    /// For each branch, the timeline and the extension as they were when the cursor last left the end of that branch.
+    /// For each branch, a copy of the timeline and of the `Extension`. The copy is taken whenever the cursor leaves the end of
+    /// that branch.
     ends: Vec<BranchEnd>,
 }
 
@@ -79,7 +80,7 @@ impl Experiment {
         self.director().scenario()
     }
 
-    /// The scenario's director, which knows the current line, the goals reached and the failures.
+    /// The scenario's interpreter, which tracks the current line, the goals reached and the failures.
     #[must_use]
     pub fn director(&self) -> &Director {
         self.history.observer().director()
@@ -143,19 +144,20 @@ impl Experiment {
         self.history.observer().operations()
     }
 
-    /// The results of the visitor's actions up to the cursor: the outcomes of requests and elections, and the feats achieved.
+    /// The results of the visitor's actions up to the cursor: the outcomes of requests and elections, and the classic Raft
+    /// situations (`Feats`) that the visitor has brought about.
     #[must_use]
     pub fn chronicle(&self) -> &Chronicle {
         self.watch().chronicle()
     }
 
-    /// The latest moment with this kind of landmark, at or before the cursor.
+    /// The latest moment of this kind, such as the latest election, at or before the cursor.
     #[must_use]
     pub fn last(&self, landmark: Landmark) -> Option<Moment> {
         self.history.observer().landmarks().last(landmark)
     }
 
-    /// The latest moment with this kind of landmark, strictly before the cursor.
+    /// The latest moment of this kind, such as the latest election, strictly before the cursor.
     #[must_use]
     pub fn last_before_here(&self, landmark: Landmark) -> Option<Moment> {
         self.history.observer().landmarks().before(landmark, self.moment())
@@ -212,8 +214,8 @@ impl Experiment {
         Outcome::of(self.director(), self.judges(), self.world())
     }
 
-    /// A scenario that repeats everything done on a branch, from the start of the world to the branch's
-    /// end. Running it gives the same digest.
+    /// A scenario that repeats everything done on a branch, from the start of the world to the branch's end. Running the
+    /// scenario gives the same digest (a hash of the world) as the branch.
     ///
     /// # Errors
     ///
@@ -291,7 +293,8 @@ impl Experiment {
 }
 
 impl<W: Watch> Experiment<W> {
-    /// Creates an experiment with custom watchers and without keyframes or a feed, for fast runs that never go back.
+    /// Creates an experiment with custom observers, for fast runs that never go back in time. It has no event log (`Feed`) and
+    /// no keyframes (periodic copies of the state).
     ///
     /// # Errors
     ///
@@ -312,7 +315,7 @@ impl<W: Watch> Experiment<W> {
         self.history.world()
     }
 
-    /// The judges, which check Raft's safety properties, in their state at the cursor.
+    /// The checkers for Raft's safety properties, in their state at the cursor.
     #[must_use]
     pub fn judges(&self) -> &Judges {
         self.history.observer().judges()
@@ -371,8 +374,9 @@ impl<W: Watch> Experiment<W> {
 
     // ── Forward ──
 
-    /// Takes one step, even past the end of the branch. A step is an event, an action of the scenario, or advancing the time to
-    /// just before a scenario line starts. Returns false if nothing will ever happen again.
+    /// Takes one step, even past the end of the branch. A step does one of three things: it runs an event, performs an action
+    /// of the scenario, or advances the time to just before a scenario line starts. Returns false if nothing will ever happen
+    /// again.
     pub fn step(&mut self) -> bool {
         self.pending_seek = None;
         self.advance()
@@ -450,7 +454,7 @@ impl<W: Watch> Experiment<W> {
         Ok(())
     }
 
-    /// The director's next action, unless it is already in the history.
+    /// The scenario's next action, unless it is already in the history.
     fn wanted(&self) -> Option<&Action> {
         let is_unrecorded = |_: &&Action| self.moment().events == self.end().events;
         self.history.observer().wants().filter(is_unrecorded)
@@ -462,8 +466,8 @@ impl<W: Watch> Experiment<W> {
 }
 
 impl Experiment {
-    /// Attaches an extension (an extra watcher), replacing any previous extension. The run is replayed up to the cursor, so the
-    /// result doesn't depend on when this method is called.
+    /// Attaches an extension (an extra observer of each step), replacing any previous extension. The run is replayed up to the
+    /// cursor, so the result doesn't depend on when this method is called.
     pub fn attach(&mut self, extension: Box<dyn Extension>) {
         self.leave();
         self.ends.iter_mut().for_each(|end| end.extension = None);

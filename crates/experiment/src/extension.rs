@@ -1,5 +1,5 @@
-//! A watcher that another crate adds to an experiment. Like the built-in watchers, it is part of every keyframe, so going back
-//! restores it.
+//! An observer that another crate adds to an experiment. Like the built-in observers, it is stored in every keyframe (a
+//! periodic copy of the state), so going back in time restores it.
 
 use std::any::Any;
 use std::fmt::Debug;
@@ -11,7 +11,7 @@ use sim::{Event, World};
 
 use crate::Chronicle;
 
-/// An additional watcher. Its state must depend only on the steps that are passed to `observe`.
+/// An additional observer of each step. Its state must depend only on the steps that are passed to `observe`.
 ///
 /// The trait bounds ensure that [`Experiment`](crate::Experiment) keeps its auto traits, such as `Send` and `Sync`.
 pub trait Extension: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
@@ -23,7 +23,7 @@ pub trait Extension: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
     fn duplicate(&self) -> Box<dyn Extension>;
 }
 
-/// One step of a run, which the built-in watchers have already seen.
+/// One step of a run, which the built-in observers have already seen.
 #[non_exhaustive]
 pub struct ObservedStep<'a> {
     /// The world after the step.
@@ -32,9 +32,9 @@ pub struct ObservedStep<'a> {
     pub happened: &'a [Event],
     /// Whether the step is an action of the scenario.
     pub is_scripted: bool,
-    /// The judges after the step.
+    /// The property checkers, in their state after the step.
     pub judges: &'a Judges,
-    /// The chronicle after the step.
+    /// The outcomes of requests and elections, up to and including this step.
     pub chronicle: &'a Chronicle,
 }
 

@@ -1,4 +1,4 @@
-//! The feed: a bounded list of recent items, which become sentences only when read.
+//! The feed is a bounded log of recent events. Its items are only turned into sentences when they are read.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ pub struct Feed {
 /// An item of the feed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Item {
-    /// The item's position among all items of the run, starting at 1.
+    /// The item's sequence number in the run, starting at 1.
     pub number: u64,
     /// What happened.
     pub news: News,
@@ -45,7 +45,7 @@ pub enum News {
     Line(Moment, Arc<Line>),
     /// A server's decision with its reason. Most items are of this kind, so this variant is kept small.
     Explained(Moment, ServerId, Reason),
-    /// Any other event that can be described in a sentence.
+    /// An event that can be described in a sentence, but is not a server's decision.
     Happened(Arc<Event>),
     /// A property was broken.
     Violated(Moment, Arc<Verdict>),
@@ -66,7 +66,7 @@ impl Item {
         }
     }
 
-    /// The sentence that describes the item. `None` for scenario lines other than `say`.
+    /// The sentence that describes the item. `None` for scenario lines other than `say` and `ask`.
     #[must_use]
     pub fn sentence(&self) -> Option<Sentence> {
         match &self.news {
@@ -174,7 +174,7 @@ impl Feed {
         self.stale.iter().find(|(number, _)| *number == item.number).map(|(_, staleness)| *staleness)
     }
 
-    /// An extra remark on what the item's event changed, for events that don't say so themselves.
+    /// A remark about a change that the item's event caused, if the event's own sentence doesn't mention the change.
     #[must_use]
     pub fn remark(&self, item: &Item) -> Option<Remark> {
         self.remarks.iter().find(|(number, _)| *number == item.number).map(|(_, remark)| *remark)

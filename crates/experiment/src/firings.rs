@@ -39,7 +39,8 @@ impl Firings {
         }
     }
 
-    /// Finds the position of a firing. Uses binary search, because this lookup runs for every decision of a server.
+    /// Finds the index of the record for this server and rule. Uses binary search, because this lookup runs for every decision
+    /// of a server.
     fn find(&self, server: ServerId, rule: Rule) -> Result<usize, usize> {
         self.0.binary_search_by_key(&(server, rule), |firing| (firing.server, firing.rule))
     }

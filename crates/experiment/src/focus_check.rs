@@ -33,8 +33,8 @@ struct Checker<'a> {
     events: u64,
 }
 
-/// The log entries and messages seen so far in a run. A lesson step may refer to an entry or a message that no longer exists, or
-/// that only appears before the next step.
+/// The log entries and messages seen so far in a run. The current state isn't enough: a lesson step may refer to an entry or a
+/// message that no longer exists, or that appears between this step and the next.
 #[derive(Default)]
 struct Seen {
     last_index: u64,

@@ -66,7 +66,8 @@ impl Waypoint {
     }
 }
 
-/// The two most recent moments of each kind. If the cursor is on the most recent moment, going back needs the one before it.
+/// The two most recent moments of each kind. Two are needed because the cursor may be exactly on the most recent moment, and
+/// going back must then find the one before it.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Landmarks([[Option<Moment>; 2]; Waypoint::COUNT]);
 

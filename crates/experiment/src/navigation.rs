@@ -1,4 +1,4 @@
-//! Moves the cursor to a moment, or to the next or previous landmark.
+//! Moves the cursor to a moment, or to the next or previous `Landmark`, such as an election or a commit.
 
 use raft::{Duration, Time};
 use sim::{BranchError, BranchId, MessageId, Moment, Target};
@@ -132,8 +132,8 @@ impl Experiment {
         self.pending_seek = Some(Seek::Next(landmark, SeekSearch { after: here, until, end: self.end() }));
     }
 
-    /// How far ahead to search. The search for a decision is limited to a number of election timeouts if no scenario or
-    /// background load is running: a cluster that has decided nothing for that long is idle.
+    /// How far ahead to search. If no scenario or background load is running, the search for a server's decision ends after
+    /// `TIMEOUTS` election timeouts. A cluster that has decided nothing for that long is idle.
     fn look_ahead(&self, waypoint: Waypoint) -> Duration {
         const TIMEOUTS: u64 = 30;
         let setup = self.world().setup();

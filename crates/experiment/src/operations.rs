@@ -17,7 +17,8 @@ pub struct Operations {
     open: Vec<Arc<Asked>>,
     called: u64,
     answered: u64,
-    /// For each key, the last event in which a dropped operation may have taken effect.
+    /// Old operations are dropped from these lists. For each key, this stores the number of the last event in which a dropped
+    /// operation may have taken effect.
     forgotten: Vec<(Key, u64)>,
     contradictions: Vec<Arc<Contradiction>>,
 }
@@ -25,7 +26,7 @@ pub struct Operations {
 /// The record of a client's operation, from its call to its answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Asked {
-    /// The operation's position among the operations of all clients, starting at 1.
+    /// The operation's sequence number, starting at 1. The operations of all clients are numbered together.
     pub number: u64,
     /// The client that called the operation.
     pub client: ClientId,
@@ -56,7 +57,8 @@ pub struct Attempt {
     pub is_for_session: bool,
 }
 
-/// The point where an operation took effect: a server was the first to execute the command at its log index, or a server answered a read.
+/// The point where an operation took effect. For a command, that is when the first server executes its log entry. For a read,
+/// it is when a server answers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Execution {
     /// The moment just after the operation took effect.
@@ -93,7 +95,7 @@ impl Operations {
     pub const KEPT: usize = 500;
     /// The maximum number of pending or abandoned operations to keep. There are 40 clients, each with at most one pending operation.
     const MAX_OPEN: usize = 64;
-    /// The maximum number of requests, and of effects, to keep for each operation.
+    /// The maximum length of `Asked::attempts` and of `Asked::effects`.
     const MAX_ATTEMPTS: usize = 8;
 
     /// The kept operations. Finished operations come first, in the order in which they ended. Pending and abandoned operations
@@ -243,7 +245,7 @@ impl Operations {
         }
     }
 
-    /// Finds and records the operations that contradict an answer that violates linearizability.
+    /// Takes an answer that violates linearizability, and records the operations that contradict it.
     pub(crate) fn contradict(&mut self, misplaced: &Misplaced, moment: Moment) {
         let key = misplaced.operation.key();
         let of_key: Vec<&Arc<Asked>> = self.iter().filter(|asked| asked.operation.key() == key).collect();

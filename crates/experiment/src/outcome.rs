@@ -22,7 +22,7 @@ pub struct Outcome {
     pub goals: Vec<Goal>,
     /// The quiz questions, each with its right answer if the run got far enough to decide it.
     pub questions: Vec<QuizQuestion>,
-    /// The digest of the world at the end.
+    /// The digest (a hash) of the world at the end.
     pub digest: u64,
     /// The time at the end.
     pub time: Time,
@@ -37,7 +37,7 @@ impl Outcome {
         self.failures.is_empty()
     }
 
-    /// Whether a quiz question has a reply or a detour for its right answer. Both are meant for wrong answers only.
+    /// Whether a quiz question has a `reply` line or an `if` block for its right answer. Both are meant for wrong answers only.
     #[must_use]
     pub fn has_misplaced_reply(&self) -> bool {
         self.questions.iter().any(|question| misplaced(question).is_some())
@@ -59,8 +59,8 @@ impl Outcome {
     }
 }
 
-/// Returns a warning if the question has a reply or a detour for its right answer. Such a reply would tell the reader that the
-/// right answer is wrong.
+/// Returns a warning if the question has a `reply` line or an `if` block for its right answer. Such a reply would tell the
+/// reader that the right answer is wrong.
 fn misplaced(question: &QuizQuestion) -> Option<Failure> {
     let replies = question.replies.iter().map(|(line, answer, _)| (*line, *answer));
     let (line, answer) =

@@ -1,5 +1,6 @@
-//! Remembers recent events that leave no trace in the servers' state: lost entries, votes and refusals. The feed can't serve this
-//! purpose, because it doesn't store log entries, and one second of elections pushes all other items out of it.
+//! Remembers recent events that leave no trace in the servers' state: lost entries, votes and refusals. The event log (`Feed`)
+//! can't serve this purpose, because it doesn't store log entries, and one second of elections pushes all other items out of
+//! it.
 
 use std::collections::VecDeque;
 use std::mem::discriminant;
@@ -126,7 +127,8 @@ impl Recent {
     }
 }
 
-/// Updates `tail`, the copy of the last entries of the host's log. Returns the entries that the log has lost since the last update.
+/// Updates `tail`, which is a copy of the last entries in the server's log. Returns the entries that the log has lost since the
+/// last update.
 fn follow(tail: &mut VecDeque<Entry>, host: &Host) -> Vec<Entry> {
     let log = host.log();
     let mut lost = Vec::new();
@@ -149,7 +151,7 @@ fn follow(tail: &mut VecDeque<Entry>, host: &Host) -> Vec<Entry> {
     lost
 }
 
-/// The server whose request a decision responds to, or `server` itself if no other server asked. `None` if decisions of this kind
+/// The server whose request led to this decision, or `server` itself if no other server asked. `None` if decisions of this kind
 /// aren't recorded.
 fn asker(server: ServerId, reason: Reason) -> Option<ServerId> {
     match reason {

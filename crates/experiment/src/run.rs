@@ -7,7 +7,7 @@ use sim::SetupError;
 
 use crate::{Experiment, Item, Outcome};
 
-/// Runs a scenario to its end, and passes each feed item to `watch` as it happens. Then runs the scenario's
+/// Runs a scenario to its end, and passes each item of the event log to `watch` as it happens. Then runs the scenario's
 /// [asides](Experiment::asides) (its side runs) without calling `watch`, and adds their failures to the outcome.
 ///
 /// # Errors

@@ -11,8 +11,8 @@ use sim::{Branch, BranchError, BranchId, Moment};
 use crate::Experiment;
 pub use opening::Opening;
 
-/// Everything needed to restore an experiment: the scenario, the other actions on each branch, and the
-/// cursor. The text format uses the scenario language for actions.
+/// Everything needed to restore an experiment: the scenario, the visitor's actions on each branch, and the cursor. The text
+/// format uses the scenario language for actions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Session {
     /// The scenario that the experiment runs.
@@ -23,7 +23,7 @@ pub struct Session {
     branches: Vec<SavedBranch>,
     /// The index of the cursor's branch, and the cursor's moment.
     shown: (usize, Moment),
-    /// The digest of the world at the cursor.
+    /// The digest (a hash) of the world at the cursor.
     digest: u64,
     /// Whether the digest only covers observable state. Digests from older versions also covered each decision's `Reason`, so
     /// they changed whenever a reason was added. Those older digests are ignored.
@@ -36,7 +36,8 @@ struct SavedBranch {
     name: String,
     /// The index of the parent branch.
     parent: Option<usize>,
-    /// The actions that the scenario doesn't produce by itself, each with its line number in the session text and its moment.
+    /// The actions that the scenario doesn't produce by itself. Each action comes with its line number in the session text, and
+    /// with its moment.
     actions: Vec<(u32, Moment, Instruction)>,
     end: Moment,
 }
@@ -56,7 +57,8 @@ pub enum SessionError {
     Unknown(ScenarioErrors),
     /// The text is intact, but has an unknown session line.
     UnknownLine(u32),
-    /// The action on this line is impossible in this version. This doesn't apply to refused actions, which are skipped.
+    /// The action on this line is impossible in this version. An action that the world merely refuses is skipped, and doesn't
+    /// cause this error.
     CannotDo(u32),
     /// The run has far more events than the session says.
     LeadsElsewhere,
@@ -146,8 +148,8 @@ impl Session {
     }
 }
 
-/// The actions to save for a branch. The scenario's actions are omitted, because the director repeats them on replay. The
-/// exception is the action that creates the branch: it is always saved, because the director would not create the branch.
+/// The actions to save for a branch. The scenario's own actions are omitted, because running the scenario repeats them. But the
+/// action that creates a branch is always saved, because running the scenario would not create the branch.
 fn manual_actions(branch: &Branch) -> Vec<(u32, Moment, Instruction)> {
     let recorded = branch.actions().iter().enumerate();
     let own = recorded.filter(|(index, timed)| !timed.was_wanted || *index == 0 && branch.parent().is_some());

@@ -1,5 +1,5 @@
-//! The data of a space–time diagram: server states, messages and marks in a range of time, including the
-//! time ahead of the cursor.
+//! The data of a space–time diagram: the servers' states, the messages and the event markers in a range of time. The range may
+//! extend past the cursor.
 
 use std::collections::VecDeque;
 
@@ -18,8 +18,8 @@ use crate::{Arrival, Experiment, Landmark, Ran};
 
 /// The data of a space–time diagram, for a range of time on a branch.
 ///
-/// There are two ways to fill the diagram, and both give the same result. [`SpaceTime::cover`] replays the history with a second
-/// cursor. [`SpaceTime::note`] appends each new step while the experiment runs on from the diagram's end.
+/// There are two ways to fill the diagram, and both give the same result. [`SpaceTime::cover`] replays the history in a copy of
+/// the experiment. [`SpaceTime::note`] appends each new step while the experiment continues past the diagram's end.
 ///
 /// The diagram's size is bounded. Data outside the range is dropped, and if the range itself has too much data, the diagram ends
 /// early ([`SpaceTime::is_full`]).
@@ -118,11 +118,11 @@ pub enum What {
 pub struct SpaceTimeMark {
     /// The moment just after the event.
     pub moment: Moment,
-    /// The kind of mark.
+    /// The event that is marked.
     pub kind: SpaceTimeMarkKind,
 }
 
-/// The kind of a mark.
+/// The kinds of events that get a marker in the diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SpaceTimeMarkKind {
     /// A server started an election in a term.
@@ -145,7 +145,7 @@ pub enum SpaceTimeMarkKind {
 impl SpaceTime {
     /// The maximum number of messages to keep. The messages of one step may exceed this limit.
     pub const MOST_MESSAGES: usize = 20_000;
-    /// The maximum number of marks to keep.
+    /// The maximum number of event markers to keep.
     pub const MOST_MARKS: usize = 4_000;
 
     /// Creates an empty diagram of the cursor's branch. [`SpaceTime::cover`] fills it.
@@ -236,7 +236,7 @@ impl SpaceTime {
         (message.due < until && lane.get(then)?.is_paused).then_some(message.due)
     }
 
-    /// The marks, in chronological order.
+    /// The event markers, in chronological order.
     pub fn marks(&self) -> impl DoubleEndedIterator<Item = &SpaceTimeMark> {
         self.marks.iter()
     }
@@ -434,8 +434,8 @@ impl Experiment {
         self.pending_seek = None;
     }
 
-    /// Whether this second cursor can be reused to extend the diagram: it must be at `moment` or seeking there, and its copy of
-    /// the history must reach `until`.
+    /// Whether this copy of the experiment can be reused to extend the diagram. Its cursor must be at `moment` or seeking
+    /// there, and its history must reach `until`.
     fn can_replay(&self, moment: Moment, until: Time) -> bool {
         let is_there = self.pending_seek.is_some() || self.moment().events == moment.events;
         is_there && until <= self.end().at && self.moment().events < self.end().events

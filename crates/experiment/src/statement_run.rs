@@ -1,4 +1,4 @@
-//! Runs a single line of the scenario language at the cursor, for the visitor.
+//! Runs a single line of the scenario language that the visitor has entered. The line starts at the cursor.
 
 use scenario::{Condition, Director, Failure, Next, Scenario, Statement};
 use sim::{Action, Event, EventKind, Refused};
@@ -8,8 +8,8 @@ use crate::{Experiment, feed};
 
 /// A running command: a line that the visitor enters, independent of the experiment's scenario.
 ///
-/// The command has its own director, which is not stored in the experiment's keyframes. The command's actions are recorded as
-/// manual actions, so replays and saved branches contain the actions but not the line itself.
+/// The command has its own interpreter (`Director`), which is not stored in the experiment's history. The command's actions are
+/// recorded as manual actions, so replays and saved branches contain the actions but not the line itself.
 #[derive(Clone, Debug)]
 pub struct StatementRun {
     director: Director,
@@ -32,8 +32,8 @@ impl StatementRun {
 }
 
 impl Experiment {
-    /// Starts running one scenario line at the cursor. The line's conditions can refer to earlier events in the feed: the
-    /// servers' decisions since the last action, and answers to clients.
+    /// Starts running one scenario line at the cursor. The line's conditions can refer to two kinds of earlier events in the
+    /// event log (`Feed`): answers to clients, and the servers' decisions since the last action.
     #[must_use]
     pub fn begin_statement(&self, statement: Statement) -> StatementRun {
         self.begin_statements(vec![statement])
@@ -58,7 +58,8 @@ impl Experiment {
     #[must_use]
     pub fn holds(&self, condition: &Condition) -> bool {
         let mut director = self.director_of(Vec::new());
-        // Feeding the earlier events to the director is slow, and conditions that are checked repeatedly rarely need them.
+        // Only pass the earlier events to the director if the condition needs them. Passing them is slow, and the conditions
+        // that are checked repeatedly rarely need them.
         if condition.asks_what_was_said() {
             director.saw(self.world(), self.judges(), &self.events_so_far());
         }

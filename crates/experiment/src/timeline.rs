@@ -1,11 +1,12 @@
-//! The marks of a timeline, limited to a number that can be drawn.
+//! The marks on the timeline, which show events such as commits and new terms. Their number is limited, so that all of them can
+//! be drawn.
 
 use check::Property;
 use raft::{Chunked, Duration, LogIndex, ServerId, Term, Time};
 use sim::{Mistake, Moment};
 
 /// The timeline marks of a branch, in one list per kind. The newest marks are exact. Older marks that are close together are
-/// merged, and the more marks there are, the more widely they are merged.
+/// merged. As the number of marks grows, marks that are further apart are merged too.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Timeline {
     lists: [MarksOfKind; MarkKind::LISTS],

@@ -16,7 +16,7 @@ pub struct Unchecked {
 }
 
 impl Unchecked {
-    /// The scenario's director.
+    /// The scenario's interpreter.
     #[must_use]
     pub fn director(&self) -> &Director {
         self.driver.director()

@@ -1,4 +1,5 @@
-//! The watchers, which observe every step of an experiment. All of them are stored in the history's keyframes.
+//! The watchers, which observe every step of an experiment. All of them are stored in the history's keyframes (periodic copies
+//! of the state).
 
 use std::sync::Arc;
 
@@ -21,14 +22,16 @@ use crate::operations::Operations;
 use crate::recent::Recent;
 use crate::timeline::{MarkKind, Timeline};
 
-/// An observer of an [`Experiment`](crate::Experiment). It must include the judges, and may track anything else.
+/// An observer of an [`Experiment`](crate::Experiment). It must include the property checkers (`Judges`), and may track
+/// anything else.
 pub trait Watch: Observer {
-    /// The judges, which check Raft's safety properties.
+    /// The checkers for Raft's safety properties.
     fn judges(&self) -> &Judges;
 }
 
-/// The state of the default observers at one moment: the judges, the scenario's director, the feed, the rules applied, the
-/// timeline, landmarks, causes, client operations and the chronicle.
+/// The state of the default observers at one moment. They check Raft's properties, execute the scenario, and keep the event log
+/// and the timeline. They also track the rules applied, `Landmark`s, causes, client operations, and the outcomes of requests
+/// and elections.
 #[derive(Clone, Debug)]
 pub struct Watchers {
     judges: Judges,
@@ -130,7 +133,8 @@ impl Watchers {
                     if let Some(staleness) = scenario::Staleness::of(happened, place, world) =>
                 {
                     self.feed.note_staleness(staleness);
-                    // Only the rule about stale terms counts as applied. The reason's other rules just explain why the server does nothing.
+                    // Record only the rule about stale terms as applied. In the other cases, the cited rule only explains why
+                    // the server does nothing.
                     if staleness == scenario::Staleness::OldTerm {
                         self.firings.note(*server, raft::Rule::StaleTerms, moment, self.feed.count());
                     }
@@ -168,8 +172,8 @@ impl Watchers {
         }
     }
 
-    /// The server that forgot its vote in this step because of a heartbeat, if any. This needs its own check: if a second flaw is
-    /// on, the server doesn't even write the change to disk.
+    /// The server that forgot its vote in this step because of a heartbeat, if any. Only a flaw (a deliberate bug) causes this.
+    /// `decider` can miss the change, because a second flaw can keep the server from writing it to disk.
     fn forgetter(&mut self, happened: &[Event], world: &World) -> Option<ServerId> {
         let before = std::mem::replace(&mut self.voters, world.servers_where(&|host| host.vote().is_some()));
         let forgetter = before.difference(self.voters).iter().next()?;

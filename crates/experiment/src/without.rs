@@ -28,7 +28,8 @@ pub struct Redo {
     actions: Vec<TimedAction>,
     done: usize,
     skipped: usize,
-    /// How far the rerun's event count is ahead of the original's. Only valid as long as both runs are otherwise the same.
+    /// The rerun's event count minus the original run's event count. It is only valid as long as the two runs don't differ in
+    /// any other way.
     event_offset: u64,
 }
 
@@ -51,7 +52,7 @@ pub enum WithoutError {
     NoFlaw,
     /// Nothing has happened since the flaw was switched on.
     NothingSince,
-    /// The start of the history, which contains the flaw, was dropped, or the branch doesn't exist.
+    /// The branch doesn't exist, or the flaw is in the early part of the history that was dropped.
     Branch(BranchError),
     /// There are too many branches.
     Refused(Refused),
@@ -77,7 +78,8 @@ impl Redo {
         (self.actions.len(), self.skipped)
     }
 
-    /// The name of the new branch, such as *without vote-twice*. A rerun of the faults in an imported log is named *correct Raft*.
+    /// The name of the new branch, such as *without vote-twice*. If the rerun repeats the faults from an imported log, the name
+    /// is *correct Raft*.
     #[must_use]
     pub fn name(&self) -> String {
         if self.flaws.is_empty() {
@@ -114,7 +116,8 @@ impl Experiment {
         trace.iter().flat_map(|trace| trace.surroundings()).filter_map(action).collect()
     }
 
-    /// Whether the cursor's branch replays an imported log that contains faults. Such faults can be rerun on correct Raft.
+    /// Whether the cursor's branch replays an imported log that contains faults. A rerun can apply the same faults to a correct
+    /// Raft implementation.
     #[must_use]
     pub fn has_surroundings(&self) -> bool {
         self.history.setup().trace.as_ref().is_some_and(|trace| !trace.surroundings().is_empty())
@@ -226,8 +229,8 @@ impl Experiment {
         Ok(())
     }
 
-    /// Repeats the recorded actions at their original times. This steps the history directly and bypasses the director: the
-    /// recorded actions already include the director's, so any new action of the director would be wrong.
+    /// Repeats the recorded actions at their original times. This steps the history directly, without executing the scenario.
+    /// The recorded actions already include the scenario's actions, so the scenario must not add any.
     fn replay_actions(&mut self, redo: &mut Redo, max_steps: u64) -> bool {
         for _ in 0..max_steps {
             let Some(TimedAction { moment, action, .. }) = redo.actions.get(redo.done) else {

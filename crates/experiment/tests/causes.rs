@@ -77,13 +77,14 @@ impl Record {
                     assert_eq!(cause, Some(Connection { moment, message: Some(*id), from, to }));
                     let back = experiment.consequences(self.sent[id]);
                     let forth = Connection { moment: Some(here), message: Some(*id), from, to };
-                    // If the sending step is too old to be kept, it has no known consequences, although the message still refers to it.
+                    // `back` is empty if the sending step is too old to be kept. The message's cause is still known in that case.
                     assert!(back.is_empty() || back.contains(&forth), "{back:?} {forth:?}");
                     self.checked += usize::from(!back.is_empty());
                 }
                 EventKind::Synced { server, mark } => {
                     let endpoint = Endpoint::Server(*server);
-                    // If one step writes twice, only the mark of its second write was recorded, so take the next recorded mark.
+                    // A `Mark` is the sequence number of a write. If one step writes twice, only the second number was
+                    // recorded, so take the first recorded number from `mark` on.
                     let mut from_here_on = self.wrote.range((*server, *mark)..);
                     let moment = from_here_on.next().map(|(_, moment)| *moment);
                     let link = cause.expect("a write was asked for");

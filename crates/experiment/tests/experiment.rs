@@ -11,7 +11,7 @@ use sim::{
     Moment, Operation, Permille, ServerAction, Setting, Setup,
 };
 
-/// A scenario that keeps many kinds of state pending while it runs: goals, a `never` line, waits and loops.
+/// A scenario that gives its interpreter many kinds of state to track: goals, a `never` line, waits and loops.
 const LINES: &str = "
 servers  5
 option   compact-after 20
@@ -107,7 +107,7 @@ struct Observed {
     branch: BranchId,
     moment: Moment,
     digest: u64,
-    /// A hash of the watchers: the judges, the director, the feed, the timeline and the landmarks.
+    /// A hash of all observers, such as the property checkers, the scenario's interpreter, the event log and the timeline.
     watchers: u64,
 }
 
@@ -519,7 +519,7 @@ fn the_timeline_always_covers_the_whole_branch() {
     assert_eq!(experiment.timeline_of(first), Ok(&whole));
     experiment.switch_to(first).expect("it is there");
     assert_eq!(experiment.timeline(), &whole);
-    // Seeking to a mark lands exactly on the mark's moment.
+    // Seeking to a timeline mark lands exactly on the mark's moment.
     for mark in whole.marks().copied().collect::<Vec<_>>() {
         experiment.seek(mark.from);
         assert_eq!(experiment.moment(), mark.from);

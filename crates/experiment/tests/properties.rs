@@ -22,7 +22,8 @@ use refute::{find_missing, refute, refute_winner};
 use scenario::{Question, Scenario, Sentence, could_win, why_not_after};
 use sim::{Client, Host};
 
-/// The explanations that make no prediction yet, with placeholders for names and numbers. This list may only get shorter.
+/// The explanations that make no prediction yet, with `S` in place of server names and `#` in place of numbers. This list may
+/// only get shorter.
 const WITHOUT_PREDICTION: &[&str] =
     &["S has no entry #: its log ends at entry #", "S has no entry #: its log is empty"];
 
@@ -218,7 +219,7 @@ fn assert_none(false_claims: &[String]) {
 #[test]
 #[ignore = "slow"]
 fn no_run_refutes_an_explanation() {
-    // The individually listed seeds were found in longer runs.
+    // Besides the first 1,000 seeds, check individual seeds that were found in longer runs.
     let (checked, false_claims) = check(
         (0..1_000)
             .chain([28_256, 43_351, 463_101, 507_325, 524_582, 1_000_378, 1_191_140, 1_277_050, 1_470_375]),

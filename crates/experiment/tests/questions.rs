@@ -219,7 +219,8 @@ expect   violation durability
     assert_eq!(answers(text), ["A"]);
 }
 
-/// Inserts two questions at every second moment that has a `say` line. Questions at all such moments would exceed a scenario's budget.
+/// Inserts two questions after every other group of consecutive `say` lines. Questions after every group would exceed the
+/// number of events that a scenario may simulate to find its answers.
 fn with_questions(text: &str, first_moment: usize) -> String {
     let mut asked = String::new();
     // Add no questions after a task's buttons: the lines after them may be a replay, which can't have questions.

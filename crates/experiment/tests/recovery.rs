@@ -1,5 +1,5 @@
-//! Tests how operators recover a cluster that has lost its majority, and what keeps a witness (a voter without data) from making
-//! a cluster unusable.
+//! Tests how operators recover a cluster that has lost its majority. Also tests that a witness (a voter without data) can't
+//! make a cluster unusable.
 
 use experiment::{Opening, Outcome, Session, run};
 use scenario::Scenario;
@@ -8,7 +8,7 @@ use scenario::Scenario;
 const BEGINNING: &str =
     "servers 3\nOPTION\noption no-op on\nelect S1\nrequest set x 1\nuntil all value x 1\nbackup S1\n";
 
-/// Runs a scenario, and returns its outcome and the text of all its feed items.
+/// Runs a scenario, and returns its outcome and the text of its whole event log.
 fn played(text: &str) -> (Outcome, String) {
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
     let mut said = String::new();

@@ -1,10 +1,10 @@
-//! Tests that the feed's sentences describe what a disk write or a snapshot really changes.
+//! Tests that the sentences in the event log describe what a disk write or a snapshot really changes.
 
 use experiment::{News, run};
 use raft::{Dice, Reason};
 use scenario::Scenario;
 
-/// Runs a scenario that must pass, and returns the text of all its feed items.
+/// Runs a scenario that must pass, and returns the text of its whole event log.
 #[track_caller]
 fn sentences(text: &str) -> String {
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
@@ -54,7 +54,7 @@ fn a_snapshot_names_its_configuration_only_if_that_is_new() {
     assert!(!by_snapshot("request set x 1").contains("configuration"));
 }
 
-/// Random changes of the configuration, with snapshots and with crashes that lose writes.
+/// Generates a scenario with random configuration changes, snapshots, and crashes that lose writes.
 fn random_changes(seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let mut text = format!("servers 4\nseed {seed}\noption complete\ndisk all 5ms..40ms\nelect S1\n");

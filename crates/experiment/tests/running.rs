@@ -552,7 +552,7 @@ fn an_invalid_state_is_refused() {
 
 #[test]
 fn a_commit_index_set_by_hand_is_checked() {
-    // S1 starts with a commit index that no majority supports, and S2 overwrites the entry.
+    // S1 starts with an entry that is marked as committed but isn't on a majority. S2 then overwrites the entry.
     let text = "servers 3\nstate S2 S3 term 3 log 2\nstate S1 term 3 log 1 commit 1\nelect S2 with S3\nrequest set x 1\nuntil S3 commit 2\nwait 100ms\n";
     let outcome = outcome(&format!("{text}expect violation leader-completeness"));
     assert!(!outcome.violations.is_empty(), "S2 leads without what S1 applied");

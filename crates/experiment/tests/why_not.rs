@@ -1,4 +1,4 @@
-//! Tests the answers to "why not?" questions, and the predictions of what a message would do, in typical situations.
+//! Tests two kinds of explanation in typical situations: answers to "why not?" questions, and predictions of what a message would do.
 //!
 //! The cases are in `why_not.txt`. Each case has the lines of a scenario, followed by questions and their expected answers. A
 //! question starts with `?`. `? S2 -> S1` asks what the first message from S2 to S1 would do if it arrived now.
@@ -130,7 +130,8 @@ fn a_repair_of_a_follower_that_has_lost_entries_is_promised_only_if_it_comes() {
     assert!(0 < said[0] && 0 < said[1], "{said:?}");
 }
 
-/// Finds a phrase in `text` that says no other server has the entry at `index`, although the leader knows that another server does.
+/// Finds a phrase in `text` which wrongly implies that a server lacks the entry at `index`. The phrase is wrong if the leader
+/// knows that the server has the entry.
 fn false_claim(text: &str, leader: &sim::Host, index: LogIndex) -> Option<String> {
     let (state, knows) = leader.leading()?;
     let confirmed = knows.followers().filter(|(_, progress)| index <= progress.match_index);

@@ -34,12 +34,12 @@ impl Fate {
     }
 }
 
-/// The record of a client request and its outcome. This is separate from [`Asked`](crate::Asked), which doesn't track log
-/// entries, and which is soon dropped from its list if the background load sends many requests.
+/// The record of a client request and its outcome. [`Asked`](crate::Asked) is a similar record, but it doesn't track log
+/// entries. An `Asked` is also discarded quickly if the background load sends many requests.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Receipt {
-    /// The position of this receipt among all receipts of the run, starting at 1.
+    /// The sequence number of this record in the run, starting at 1.
     pub number: u64,
     /// The client that sent the request.
     pub client: ClientId,
@@ -61,7 +61,7 @@ pub struct Receipt {
     pub missed: Option<Operation>,
     /// The current outcome of the request.
     pub fate: Fate,
-    /// When `fate` last changed, one of the entries was deleted, or the request was executed again.
+    /// The moment of the latest notable change: `fate` changed, one of the entries was deleted, or the request was executed again.
     pub changed: Moment,
     pub(super) serial: u64,
     pub(super) called: Moment,
@@ -86,8 +86,8 @@ pub struct RequestEntry {
     /// Whether any server's state machine has executed this entry.
     pub is_executed: bool,
     pub(super) holders: ServerSet,
-    /// The client and the serial number of the entry's command. Index and term aren't always enough to identify an entry: with a
-    /// flaw or a wiped disk, a term can have two leaders.
+    /// The client and the serial number of the entry's command. Index and term aren't always enough to identify an entry: with
+    /// a deliberate bug or a wiped disk, a term can have two leaders.
     pub(super) origin: Option<(ClientId, u64)>,
 }
 
@@ -100,9 +100,9 @@ impl RequestEntry {
             && !host.log().entry(self.index).is_some_and(is_other_request)
     }
 
-    /// Whether this entry can no longer be committed, given the latest [commit](super::Chronicle::committed). That is the case if
-    /// a different entry is committed at this index, or an entry of a later term is committed at a lower index. Until then, this
-    /// entry can come back, even if only one crashed server still stores it.
+    /// Whether this entry can no longer be committed, given the latest [commit](super::Chronicle::committed). That is the case
+    /// if a different entry is committed at this index. It is also the case if an entry of a later term is committed at a lower
+    /// index. Until then, this entry can come back, even if only one crashed server still stores it.
     #[must_use]
     pub fn is_superseded(self, (term, index): (Term, LogIndex)) -> bool {
         !self.is_committed && (self.index <= index || self.term < term)
@@ -215,7 +215,7 @@ impl Receipt {
                 || world.flights().any(|(_, flight)| self.owns(&flight.packet)))
     }
 
-    /// Whether a packet belongs to this request, or to opening the client session that the request needs.
+    /// Whether a packet belongs to this request. Packets that open the client's session also count.
     pub(super) fn owns(&self, packet: &Packet) -> bool {
         let (Packet::Request { client, serial, .. } | Packet::Answer { client, serial, .. }) = *packet else {
             return false;
@@ -240,7 +240,8 @@ impl Receipt {
             return feats;
         }
         let was_deleted = self.entries.iter().any(|entry| !entry.deleted_by.is_empty());
-        // The first client's writes don't count, because the page itself writes as that client before the visitor does anything.
+        // Writes by `World::VISITOR` don't count, because the page itself sends writes as that client before the visitor does
+        // anything.
         feats.insert_if(
             Feat::Commit,
             self.fate == Fate::Done && 0 < self.runs() && self.client != World::VISITOR,

@@ -7,7 +7,7 @@ use sim::{Action, Answer, Client, ClusterAction, EventKind, Moment, Operation, P
 
 use super::receipt::{Fate, Receipt, RequestEntry};
 
-/// The number of receipts to keep. It exceeds the number of requests that all clients together can have pending.
+/// The number of request records to keep. It exceeds the number of requests that all clients together can have pending.
 const MAX_RECEIPTS: usize = 64;
 
 #[derive(Clone, Default, Debug)]
@@ -19,7 +19,7 @@ pub(super) struct Requests {
 }
 
 impl Requests {
-    /// Updates the receipts for one event. Returns whether the event may change the `Fate` of a request.
+    /// Updates the request records for one event. Returns whether the event may change the `Fate` of a request.
     pub(super) fn note(&mut self, event: &EventKind, is_scripted: bool, world: &World) -> bool {
         let now = Moment::of(world);
         match *event {

@@ -32,8 +32,8 @@ pub struct Opening {
     earlier: Vec<Rules>,
     /// Whether actions are replayed at their virtual times, instead of at their event counts.
     by_time: bool,
-    /// For each branch, the position of each action up to the branch's end: its event count in the saved session, and its moment
-    /// in this replay.
+    /// Maps saved actions to this replay. For each branch, it lists all actions up to the branch's end. Each action has its
+    /// event count from the saved session, and its moment in this replay.
     moved: Vec<Vec<(u64, Moment)>>,
     has_changed: bool,
     skipped: Vec<(Time, Instruction)>,
@@ -93,8 +93,8 @@ impl Opening {
         })
     }
 
-    /// Attaches an extension (an extra watcher) to the experiment. Call this before [`Opening::go_on`] to avoid the second replay
-    /// that [`Experiment::attach`] would need afterwards.
+    /// Attaches an extension (an extra observer of each step) to the experiment. Call this before [`Opening::go_on`] to avoid
+    /// the second replay that [`Experiment::attach`] would need afterwards.
     pub fn attach(&mut self, extension: Box<dyn Extension>) {
         self.experiment.attach(extension.clone());
         self.extension = Some(extension);
@@ -174,7 +174,8 @@ impl Opening {
                         return Err(SessionError::LeadsElsewhere);
                     }
                 }
-                // `rest_until` stops early whenever a scenario line runs out of time, so repeat it until the cursor stops moving.
+                // `rest_until` stops early at each deadline of a scenario line, such as the end of a `wait`. So repeat the call
+                // until the cursor stops moving.
                 let mut rested = None;
                 while rested != Some(self.experiment.moment()) {
                     rested = Some(self.experiment.moment());
@@ -254,8 +255,8 @@ impl Opening {
         Ok(true)
     }
 
-    /// Where to seek to in order to reach a saved moment on a branch. Normally, this is just before the moment's time. If a later
-    /// action was replayed at that same time, it is the moment before that action.
+    /// The seek target for a saved moment on a branch. Normally, the target is just before the moment's time. But if a later
+    /// action was replayed at that same time, the target is the moment just before that action.
     fn target(&self, index: usize, moment: Moment) -> Target {
         let later =
             self.moved.get(index).into_iter().flatten().filter(|(events, _)| moment.events <= *events);
@@ -263,7 +264,7 @@ impl Opening {
         next.map_or(Target::Time(just_before(moment.at)), Target::Moment)
     }
 
-    /// The positions of the replayed actions on a branch, including the actions on its parent from before the branch split off.
+    /// The list in `moved` for a branch. A new list starts with the actions that the parent branch had before the two branches split.
     fn moved_actions(&mut self, index: usize) -> &mut Vec<(u64, Moment)> {
         while self.moved.len() <= index {
             let SavedBranch { parent, actions, .. } = &self.session.branches[self.moved.len()];
@@ -290,8 +291,9 @@ impl Opening {
         }
         let went = self.experiment.world().events() - before;
         (self.done, *left) = (self.done + went, left.saturating_sub(went));
-        // No correction to the Raft implementation doubles the number of events. So the times in this session must be made up,
-        // and replaying up to them could take forever.
+        // A correction to the Raft implementation changes the number of events, but never doubles it. If the replay takes more
+        // than twice as many events as the session says, the times in the session must be made up, and replaying up to them
+        // could take forever.
         if 2 * self.all + 10_000 < self.done {
             return Err(SessionError::LeadsElsewhere);
         }

@@ -2,7 +2,7 @@
 
 use raft::Dice;
 
-/// Sets of logs that five servers can have after a few terms. The first set is Figure 8 (c) of the paper without S1's last entry.
+/// Possible logs for five servers after a few terms. The first set of logs is Figure 8 (c) of the paper, without S1's last entry.
 const PASTS: [&[&str]; 4] = [
     &["S1 S2 S3 term 4 log 1 2", "S4 term 4 log 1", "S5 term 4 log 1 3"],
     &["S1 term 4 log 1 2 4", "S2 S3 term 4 log 1 2", "S4 term 4 log 1", "S5 term 4 log 1 3"],

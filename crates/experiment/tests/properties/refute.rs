@@ -220,8 +220,8 @@ pub(super) fn find_missing(world: &World, server: ServerId, sentences: &[Sentenc
     // Skip the unclear cases. With a slow disk, winning takes luck. A candidate may be about to win, and a new configuration may
     // be about to take effect.
     let shortest = world.setup().config.election_timeout_min;
-    // A voter with a full disk can only repeat a vote that it already gave to `server`, in a term that `server` has forgotten.
-    // Winning with that vote also takes luck.
+    // A voter with a full disk can't store a new vote. It can only repeat a vote that it gave to `server` earlier, in a term
+    // that `server` has since forgotten. Winning with that vote also takes luck.
     let (membership, term) = (world.host(server)?.membership(), world.host(server)?.term());
     let is_unclear = |host: &Host| {
         host.disk_latency().is_some_and(|latency| shortest <= latency.max)
@@ -351,8 +351,8 @@ enum Heard {
     Changed,
 }
 
-/// Runs on to see whether `to` receives an AppendEntries or InstallSnapshot message that `from` sends after this moment. A
-/// message only counts if `is_true` holds once it has arrived.
+/// Continues the run to see whether `to` receives an AppendEntries or InstallSnapshot message that `from` sends after this
+/// moment. A message only counts if `is_true` holds once it has arrived.
 fn next_from(world: &World, from: ServerId, to: ServerId, is_true: impl Fn(&World) -> bool) -> Heard {
     let role = |world: &World| {
         let server = world.server(from)?;
@@ -458,8 +458,8 @@ fn needs(
     })
 }
 
-/// Checks that `server` no longer has the entry with this index and term once it has acknowledged that index to the leader.
-/// Clients send requests to the leader, so that the leader's log grows.
+/// Checks that `server` replaces its entry with this index and term. The entry must be gone once the server has acknowledged
+/// that index to the leader. Clients send requests to the leader, so that the leader's log grows.
 fn replaces(world: &World, leader: ServerId, server: ServerId, index: LogIndex, term: Term) -> Refutation {
     let mut world = world.clone();
     let leads = world.host(leader)?.term();
