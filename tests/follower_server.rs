@@ -4,6 +4,7 @@ mod applying;
 mod candidates;
 mod overtaken;
 mod snapshots;
+mod timers;
 
 use crate::common::corners::reaches;
 use crate::common::single::{

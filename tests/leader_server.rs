@@ -1,8 +1,11 @@
 //! The leader: how it replicates, commits, and steps down.
 
+mod deadlines;
 mod lost_disks;
 mod membership;
+mod own_disk;
 mod pipelining;
+mod quorum_check;
 mod reads;
 mod snapshots;
 mod stepping_down;

@@ -4,6 +4,7 @@
 //! | modules | what they test |
 //! | --- | --- |
 //! | `follower_server`, `candidate_server`, `leader_server` | the behavior of a single server |
+//! | `explanations`, `imitation`, `values` | a single server's reasons; mirroring another implementation; the core's plain values |
 //! | `leader_election`, `log_replication` | the behavior of whole clusters, with all properties checked |
 //! | `paper` | each claim of the paper and the thesis, quoted |
 //! | `flaws` | for each flaw, a run that breaks a property with the flaw, but not without it |
@@ -20,10 +21,12 @@ mod candidate_server;
 mod common;
 mod dead_ends;
 mod experiment;
+mod explanations;
 mod faults;
 mod flaws;
 mod follower_server;
 mod history;
+mod imitation;
 #[path = "language/main.rs"]
 mod language;
 mod leader_election;
@@ -37,4 +40,5 @@ mod recaps;
 mod scenarios;
 mod sentences;
 mod session;
+mod values;
 mod why_not;

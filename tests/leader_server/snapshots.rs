@@ -1,9 +1,9 @@
 //! How a leader sends its snapshot to a follower that lags behind the log (§7).
 
 use crate::common::corners::reaches;
-use crate::common::single::{Single, append, covers, matches, mismatch, wants};
+use crate::common::single::{Single, append, conflict, covers, matches, mismatch, wants};
 use crate::common::{S2, S3, S4, command};
-use raft::{Body, Config, Corner, Input, LogIndex, Pace, Role};
+use raft::{Body, Config, Corner, Input, InstallOutcome, InstallSnapshotReply, LogIndex, Pace, Reason, Role};
 
 /// A leader of term 3 whose log begins after a snapshot of five bytes that covers index 4, and that sends two
 /// bytes per message.
@@ -139,4 +139,53 @@ fn a_follower_that_needs_no_snapshot_goes_on_with_entries() {
     let (_, progress) = role.followers().find(|(server, _)| *server == S2).expect("a follower");
     assert_eq!(progress.next_index, LogIndex(5));
     assert!(matches!(progress.pace, Pace::Probe { .. }));
+}
+
+/// The reply to an AppendEntries that was sent before the snapshot doesn't show that the follower has the snapshot.
+#[test]
+fn a_late_match_below_the_snapshot_doesnt_start_it_again() {
+    let mut leader = compacted(1);
+    leader.receive(S2, 3, mismatch(3)).receive(S2, 3, wants(4, 2)).receive(S2, 3, matches(1));
+    assert_eq!(sent_piece(leader.wait()), Some((2, vec![3, 4], false)));
+}
+
+#[test]
+fn a_follower_that_has_lost_its_pieces_gets_the_same_snapshot_if_there_is_no_newer_one() {
+    let mut leader = compacted(1);
+    leader.receive(S2, 3, mismatch(3)).receive(S2, 3, wants(4, 2));
+    drop(Corner::take_reached());
+    assert_eq!(sent_piece(leader.receive(S2, 3, wants(4, 0))), Some((0, vec![1, 2], false)));
+    assert!(!Corner::take_reached().contains(&Corner::SnapshotRenewed));
+}
+
+/// A reply to a piece shows as well as a reply to a heartbeat that the follower accepts this leader (§8).
+#[test]
+fn the_reply_to_a_piece_helps_to_confirm_a_read() {
+    let mut leader = compacted(1);
+    let round = leader.receive(S2, 3, mismatch(3)).read(7).round();
+    assert_eq!(leader.receive(S3, 3, matches(4)).answers(), []);
+    let outcome = InstallOutcome::Wants { last_included_index: LogIndex(4), next_offset: 2 };
+    leader.receive(S2, 3, Body::InstallSnapshotReply(InstallSnapshotReply { round, outcome }));
+    assert!(leader.reasons().iter().any(|reason| matches!(reason, Reason::ServedRead { .. })));
+}
+
+#[test]
+fn a_follower_that_lags_but_has_needed_no_snapshot_doesnt_postpone_compaction() {
+    let mut leader = compacted(1);
+    leader.step(Input::Propose(command(5))).receive(S3, 3, matches(4));
+    assert!(!leader.server.needs_log(leader.now));
+}
+
+/// The last entry of the snapshot is no longer in the log, so it can't fill the gap.
+#[test]
+fn a_gap_at_the_last_entry_of_the_snapshot_gets_the_snapshot() {
+    let config = Config { snapshot_chunk: 2, max_in_flight: 4, ..Config::default() };
+    let mut leader = Single::leader_with(config, 3, &[1]);
+    leader
+        .receive(S2, 3, matches(1))
+        .step(Input::Propose(command(2)))
+        .step(Input::Propose(command(3)))
+        .sync();
+    leader.receive(S3, 3, matches(2)).receive(S4, 3, matches(2)).step(Input::SnapshotTaken([1, 2, 3].into()));
+    assert_eq!(sent_piece(leader.receive(S2, 3, conflict(2, None, 2))), Some((0, vec![1, 2], false)));
 }

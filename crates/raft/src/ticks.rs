@@ -47,3 +47,36 @@ impl Ticker {
 fn in_ticks(time: Duration, config: &Config) -> u64 {
     time.as_micros() / config.heartbeat_interval.as_micros()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn at(millis: u64) -> Time {
+        Time::ZERO + Duration::from_millis(millis)
+    }
+
+    /// A clock that ticks at 70 ms, 170 ms and so on, with this random number.
+    fn ticker(drawn: u64) -> Ticker {
+        let last_whole_tick = u64::MAX - u64::MAX % 100_000;
+        Ticker { phase: last_whole_tick + 30_000, drawn: (drawn, Term(1)) }
+    }
+
+    /// etcd's timeout is 10 to 19 ticks of 100 ms.
+    #[test]
+    fn the_timer_expires_at_the_tenth_to_the_nineteenth_tick() {
+        let config = Config::like_etcd();
+        for (drawn, expires_at) in [(0, 1_170), (3, 1_470), (9, 2_070), (10, 1_170), (24, 1_570)] {
+            assert_eq!(at(220) + ticker(drawn).timeout(at(220), &config), at(expires_at), "{drawn}");
+        }
+        assert_eq!(at(220) + ticker(9).shortest(at(220), &config), at(1_170));
+    }
+
+    #[test]
+    fn each_term_has_one_random_timeout_and_the_ticks_keep_their_times() {
+        let mut dice = Dice::new(1);
+        assert_eq!(Ticker::in_term(Some(ticker(3)), Term(1), &mut dice), ticker(3));
+        let next = Ticker::in_term(Some(ticker(3)), Term(2), &mut dice);
+        assert_eq!((next.phase, next.drawn.1), (ticker(3).phase, Term(2)));
+    }
+}
