@@ -172,7 +172,7 @@ impl Account {
         self.sent
     }
 
-    /// The messages that were sent during an episode, whether or not they belong to it.
+    /// Counts all messages that were sent while `episode` was in progress, including messages that have nothing to do with the episode.
     pub fn messages_during(&self, episode: &Episode) -> MessageCounts {
         episode.sent_at_end.unwrap_or(self.sent).since(episode.sent_at_start)
     }
@@ -230,7 +230,8 @@ impl Account {
     fn drop_oldest(&mut self) {
         for (is_open, max) in [(false, MAX_CLOSED), (true, MAX_OPEN)] {
             while self.episodes().filter(|episode| episode.is_open() == is_open).count() > max {
-                // An open election is never dropped, although it can stay open forever, for example if its only candidate is cut off.
+                // Never drop an election that is still in progress. This matters because an election can last forever, for example if its
+                // only candidate is cut off.
                 let may_go = |episode: &Episode| {
                     episode.is_open() == is_open && !(is_open && episode.election().is_some())
                 };
@@ -243,7 +244,8 @@ impl Account {
     }
 }
 
-/// Whether an event can begin or end an episode. Heartbeats and their replies are only counted.
+/// Whether an event can begin or end an episode (such as an election or a request). Heartbeats and their replies can't, so they only affect
+/// the message counts.
 fn is_eventful(event: &EventKind) -> bool {
     match event {
         EventKind::Explained { reason, .. } => {
@@ -257,8 +259,9 @@ fn is_eventful(event: &EventKind) -> bool {
 }
 
 impl Extension for Account {
-    /// Updates the episodes with one simulation step. Returns a server if the *Step* button should also stop here, which it should in two
-    /// cases: a leader has sent a new entry, or a message that the visitor handled manually has arrived.
+    /// Updates the episodes with one simulation step. Returns a server if the *Step* button should make an extra stop at this step. That
+    /// happens in two cases: a leader has sent a new entry, or a message that the visitor manipulated (by delaying it, for example) has
+    /// arrived.
     fn observe(&mut self, step: &ObservedStep<'_>) -> Option<ServerId> {
         let action = match &step.happened.first()?.kind {
             EventKind::Acted(action) => Some(action),

@@ -128,8 +128,8 @@ pub use selection::{Inspection, LogCell, Selected};
 pub use session::{MAX_NOTE_LENGTH, comments_for_view, printed_with};
 pub use taps::Tap;
 
-/// Links in two pieces of code: one finds the reason for a quiz answer, and the other finds the first decision that differs in a replay.
-/// Only a program that is built with the `split` feature has to call this function.
+/// Links in two optional functions. The first finds the reason for a quiz answer. The second finds the first server decision that differs
+/// between a run and its replay. Only a program that is built with the `split` feature has to call `link_reasons`.
 pub fn link_reasons() {
     reading::link_reasons();
     replay::link();
@@ -140,7 +140,7 @@ pub struct Player {
     /// The cluster and its history.
     pub run: Experiment,
     runs: u64,
-    /// The moment of the run at which the visitor started.
+    /// The moment at which the run starts for the visitor. The visitor can't go back further than this moment.
     start: Moment,
     origin: Origin,
     changed: Changed,
@@ -159,7 +159,7 @@ pub struct Player {
     reading: Reading,
     /// What the visitor has learned.
     pub progress: LearningProgress,
-    /// The setup of free play, which the visitor returns to after a lesson.
+    /// The cluster setup for free play (the playground without a lesson). The visitor returns to this setup after a lesson.
     free_setup: Option<Setup>,
     branches: Option<Box<BranchComparison>>,
     lesson: lesson::Learner,
@@ -171,7 +171,7 @@ pub struct Player {
     events: Vec<PlayerEvent>,
 }
 
-/// Which elements of a lesson the page shows, and to whom.
+/// Which elements of a lesson the page shows, and whether the lesson is presented to a class.
 #[derive(Clone, Copy)]
 pub struct LessonParts {
     /// Whether the lesson's steps are shown. If they aren't, the lesson asks no questions.

@@ -30,11 +30,11 @@ pub(crate) struct LoadState {
     /// The session that is being opened.
     session: Option<Box<dyn InProgress>>,
     incoming: Option<Box<dyn InProgress>>,
-    /// What percentage of a real cluster's large log file has been read.
+    /// While a large log file from a real cluster is being read, this is how much of the file has been read, in percent.
     percent_of_cluster_log: Option<u64>,
     /// The open log file from another Raft implementation, and the index of the run in it that is shown.
     log: Option<(Rc<OpenLog>, usize)>,
-    /// Where the next session starts.
+    /// The time or scenario line to go to after the next session has opened.
     start: Option<StartPosition>,
 }
 
@@ -54,7 +54,7 @@ trait InProgress {
 struct SessionReplay {
     source: SessionSource,
     opening: Opening,
-    /// The lines that store the session's view state.
+    /// The lines of the session's text that store the state of the view, such as the open panel.
     view: Vec<String>,
     check: RunCheck,
 }
@@ -106,7 +106,8 @@ impl Player {
         self.opening.session.as_ref().or(self.opening.incoming.as_ref()).map(|opening| opening.percent())
     }
 
-    /// What percentage of a real cluster's large log file has been read. Such a file isn't turned into a run.
+    /// While a large log file from a real cluster is being read, returns how much of the file has been read, in percent. Such a file isn't
+    /// turned into a simulated run.
     pub fn percent_of_cluster_log(&self) -> Option<u64> {
         self.opening.percent_of_cluster_log
     }
@@ -161,7 +162,8 @@ impl Player {
         if let Some(reason) = check(&run) {
             return self.refuse_to_open(source, &reason);
         }
-        // `reopen` cancels all host requests. Keep the queued requests, because they are meant to run in the new session.
+        // `reopen` cancels all requests from the host page. Save the queued requests and put them back afterwards, because they are meant
+        // to run in the new session.
         let host_requests = std::mem::take(&mut self.host_requests);
         self.reopen(run);
         self.host_requests = host_requests;
@@ -171,17 +173,19 @@ impl Player {
         match warning {
             Some(warning) if has_skipped => self.inform(&warning),
             Some(warning) => self.warn_of_version(warning),
-            // No notice is needed for a restored session, or if the sender's note is already shown.
+            // Show no notice if the visitor's own session is being restored, or if `restore_view` has just shown a note from the person who
+            // shared the session.
             None if source.is_restore() || notices < self.notices.count() => {}
-            // The `OPENED` notice would be misleading on a host page, or at the first step of a figure (a recorded run with captions). In
-            // both cases, the reader isn't in the middle of a run.
+            // The `OPENED` notice assumes that the reader has arrived in the middle of a run. That would be misleading for a session from
+            // the host page, or at the first step of a figure (a recorded run with captions).
             None if source == SessionSource::HostPage || self.is_at_opening_step() => {}
             None => self.inform(OPENED),
         }
         if source == SessionSource::HostPage && !self.has_scenario() {
             self.playback.recording_end = Some(self.run.end().at);
         }
-        // An embedded playground that was removed and inserted again has already been to its start position.
+        // Go to the requested start position, unless the playground's element was only removed from the page and inserted again. In that
+        // case, the playground already went to the start position when it first opened.
         if let Some(start) = self.opening.start.take().filter(|_| source != SessionSource::Return) {
             self.start_at(start);
         }

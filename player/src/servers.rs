@@ -39,7 +39,7 @@ pub fn is_any_cut(world: &World) -> bool {
 pub fn membership_for(host: &Host, world: &World) -> Membership {
     let leaders =
         world.hosts().iter().filter(|other| other.leading().is_some() && other.term() == host.term());
-    // With a flaw, a term can have two leaders. Prefer the leader that this server voted for.
+    // With a flaw (a deliberate bug), a term can have two leaders. Prefer the leader that this server voted for.
     let followed = leaders.min_by_key(|leader| host.vote() != Some(leader.id()));
     let leader = followed
         .map(Host::id)
@@ -51,8 +51,8 @@ pub fn membership_for(host: &Host, world: &World) -> Membership {
     }
 }
 
-/// The committed configuration, if the server's own log is behind the latest committed entry. Using it ensures that a removed server
-/// that never heard of its removal isn't shown as a member again when the leader steps down.
+/// If the log of `host` lacks the latest committed entry, returns the cluster's committed configuration. This matters for a removed server
+/// that never heard of its removal. Its own configuration would show it as a member again as soon as the leader steps down.
 fn missed_membership(host: &Host, world: &World) -> Option<Membership> {
     let others = world.hosts().iter().filter(|other| !world.are_in_two_clusters(host.id(), other.id()));
     let best =
@@ -106,7 +106,7 @@ pub(crate) fn is_unresponsive(world: &World, server: ServerId) -> bool {
     available(world, [server].into_iter().collect()).is_empty()
 }
 
-/// Whether an election is due: there is no leader, or the latest one is on a side without a majority.
+/// Whether the cluster needs an election: there is no leader, or a partition has separated the latest leader from the majority.
 pub fn needs_leader(world: &World) -> bool {
     let is_outnumbered =
         |leader| sides(world).into_iter().any(|side| side.contains(leader) && !has_quorum(world, side));

@@ -66,19 +66,19 @@ pub fn reason(server: ServerId, reason: raft::Reason) -> Sentence {
 
 /// The text with a capital first letter.
 pub fn capitalize(text: &str) -> String {
-    // Don't capitalize names. If a Chinese sentence begins with a Latin letter, that letter is a name, such as the key x. In English, a
-    // one-letter word is also a key, except for the article "a".
+    // Don't capitalize a text that starts with the name of a key, such as x. In Chinese, a Latin letter at the start of a sentence is
+    // always a name. In English, any one-letter word except the article "a" is the name of a key.
     if text.contains(language::is_wide) || matches!(text.as_bytes(), [b'b'..=b'z', b' ', ..]) {
         return text.to_owned();
     }
     let mut chars = text.chars();
-    // Avoid `to_uppercase`, which would add Unicode tables for all scripts to the download.
+    // Avoid `to_uppercase`, which would add the Unicode tables for all writing systems to the WebAssembly binary.
     chars
         .next()
         .map_or_else(String::new, |first| std::iter::once(first.to_ascii_uppercase()).chain(chars).collect())
 }
 
-/// The name of a landmark: *election*.
+/// The name of a `Landmark` (a kind of moment that the visitor can jump to), such as *election*.
 pub fn landmark(landmark: Landmark) -> &'static str {
     translatable(match landmark {
         Landmark::Election => "election",
@@ -130,7 +130,7 @@ pub fn endpoint(endpoint: Endpoint) -> String {
     }
 }
 
-/// A message in a short text: *AppendEntries from S3 to S2, term 3, 1 entry*.
+/// Describes a message briefly, as in *AppendEntries from S3 to S2, term 3, 1 entry*.
 pub fn packet(packet: &Packet) -> String {
     let (from, to) = (endpoint(packet.from()), endpoint(packet.to()));
     let what = match packet {
@@ -177,7 +177,7 @@ fn summary(body: &Body) -> String {
     }
 }
 
-/// The request in a client's message.
+/// A short description of the request in a client's message: either the operation, or the word *session*.
 pub fn asked(ask: Ask) -> String {
     match ask {
         Ask::Session => tr!("session"),
@@ -261,7 +261,7 @@ pub fn servers(set: ServerSet) -> String {
     language::list(&set.iter().map(|server| server.to_string()).collect::<Vec<_>>())
 }
 
-/// Several servers where there is little room: *S1, S2, S4*.
+/// A compact list of servers, for places with little room: *S1, S2, S4*.
 pub(crate) fn names(set: ServerSet) -> String {
     let names: Vec<String> = set.iter().map(|server| server.to_string()).collect();
     names.join(", ")

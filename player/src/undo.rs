@@ -15,7 +15,7 @@ pub(crate) struct Undo {
 }
 
 impl Undo {
-    /// Records where the visitor has acted, and clears the redo stack.
+    /// Pushes `there`, the branch and moment at which the visitor has acted, onto the undo stack. Clears the redo stack.
     pub(crate) fn record(&mut self, there: BranchMoment) {
         if self.done.len() == MAX_UNDO_DEPTH {
             self.done.remove(0);
@@ -39,14 +39,14 @@ impl Undo {
         self.done.iter().map(|entry| entry.moment).filter(move |moment| moment.events < end.events)
     }
 
-    /// Adapts the stacks to a copy of the run that has a single branch and ends at `end`. Keeps the undo entries before `end`, moves
-    /// them to that branch, and clears the redo stack.
+    /// Updates the undo and redo stacks after the run was replaced by a copy that has a single branch and ends at `end`. Keeps only the
+    /// undo entries from before `end`, and makes them refer to the copy's branch. Clears the redo stack.
     pub(crate) fn end_at(&mut self, end: BranchMoment) {
         self.done = self.actions_before(end.moment).map(|moment| BranchMoment { moment, ..end }).collect();
         self.undone.clear();
     }
 
-    /// Removes the entries of a deleted branch.
+    /// Removes the undo and redo entries that refer to a deleted branch.
     pub(crate) fn forget(&mut self, branch: BranchId) {
         self.done.retain(|entry| entry.branch != branch);
         self.undone.retain(|entry| entry.branch != branch);

@@ -15,8 +15,8 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Events, LazyFeature::EventList).unless(Player::waits_for_answer),
 };
 
-/// Remembers how to resume playback after the visitor has jumped back to a past episode, such as an election. The list's filter is stored
-/// in `Screen`, and the causes in `Player`.
+/// The event list's state. It only records how to resume playback after the visitor has jumped back to a past episode, such as an election.
+/// The list's filter is stored in `Screen`, and the highlighted causes of an event are stored in `Player`.
 #[derive(Default)]
 pub struct State {
     /// Whether the run was playing when the visitor jumped back to an episode.

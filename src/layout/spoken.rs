@@ -16,13 +16,15 @@ pub(super) fn hears_single_events(player: &Player) -> bool {
     player.caption.is_about_step || player.caption.verbosity == Verbosity::Everything
 }
 
-/// The narrator's headline and detail for a run that the reader has changed. Returns `None` until the narrator has loaded. Also returns
-/// `None` in the ticket shop lessons, where the clients show the outcomes themselves.
+/// A headline and a detail text that describe what is happening in a run that the reader has changed. Returns `None` until the lazy chunk
+/// with the `Narrator` has loaded. Also returns `None` in the introductory ticket shop lessons, where the clients in the picture already
+/// show the outcomes.
 pub(super) fn narration(cx: &ViewContext) -> Option<(String, String)> {
     narrator_of_changes(cx).map(|narrator| (narrator.words)(cx))
 }
 
-/// The narrator, if it should describe this run. It does so once the reader has changed the run, except in the ticket shop lessons.
+/// Returns the `Narrator` (the functions that describe a run in words) once the reader has changed the run. The introductory ticket
+/// shop lessons never use the narrator.
 pub(super) fn narrator_of_changes(cx: &ViewContext) -> Option<Narrator> {
     cx.narrator.filter(|_| cx.player.has_changed_run() && !cx.player.names().are_given())
 }

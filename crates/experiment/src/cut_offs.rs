@@ -1,5 +1,5 @@
-//! Tracks which servers were deliberately cut off from the network. The state of the links doesn't show this: once two of three
-//! servers are cut off, the third has no working link to a server either.
+//! Tracks which servers were deliberately cut off from the network. The state of the links isn't enough to tell. For example, if
+//! two of three servers are cut off, the third has no working links either, although it wasn't cut off itself.
 
 use raft::{ServerId, ServerSet};
 use sim::{Action, ClusterAction, LinkAction, Links, World};
@@ -8,7 +8,7 @@ use sim::{Action, ClusterAction, LinkAction, Links, World};
 #[derive(Clone, Default, Debug)]
 pub struct CutOffs {
     servers: ServerSet,
-    /// The links that were cut for some other reason than isolating `servers`, as (sender, receiver) pairs.
+    /// The links that were cut for a reason other than isolating one of `servers`. Each link is a (sender, receiver) pair.
     other_cuts: Vec<(ServerId, ServerId)>,
 }
 

@@ -8,7 +8,8 @@ use raft::{Reason, Rule, ServerId};
 use scenario::{Failure, Line, Remark, Sentence, Staleness, Topic};
 use sim::{Action, Endpoint, Event, EventKind, Moment};
 
-/// The event log, limited to the most recent items. Its content at a moment doesn't depend on how the cursor got there.
+/// The event log, limited to the most recent items. Its content at a given moment is the same whether the run played or jumped to
+/// that moment.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Feed {
     notable: VecDeque<Item>,
@@ -138,10 +139,12 @@ impl From<&Event> for News {
 }
 
 impl Feed {
-    /// The maximum number of items to keep, in addition to those of the last step.
+    /// The maximum number of non-routine items that the feed keeps. The items of the latest simulation step don't count toward this
+    /// limit.
     pub const KEPT: usize = 192;
 
-    /// The maximum number of routine items to keep, in addition to those of the last step.
+    /// The maximum number of routine items (such as heartbeats) that the feed keeps. The items of the latest simulation step don't
+    /// count toward this limit.
     pub const KEPT_ROUTINE: usize = 64;
 
     /// The total number of items added so far, including items that have since been dropped.
@@ -161,7 +164,8 @@ impl Feed {
         })
     }
 
-    /// The kept items whose number is greater than `count`, oldest first. The items of the most recent step are always kept.
+    /// The items that are still in the feed and whose number is greater than `count`, oldest first. The items of the most recent
+    /// simulation step are never missing, because old items are only dropped before a step.
     pub fn since(&self, count: u64, routine: bool) -> Vec<&Item> {
         let mut items: Vec<&Item> = self.latest(routine).take_while(|item| count < item.number).collect();
         items.reverse();
@@ -174,7 +178,8 @@ impl Feed {
         self.stale.iter().find(|(number, _)| *number == item.number).map(|(_, staleness)| *staleness)
     }
 
-    /// A remark about a change that the item's event caused, if the event's own sentence doesn't mention the change.
+    /// An addition to the item's sentence, if there is one. It reports a change that the event caused and that the sentence doesn't
+    /// mention, such as a new configuration from a snapshot.
     #[must_use]
     pub fn remark(&self, item: &Item) -> Option<Remark> {
         self.remarks.iter().find(|(number, _)| *number == item.number).map(|(_, remark)| *remark)
@@ -191,7 +196,7 @@ impl Feed {
         })
     }
 
-    /// Records why the ignored message in the latest item was stale.
+    /// Records why a message was stale. The latest item must be the one which says that a server ignored this message.
     pub(crate) fn note_staleness(&mut self, staleness: Staleness) {
         let oldest = self.routine.front().map_or(0, |item| item.number);
         self.stale.retain(|(number, _)| *number >= oldest);

@@ -22,8 +22,8 @@ use refute::{find_missing, refute, refute_winner};
 use scenario::{Question, Scenario, Sentence, could_win, why_not_after};
 use sim::{Client, Host};
 
-/// The explanations that make no prediction yet, with `S` in place of server names and `#` in place of numbers. This list may
-/// only get shorter.
+/// The explanations that make no testable prediction yet. In these texts, `S` stands for a server name and `#` for a number. Don't
+/// add to this list.
 const WITHOUT_PREDICTION: &[&str] =
     &["S has no entry #: its log ends at entry #", "S has no entry #: its log is empty"];
 
@@ -49,7 +49,8 @@ struct Checked {
     moments: u64,
     /// The number of checked predictions of each kind.
     predictions: BTreeMap<String, u64>,
-    /// The kinds of sentences seen: at index 0 with predictions, and at index 1 without.
+    /// The kinds of sentences that have occurred. The first set has those that made predictions, and the second set has those that
+    /// made none.
     sentences: [BTreeSet<String>; 2],
 }
 
@@ -101,7 +102,8 @@ fn questions(experiment: &Experiment) -> Vec<Question> {
     world.hosts().iter().flat_map(of_server).chain(clients).collect()
 }
 
-/// The explanations at the end of a scenario that turn out to be false.
+/// Runs the scenario in `lines` to its end, and checks every explanation that the page can give at that moment. Returns the
+/// explanations that turn out to be false.
 fn false_claims(lines: &[String], checked: &mut Checked) -> Vec<FalseClaim> {
     let Some(experiment) = moment(lines) else { return Vec::new() };
     let world = experiment.world();
@@ -179,7 +181,8 @@ fn check(seeds: impl Iterator<Item = u64>) -> (Checked, Vec<String>) {
     check_moments(seeds.map(|seed| (seed, draw::scenario(seed))))
 }
 
-/// Checks the practice questions with these seeds, of every kind and level, at the moment when each question is asked.
+/// Generates practice questions of every kind and level from `seeds`. For each question, checks the page's explanations at the
+/// moment when the question is asked.
 fn check_practice(seeds: Range<u64>) -> (Checked, Vec<String>) {
     let levels = |practice| (0..=Practice::HARDEST).map(move |level| (practice, level));
     let questions =

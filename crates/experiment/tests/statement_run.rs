@@ -9,7 +9,7 @@ fn bare() -> Experiment {
     Experiment::bare(Setup { servers: 3, seed: 8, ..Setup::default() }).expect("it works")
 }
 
-/// Runs a line, a few steps at a time.
+/// Runs one line of the scenario language to completion, in batches of a few simulation steps.
 fn carry_out(experiment: &mut Experiment, line: &str) -> Result<(), String> {
     let statement = Statement::parse(line).expect("it reads").expect("it says something");
     let mut statement_run = experiment.begin_statement(statement);

@@ -15,8 +15,8 @@ pub struct Completion {
     pub to: usize,
     /// The words that are allowed at this position, if there is a fixed set.
     pub words: Vec<String>,
-    /// The error to show if the typed word is not in `words`, such as *expected a time with its unit*. If the error is earlier
-    /// in the line, the message also quotes the word that caused it. `None` if any text is allowed.
+    /// The error to show if the typed word is not in `words`, such as *expected a time with its unit*. If an earlier word of the
+    /// line causes the error, the message also quotes that word. `None` if any text is allowed at this position.
     pub problem: Option<String>,
 }
 
@@ -69,7 +69,8 @@ fn is_accepted(beginning: &str, word: &str, in_setup: bool) -> bool {
     parse::continuations(&longer, in_setup).error.is_none_or(|error| error.column == after)
 }
 
-/// The expected words: servers, keywords, clients, messages.
+/// The words to suggest, given what the parser expects next. They are ordered as follows: servers, keywords, clients and message
+/// IDs.
 fn suggestions(expectations: &[Expected], world: Option<&World>) -> impl Iterator<Item = String> {
     let servers = || {
         let known = world.map_or(Setup::MAX_SERVERS, |world| world.hosts().len() as u8);

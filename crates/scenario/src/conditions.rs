@@ -26,9 +26,9 @@ pub(crate) struct RecordExcerpt {
     /// For each server, the reasons that it gave for its decisions since the last instruction started. They are stored as a bit
     /// set with one bit per `ReasonKind`.
     reasons: Vec<(ServerId, u64)>,
-    /// Each client's last answer since its last `request`.
+    /// For each client, the last answer that it has received since the client's latest `request` action.
     answers: Vec<(ClientId, Answer)>,
-    /// The clients that gave up since their last `request`.
+    /// The clients that have given up on their latest request.
     gave_up: Vec<ClientId>,
     /// The most recent refusals by servers since the last instruction started.
     refusals: Vec<(ServerId, Reason)>,
@@ -116,7 +116,8 @@ pub(crate) fn is_refusal(reason: &Reason) -> bool {
     )
 }
 
-/// Whether a server refused or aborted any request from outside the cluster.
+/// Whether `reason` says that a server refused or aborted a request from outside the cluster. This includes the cases of
+/// `is_refusal`, and also refused client commands and aborted leadership transfers.
 fn is_denial(reason: &Reason) -> bool {
     is_refusal(reason)
         || matches!(
@@ -163,8 +164,9 @@ impl<'a> View<'a> {
         condition.0.iter().all(|claim| self.is_true(*claim))
     }
 
-    /// See [`Director::count`](crate::Director::count). Only the first claim is counted. If later claims were counted too, the
-    /// count would jump whenever an earlier claim became true.
+    /// Implements [`Director::count`](crate::Director::count), which counts the servers that satisfy `condition`. A condition
+    /// consists of claims joined with `and`, and only the first claim is counted. If the count moved on to the next claim whenever
+    /// one became true, the count would jump.
     pub(crate) fn count(self, condition: &Condition) -> Option<(u32, u32)> {
         let [Claim { not, fact: Fact::Servers(servers, fact) }, rest @ ..] = &condition.0[..] else {
             return None;
@@ -182,13 +184,13 @@ impl<'a> View<'a> {
         };
         let hosts = among.iter().filter_map(|id| self.world.host(id));
         let have = hosts.filter(|host| self.is_true_of(host, *fact) != *not).count() as u32;
-        // Return no count for a claim about a commit index. A count would wrongly suggest that an entry is committed as soon as
-        // enough servers have it (§5.4.2).
+        // Return no count for a claim about a commit index. A count of servers would wrongly suggest that an entry is committed as
+        // soon as enough servers have the entry (§5.4.2).
         let is_clear = 1 < needed && have < needed && !matches!(fact, ServerFact::Commit(..));
         (is_clear && rest.iter().all(|claim| self.is_true(*claim))).then_some((have, needed))
     }
 
-    /// Finds the first claim of `condition` that is false, and describes the actual state instead.
+    /// Finds the first false claim in `condition` (a list of claims joined with `and`), and describes what is actually the case.
     pub(crate) fn found(self, condition: &Condition) -> String {
         let wrong = condition.0.iter().find(|claim| !self.is_true(**claim));
         wrong.map_or_else(String::new, |claim| self.describe(claim.fact))
@@ -239,7 +241,8 @@ impl<'a> View<'a> {
                 n
             }
             ServerFact::Entry(index, ..) if number(host, fact).is_none() => index,
-            // The expected value or configuration may be in an entry that isn't committed yet, so ask about the first such entry.
+            // The condition may be false only because the expected value or configuration is in an entry that isn't committed yet.
+            // So the question is why the first uncommitted entry isn't committed.
             ServerFact::Value(..)
             | ServerFact::Votes
             | ServerFact::Voters(_)

@@ -11,7 +11,7 @@ pub struct Disk {
     writing: Vec<(Mark, DiskWrite)>,
     /// The record that a crash left half written. It stays on the disk until the restart discards it.
     torn: Option<DiskWrite>,
-    /// The contents before the last write that was reported as durable.
+    /// What the disk contained before the last write that it reported as durable. `lose_last_write` uses this to undo that write.
     before: Option<BeforeWrite>,
     /// When the last pending write will complete.
     pub(crate) busy_until: Time,
@@ -201,7 +201,7 @@ impl Disk {
         });
     }
 
-    /// Discards the torn record when the server restarts.
+    /// Discards the record that a crash left half written. Called when the server restarts.
     pub(crate) fn discard_torn(&mut self) -> Option<DiskWrite> {
         self.torn.take()
     }

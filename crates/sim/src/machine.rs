@@ -8,7 +8,8 @@ use raft::ClientId;
 /// The state that results from a server's applied entries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct KeyValue {
-    /// Ordered by key. Both fields are sorted vectors, because each instantiation of `BTreeMap` would add 3 KB to the download.
+    /// The value of each key, ordered by key. This field and `answers` are sorted vectors instead of maps, because each
+    /// instantiation of `BTreeMap` would add 3 KB to the WebAssembly binary.
     values: Vec<(Key, i64)>,
     /// The last answer to each client, in case the client repeats its command (thesis 6.3).
     answers: Vec<(ClientId, Option<i64>)>,

@@ -12,7 +12,7 @@ pub(super) struct Leaders {
     terms: [Option<Term>; Setup::MAX_SERVERS as usize],
     /// The leader that a majority hears, with its term.
     pub(super) heard: Option<(ServerId, Term)>,
-    /// The servers that the `heard` leader can exchange messages with.
+    /// The servers that can exchange messages with the leader in `heard`.
     pub(super) peers: ServerSet,
 }
 
@@ -27,7 +27,7 @@ impl Leaders {
         }
     }
 
-    /// Notes that a server no longer leads, and returns the term that it has led.
+    /// Records that `server` is no longer a leader. Returns the term in which it was the leader, if it was.
     pub(super) fn take_term(&mut self, server: ServerId) -> Option<Term> {
         self.terms[index_of(server)].take()
     }

@@ -49,8 +49,8 @@ pub enum Obstacle {
     Paused,
     /// The leader has the write's entry, but may not commit it by counting replicas, because the entry is from an earlier term (§5.4.2).
     EarlierTerm,
-    /// The leader doesn't have the write's entry. It also has no entry from its own term yet that would overwrite the write's entry on
-    /// other servers.
+    /// The write's entry is only in the logs of other servers, not in the leader's log. The leader has no entry from its own term yet, so
+    /// nothing overwrites the write's entry on those servers.
     LacksEntry,
     /// The leader can't answer a read until it has committed an entry of its own term (§8).
     NoCommitInTerm,
@@ -267,8 +267,8 @@ pub(super) fn of_election(world: &World) -> Outlook {
     outlook
 }
 
-/// The `Outlook` of an election during which a majority still hears a leader. Such an election is blocked for as long as the servers that
-/// challenge the leader can neither hear it nor make it step down.
+/// The `Outlook` of an election that takes place while a majority can still hear `leader`. Such an election is blocked if its candidates
+/// can't hear the leader, and also can't make the leader step down.
 fn beside_leader(leader: &Host, world: &World) -> Outlook {
     let followers = listeners(world, leader.id());
     let config = world.setup().config;
@@ -337,8 +337,8 @@ pub(super) fn of_request(receipt: &Receipt, committed: (Term, LogIndex), world: 
         Fate::Waiting => of_waiting(receipt, world),
         _ => of_unanswered(receipt, committed, world),
     };
-    // Don't report that a new write is needed while any client message is in flight: that write may already be on its way, or about to be
-    // redirected.
+    // Don't suggest sending a new write while any client message is in flight. The message may be such a write, or an answer that redirects
+    // such a write to the leader.
     let is_client_busy =
         || world.flights().any(|(_, flight)| flight.packet.client().is_some() && will_arrive(flight, world));
     outlook.filter(|outlook| outlook.remedy != Some(Remedy::Write) || !is_client_busy())
@@ -375,8 +375,8 @@ fn of_waiting(receipt: &Receipt, world: &World) -> Option<Outlook> {
         .or(needs_commit.then(|| Outlook::blocked(host.id(), Obstacle::NoCommitInTerm, Remedy::Write)))
 }
 
-/// What blocks a write that will get no answer, if anything. Such a write is only finished once its entry is committed, or no log has the
-/// entry any more.
+/// For a write whose client will never get an answer, returns what keeps the write from finishing, if anything. Such a write only counts as
+/// finished once its entry is committed, or once no log has the entry any more.
 fn of_unanswered(receipt: &Receipt, committed: (Term, LogIndex), world: &World) -> Option<Outlook> {
     let Some(leader) = heard_leader(world) else { return Some(Outlook::waiting_for(Remedy::NewLeader)) };
     let holders = world.servers_where(&|host| receipt.entries.iter().any(|entry| entry.is_in(host)));

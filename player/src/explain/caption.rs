@@ -14,16 +14,18 @@ pub(crate) use events::{arrived, describe_last_step, headline_at, sentence_at};
 /// The state of the caption above the cluster, and of the announcements for screen readers.
 #[derive(Default)]
 pub struct Caption {
-    /// The episode that the visitor chose for the headline, by its number. The second value is the moment of the visitor's latest action at
-    /// the time of the choice, so that the next action cancels the choice.
+    /// The number of the episode (such as an election or a request) that the visitor chose to show in the headline. The second value is the
+    /// moment of the visitor's latest action before the choice. It is stored so that any later action cancels the choice.
     pub(crate) chosen_episode: Option<(u64, Option<sim::Moment>)>,
-    /// The episode that the visitor jumped to from the *What happened* list, by its number, and the moment that they jumped to.
+    /// If the visitor jumped to an episode (such as an election) from the *What happened* list, this holds the episode's number and the
+    /// moment that the visitor jumped to.
     pub(crate) visited_episode: Option<(u64, sim::Moment)>,
     /// How much a screen reader announces.
     pub verbosity: Verbosity,
     /// Whether the visitor reached the current moment by stepping or jumping. If so, the announcement describes the event at this moment.
     pub is_about_step: bool,
-    /// The moment that the visitor last stepped or jumped to. Their actions up to this moment aren't treated as new.
+    /// The moment that the visitor last stepped or jumped to. The visitor's actions up to this moment are already in the past, so they
+    /// aren't announced as new.
     pub arrived_at: Option<sim::Moment>,
     shown: Option<Sentence>,
     /// The sentence for the latest event, if it has to wait because the caption still shows a more important event.
@@ -31,13 +33,14 @@ pub struct Caption {
     /// The wall-clock time since the current caption appeared.
     shown_us: u64,
     spoken: String,
-    /// The number of announcements. The same words can be announced twice.
+    /// How many announcements have been made for screen readers. When this count changes, the page announces the text again, even if the
+    /// text is the same as before.
     announcement_count: u64,
     /// The most important pending announcement, with its weight.
     pending: Option<(Weight, String)>,
     /// The wall-clock time since the last announcement.
     silent_us: u64,
-    /// The number of feed items that were processed.
+    /// How many items of the run's event feed have already been processed.
     processed: u64,
 }
 
@@ -46,12 +49,12 @@ pub struct Caption {
 pub enum Verbosity {
     /// Everything in the event list.
     Everything,
-    /// The decisions that servers make by Raft's rules, and all events that are more important.
+    /// Screen readers announce the decisions that servers make by Raft's rules, and all events that are more important.
     #[default]
     Decisions,
     /// New leaders, faults, and actions of the visitor.
     Changes,
-    /// Nothing.
+    /// Screen readers announce no events.
     Nothing,
 }
 
@@ -84,7 +87,8 @@ impl Verbosity {
 const MIN_READING_US: u64 = 1_600_000;
 /// The minimum time between announcements. If they came more often, a screen reader would never finish a sentence.
 const MIN_ANNOUNCEMENT_GAP_US: u64 = 3_000_000;
-/// A busy cluster commits all the time, so commits are announced less often.
+/// The minimum time before a less important event, such as a commit, is announced. It is longer than `MIN_ANNOUNCEMENT_GAP_US`, because a
+/// busy cluster commits all the time.
 const MIN_ROUTINE_GAP_US: u64 = 12_000_000;
 
 impl Caption {
@@ -135,7 +139,7 @@ impl Caption {
         self.processed = feed.count();
     }
 
-    /// After a jump, shows the latest item at that moment.
+    /// Sets the caption to the latest sentence in `feed`. Called after a jump to another moment of the run.
     pub(crate) fn show_latest(&mut self, feed: &Feed) {
         (self.shown, self.waiting) = (feed.latest(false).find_map(sentence), None);
         self.shown_us = MIN_READING_US;
@@ -194,8 +198,8 @@ impl Caption {
     }
 }
 
-/// The importance of a sentence for screen readers. A scenario's actions on messages and links only set up the situation, so they get a
-/// lower weight.
+/// How important a sentence is for screen readers. An action on a message or a link only prepares the situation that a scenario wants to
+/// show, so such an action gets the low weight `Weight::Step`.
 fn spoken_weight(item: &Item, sentence: &Sentence) -> Weight {
     match &item.news {
         News::Happened(event)

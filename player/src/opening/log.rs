@@ -34,7 +34,7 @@ pub struct OpenLog {
     pub name: String,
     /// Each run, and whether it contains a wrong decision or a broken guarantee.
     pub runs: Vec<(Recorded, bool)>,
-    /// The first mistake without consequences in each run.
+    /// For each run, the first mistake that is harmless (see `Mistake::is_harmless`), if there is one.
     pub harmless: Vec<Option<HarmlessMistake>>,
     /// The first suspicious decision in each run.
     pub suspicions: Vec<Option<Suspicion>>,
@@ -43,7 +43,8 @@ pub struct OpenLog {
 }
 
 impl OpenLog {
-    /// The file that contains the run with this index. The file's own list of runs is empty.
+    /// The file that contains the run with the index `run`. The returned file's list of runs is empty, because those runs were moved to
+    /// `OpenLog::runs`.
     pub fn file_of(&self, run: usize) -> Option<&trace::File> {
         self.files.iter().rfind(|(before, _)| *before <= run).map(|(_, file)| file)
     }
@@ -61,7 +62,8 @@ enum LogStage {
     Replaying(Box<Replaying>),
 }
 
-/// The stage in which all runs are replayed, one after the other, to find the wrong decisions.
+/// The second stage of opening a log file. All runs in the file are replayed, one after the other, to find the decisions that Raft doesn't
+/// allow.
 struct Replaying {
     log: OpenLog,
     /// The runs that are still to be replayed, last one first.
@@ -79,7 +81,7 @@ impl IncomingLog {
     /// The maximum size of a log file. The events of a larger file would not fit into the memory of a browser tab.
     pub const MAX_BYTES: u64 = 500_000_000;
 
-    /// Starts to read a file with its first chunk.
+    /// Starts to read a file, given the file's first chunk.
     pub fn new(FileChunk { name, size, bytes, .. }: &FileChunk) -> IncomingLog {
         let mut reader = Box::new(Reader::new());
         reader.push(bytes);
@@ -94,8 +96,8 @@ impl IncomingLog {
         IncomingLog { name, size: 0, stage }
     }
 
-    /// Continues opening the file for one animation frame. Once all runs are replayed, returns the opened file, and the index and the
-    /// replay of the run to show.
+    /// Continues opening the file for one animation frame. Once all runs have been replayed, returns three values: the opened file, the
+    /// index of the run to show, and that run's replay.
     fn poll(&mut self) -> Result<Option<(OpenLog, usize, Experiment)>, String> {
         match &mut self.stage {
             LogStage::Reading { read, .. } if *read < self.size => Ok(None),
@@ -111,7 +113,7 @@ impl IncomingLog {
 }
 
 impl InProgress for IncomingLog {
-    /// Reading and replaying each count for half, because they take about equally long.
+    /// Reading the file accounts for the first 50 percent, and replaying it for the rest, because the two stages take about equally long.
     fn percent(&self) -> u64 {
         match &self.stage {
             LogStage::Reading { read, .. } => 50 * read / self.size.max(1),
@@ -212,7 +214,7 @@ pub struct WrongDecision {
     pub mistake: Mistake,
 }
 
-/// The wrong decisions on this branch, oldest first. Most of the later ones follow from the first.
+/// The wrong decisions on the run's current branch, oldest first. The later wrong decisions are mostly consequences of the first.
 pub fn mistakes(run: &Experiment) -> impl Iterator<Item = WrongDecision> {
     run.timeline().marks().filter_map(|mark| match mark.kind {
         MarkKind::Mistake(server, line, mistake) => {
@@ -222,8 +224,8 @@ pub fn mistakes(run: &Experiment) -> impl Iterator<Item = WrongDecision> {
     })
 }
 
-/// The moment at which the playground's own servers took over from the logged servers on this branch, if they did. The first action on
-/// the cluster causes the takeover.
+/// Returns the moment of the first action on this branch, if there is one. From that moment on, the run no longer replays the log file, and
+/// the playground's own Raft implementation runs the servers.
 pub fn taken_over(run: &Experiment) -> Option<Moment> {
     let actions = run.history().actions(run.branch().id()).ok()?;
     actions.first().map(|first| first.moment)
@@ -278,7 +280,8 @@ impl Player {
         }
     }
 
-    /// Shows a replayed run, at its first wrong decision, or else at the first suspicious one.
+    /// Shows a run that has been replayed, and goes to its first wrong decision. If there is none, goes to the first suspicious decision,
+    /// or else to the beginning.
     fn show_run(&mut self, log: Rc<OpenLog>, index: usize, experiment: Experiment) {
         let suspicion = experiment.world().suspicions().first();
         let wrong = first_failure(&experiment).or(suspicion.map(|one| one.moment()));

@@ -20,7 +20,7 @@ impl Player {
         self.start_statement(statement, Recipient::Console);
     }
 
-    /// Runs the statements of a task's button, which are undone together.
+    /// Runs the statements that belong to a button in a lesson's task. A single undo reverts all of these statements.
     pub fn run_button(&mut self, statements: Vec<Statement>) {
         if let Some(last) = statements.last().cloned() {
             self.stop();
@@ -149,7 +149,8 @@ impl Player {
         }
     }
 
-    /// The sentences for the feed's events after the first `count`. If `at` is given, only events at that time are included.
+    /// The sentences for the events in the run's feed, skipping the first `count` events. If `at` is given, only events at that time are
+    /// included.
     fn sentences_since(&self, count: u64, at: Option<Time>) -> Vec<Sentence> {
         let items = self.run.feed().since(count, false).into_iter();
         let is_then = |item: &&Item| at.is_none_or(|at| item.moment().at == at);

@@ -23,11 +23,12 @@ const FATES: [Fate; 8] = [
     Fate::Stale,
 ];
 
-/// Checks a random run for each seed against the oracle. To test the oracle itself, also offers it the outcomes that a request doesn't
-/// have. The oracle must reject each kind of outcome at least once.
+/// For each seed, plays a random run and checks the reported outcome of each request against the oracle. To test the oracle itself, this
+/// also asks the oracle about the outcomes that were not reported for the request. The oracle must reject each kind of outcome at least
+/// once.
 fn check_runs(seeds: std::ops::Range<u64>) {
     let mut never_rejected = FATES.to_vec();
-    // The first wrong report for each kind of outcome or experiment.
+    // For each kind of request outcome (`Fate`) and each suggested experiment (`Feat`), the first case in which it was reported wrongly.
     let mut wrong = BTreeMap::new();
     for seed in seeds {
         let mut player = free_play(&Setup { seed, ..Setup::default() });

@@ -1,5 +1,5 @@
-//! A short fingerprint of a moment. With it, a later version of Raft Playground can tell visitors if the
-//! moment has changed, and how.
+//! A short fingerprint of a moment in a run. An update to Raft Playground can change how a run unfolds. The fingerprint lets the new
+//! version tell visitors whether that moment has changed, and how.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,9 +9,9 @@ use sim::{Setup, World};
 
 use crate::text;
 
-/// A fingerprint of a moment, such as `1-0123456789abcdef-S3-t2-c5-e120`. Equal digests mean that the moment is the same. Different digests
-/// don't prove a change, so the other fields are compared in that case. (Digests from early versions included the servers' `Reason`s, and
-/// so changed whenever a new kind of `Reason` was added.)
+/// A fingerprint of a moment in a run, such as `1-0123456789abcdef-S3-t2-c5-e120`. If two fingerprints have the same `digest`, the moment
+/// is unchanged. Different digests don't prove a change, so the other fields are compared in that case. The reason is that early versions
+/// included the servers' `Reason`s in the digest, so it changed whenever a new kind of `Reason` was added.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pin {
     digest: u64,

@@ -43,7 +43,7 @@ pub(crate) fn kind(player: &Player) -> Option<Desk> {
     player.has_decisions().then(|| if player.has_taught_entries() { Desk::WithLog } else { Desk::Brief })
 }
 
-/// Whether the view in which the reader decides as a server replaces the log table.
+/// Whether the log table is replaced by the desk, which is the view in which the reader makes a server's decisions.
 pub(crate) fn is_shown(player: &Player) -> bool {
     let is_brief = !player.has_taught_entries() && player.you().is_some();
     player.has_decisions() && (is_brief || deciding(player).is_some())
@@ -102,8 +102,8 @@ fn shown_message(player: &Player, you: &Host) -> ShownMessage {
     }
 }
 
-/// If `comparison` compares log entries, returns the index of the reader's entry, and the cells that show what the message says
-/// about the sender's log.
+/// If `comparison` compares log entries, returns what is needed to draw it: the index of the compared entry in the log of `you` (the server
+/// that the reader plays), and the table cells that show what the message says about the sender's log.
 fn quoted(comparison: &Comparison, body: &Body, you: &Host) -> Option<(u64, Vec<Quote>)> {
     let quote = |index: LogIndex, term, words| Quote { index: index.0, term, words };
     let cells = match (comparison, body) {
@@ -155,7 +155,7 @@ fn confirmations(decisions: &[Decision], leader: &Host, names: Names<'_>) -> Sho
     }
 }
 
-/// The reader's term and vote.
+/// Describes the term and the vote of `you`, the server that the reader plays.
 fn own_state(you: &Host) -> String {
     let (id, term) = (you.id(), you.term());
     match you.vote() {
@@ -179,7 +179,7 @@ pub(crate) fn in_words(player: &Player) -> Option<String> {
     Some(tr!("{}.", own_state(you)) + language::gap() + &words + &details)
 }
 
-/// Draws the reader's log above the message, if the reader has to decide as a server.
+/// Draws the desk, which is the view in which the reader makes a server's decision. It shows that server's log above the incoming message.
 pub(crate) fn desk(player: &Player) -> Option<Html> {
     if !player.has_taught_entries() {
         return without_log(player);
@@ -232,8 +232,9 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
     })
 }
 
-/// Draws the brief view for deciding as a server, with only the term, the vote and the message. This view stays visible between decisions,
-/// because there are no logs to show in its place.
+/// Draws the short form of the desk (the view in which the reader makes a server's decisions), with only the term, the vote and the
+/// message. It is used before log entries have been taught. There is no log table to show then, so the desk stays visible between
+/// decisions.
 fn without_log(player: &Player) -> Option<Html> {
     let you = player.world().host(player.you()?)?;
     let words = deciding(player).map(|you| shown_message(player, you).words);
@@ -247,7 +248,8 @@ fn without_log(player: &Player) -> Option<Html> {
     })
 }
 
-/// A row header for screen readers only. Sighted readers can tell the rows apart by the caption and the envelope.
+/// A row header that only screen readers see. Sighted readers recognize the row of the log by the table's caption, and the rows of the
+/// message by the envelope symbol.
 fn row_header(words: &'static str) -> Html {
     html! { <th scope="row" class="side"><span class="unseen">{ words }</span></th> }
 }

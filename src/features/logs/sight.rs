@@ -17,12 +17,12 @@ pub(crate) struct KnownLog {
     pub(super) has_indexes: bool,
     /// Whether this row belongs to the selected server itself, or to a server that it has heard from recently.
     pub(super) is_heard: bool,
-    /// The last index up to which the selected server knows this log. Later cells are drawn as unknown.
+    /// The selected server knows the contents of this row's log up to this index. Later cells are drawn as unknown.
     pub(super) clear_to: u64,
     compared: Option<ComparedCell>,
     /// The entries mentioned in the message that the selected server has just handled. Empty unless this row's server sent the message.
     quoted: Vec<EntryId>,
-    /// The previous nextIndex, if the decision that is being shown has decreased it.
+    /// This follower's previous nextIndex. It is only set if the leader decreased nextIndex in the decision that is being shown.
     pub(super) earlier_next: Option<u64>,
     /// This follower's matchIndex and nextIndex, each as (name, displayed value, whether the value has just changed).
     indexes: Vec<(&'static str, String, bool)>,
@@ -66,7 +66,8 @@ impl KnownLog {
         self.compared.as_ref().filter(|cell| cell.index.0 == index)
     }
 
-    /// The term of this column, if the received message mentions both its first and its last entry.
+    /// The term to show in `column`, according to the message that the selected server received. A column can cover a range of indexes.
+    /// Returns `None` unless the message mentions the entries at both ends of that range.
     pub(super) fn quoted_in(&self, column: Column) -> Option<Term> {
         let term_at = |index| self.quoted.iter().find(|entry| entry.index.0 == index).map(|entry| entry.term);
         term_at(column.from).and(term_at(column.to))
@@ -76,8 +77,8 @@ impl KnownLog {
         column.to <= self.clear_to || self.quoted_in(column).is_some()
     }
 
-    /// The content to show next to the row in place of the state machine. Returns `None` if the selected server's own state machine should
-    /// be shown.
+    /// The content for the margin of this row, where a server's state machine is normally shown. Returns `None` if the margin should keep
+    /// showing the state machine, which is only possible in the selected server's own row.
     pub(super) fn margin(&self) -> Option<Html> {
         if self.has_indexes {
             let index = |(name, value, has_changed): &(&'static str, String, bool)| {

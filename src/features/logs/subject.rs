@@ -1,4 +1,4 @@
-//! The entries that a step is about.
+//! Finds the log entries that a lesson step is about.
 
 use player::Named;
 use player::argument::Argument;
@@ -6,8 +6,8 @@ use player::names::label;
 
 use crate::features::prelude::*;
 
-/// The indexes of the entries that a step names by their commands, as in *x = 1*. If several entries have the same command, the latest one
-/// is used.
+/// The indexes of the log entries whose commands (such as *x = 1*) are mentioned in a lesson step. If several entries have the same
+/// command, the latest entry is used.
 pub(super) fn by_command(named: &Named, player: &Player) -> Vec<u64> {
     let latest = |words: &String| {
         let entries = player.world().hosts().iter().flat_map(|host| host.log().iter());
@@ -37,7 +37,8 @@ pub(super) fn in_log(cells: &[(ServerSet, u64)], server: ServerId) -> Vec<u64> {
     indexes
 }
 
-/// The highest index in the step's ghost rows (the extra rows below the logs). The table needs columns up to this index.
+/// The highest log index in the ghost rows of a lesson step. A ghost row is an extra row below the logs that shows, for example, deleted
+/// entries. The log table needs columns up to this index.
 pub(super) fn reach(argument: &Argument) -> Option<u64> {
     argument.ghosts.iter().filter_map(|ghost| Some(ghost.cells.last()?.index)).max()
 }

@@ -1,5 +1,5 @@
-//! Computes the layout [`Plan`] of the open scenario. The cluster picture, the log table and the text each report the space that they need
-//! at every step of a dry run.
+//! Computes the layout [`Plan`] of the open scenario. The scenario is played once in advance, without being shown. At every step, the
+//! cluster picture, the log table and the text each report how much space they need.
 
 use crate::features::prelude::*;
 use crate::features::shared::plan::{LogsPlan, Plan, StagePlan};
@@ -12,8 +12,8 @@ player::linked! {
     pub(crate) fn link_planner();
 }
 
-/// Recomputes the layout plan when another scenario has opened. While a beginner experiments with a question's cluster, the
-/// lesson's plan is kept.
+/// Recomputes the layout plan when another scenario has opened. The exception is *Try it*, in which a beginner explores a lesson's question
+/// in a separate cluster. *Try it* keeps the lesson's plan.
 pub(super) fn sync(player: &Player, screen: &mut Screen) {
     let is_current = |plan: &Rc<Plan>| {
         player.is_trying() || player.whole_scenario().is_some_and(|whole| Rc::ptr_eq(whole, &plan.scenario))

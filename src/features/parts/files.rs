@@ -24,9 +24,9 @@ const DIALOG: &str = "fields";
 pub struct State {
     /// A log whose fields the visitor has yet to map to known names.
     unmapped: Option<UnmappedLog>,
-    /// A large, partly read file that may be the log of a real cluster.
+    /// A large file that is still being read in chunks, and that may turn out to be the log of a real cluster.
     cluster: Option<PartlyRead>,
-    /// The field names that the visitor's logs use in place of the known names.
+    /// The nonstandard field names in the visitor's log files, each mapped to the standard name that it stands for.
     names: Names,
 }
 

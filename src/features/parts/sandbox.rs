@@ -17,7 +17,7 @@ use crate::platform::learner::LearnersServers;
 
 const SERVERS: u8 = 5;
 
-/// The implementations of the exports in `sandbox`, where they are documented.
+/// Pointers to the functions that `src/sandbox.rs` exports to JavaScript. The functions are documented there.
 pub(crate) struct SimulationCode {
     pub(crate) attempt: fn(&LearnersServers, u32, &str, u32) -> Box<dyn Judged>,
     pub(crate) direct: Direct,
@@ -42,8 +42,8 @@ entry! {
 pub(crate) type ShowGuests = fn(&mut Player, &str, Option<Time>, bool) -> Result<(), String>;
 
 entry! {
-    /// Returns the function that shows a run of the learner's servers. That function is part of this lazily downloaded module, because the
-    /// sandbox downloads the module anyway.
+    /// Returns the function that shows a run of the learner's servers. That function lives in the sandbox's lazy chunk, which has to be
+    /// downloaded anyway to run those servers.
     pub(crate) fn show_guests() -> ShowGuests, in sandbox { Player::show_guests }
 }
 
@@ -54,8 +54,8 @@ fn failed(_: JsValue) -> String {
     "the code has failed".to_owned()
 }
 
-/// Extracts the time and the message number from an input line for a server. The message number is 0 if the line has no message from
-/// another server. Returns `None` for a client's request.
+/// Parses a line of JSON input for one of the learner's servers, and returns the time and the message number in that line. The message
+/// number is 0 if the line has no message from another server. Returns `None` if the line is a client's request.
 ///
 /// Nearly all lines contain only these two numbers, and passing numbers to JavaScript is much faster than passing the line as a string.
 fn numbers_in(line: &str) -> Option<(u64, u32)> {
@@ -181,7 +181,8 @@ fn finding(wrong: &Wrong, log: &str) -> Value {
         (Some((server, mistake)), _) => {
             (other_servers(*mistake).iter().chain([*server]).collect(), entries(*mistake))
         }
-        // For this property, the verdict's `indexes` are the old and the new value of a variable, so they don't refer to log entries.
+        // A Monotonicity verdict uses `indexes` for the old and the new value of a variable, not for log indexes. So there are no entries
+        // to report.
         (_, Some(Verdict { property: Property::Monotonicity, servers, .. })) => (servers.clone(), Vec::new()),
         (_, Some(Verdict { servers, indexes, .. })) => (servers.clone(), indexes.clone()),
         (None, None) => (Vec::new(), Vec::new()),

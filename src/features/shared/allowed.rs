@@ -20,8 +20,8 @@ pub struct Allowed {
 pub const STEP: &str = "step";
 
 impl Allowed {
-    /// Parses the `controls` setting: `all`, `none`, or a list of ids and groups. A plain name is allowed, and a name with a `-`
-    /// prefix is locked.
+    /// Parses the `controls` setting: `all`, `none`, or a list of control ids and group names. Listing a name allows that control or group,
+    /// and listing it with a `-` prefix locks it.
     ///
     /// # Errors
     ///
@@ -57,7 +57,8 @@ impl Allowed {
         !self.locked.contains(&id)
     }
 
-    /// Whether the host page has allowed this control by its own id. If so, the text of the host page may refer to the control's button.
+    /// Whether the host page has listed `id` itself among the allowed controls, rather than a group that contains it. Such a host page may
+    /// mention the control's button in its own text.
     pub fn names(&self, id: &str) -> bool {
         self.named.contains(&id)
     }

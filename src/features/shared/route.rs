@@ -65,8 +65,8 @@ pub(crate) const PAGES: [(&str, &str, &str); 3] = [
     ("manual/", translatable("Manual"), translatable("Guides for teachers, developers and operators.")),
 ];
 
-/// The URL of a text-only page. `root` is the site's folder for the current language. `address` is the playground's URL, which is
-/// unknown while the site is being built.
+/// The URL of a text-only page, such as the manual. `root` is the site's folder for the current language. `address` is the playground's
+/// URL, which is unknown while the site is being built.
 ///
 /// A translation lives in a subfolder of the site and has no manual, so its links to the manual go up to the top folder.
 pub(crate) fn page_href(path: &str, root: &str, address: &str) -> String {

@@ -17,7 +17,7 @@ fn press(page: &mut Page, key: &str) {
     }
 }
 
-/// The scenario in which a vote is forgotten, at its end.
+/// A page that has played `forgotten-vote.raft` to its end. In that scenario, a server forgets its vote, which leads to two leaders.
 fn two_leaders() -> Page {
     let scenario =
         Scenario::parse(include_str!("../../../scenarios/regressions/forgotten-vote.raft")).unwrap();

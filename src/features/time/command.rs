@@ -131,17 +131,17 @@ pub(crate) const STEP_SIZES: &[(Option<Landmark>, Control)] = {
 };
 
 impl Command {
-    /// Steps forward by this size.
+    /// The command that steps forward to the next moment of the kind `size`, or by one event if `size` is `None`.
     pub fn forward(size: Option<Landmark>) -> Command {
         size.map_or(Command::NextEvent, |landmark| Command::To(Step::Next(landmark)))
     }
 
-    /// Steps back by this size.
+    /// The command that steps back to the previous moment of the kind `size`, or by one event if `size` is `None`.
     pub fn back(size: Option<Landmark>) -> Command {
         size.map_or(Command::PreviousEvent, |landmark| Command::To(Step::Previous(landmark)))
     }
 
-    /// Whether the command advances time, which has to wait while a question is open.
+    /// Whether the command advances time. Such a command has to wait while a lesson's question is unanswered.
     fn advances(&self, player: &Player) -> bool {
         match self {
             Command::Play
@@ -156,7 +156,8 @@ impl Command {
     }
 }
 
-/// Whether a server's decisions can be shown: the layout has a card for them, and the visitor knows the vocabulary that the card uses.
+/// Whether the page can explain a server's decisions. This requires a server card that shows what the server knows, and a visitor who has
+/// already learned about log entries.
 fn shows_decisions(cx: &FeatureContext<State>) -> bool {
     cx.screen.looks_inside(cx.player) && cx.player.has_taught_entries() && !cx.player.has_guests()
 }
@@ -220,7 +221,7 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            // The page itself advances time, for all features at once.
+            // There is nothing to do here, because `Page` handles this command itself and advances time for all features at once.
             Command::Pass(_) => {}
             Command::Play => player.set_playing(true),
             Command::Pause => player.set_playing(false),

@@ -48,8 +48,8 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
     }
 }
 
-/// The caption while the reader's moves are replayed with the disabled Raft rule switched back on. If that rule has just changed the
-/// outcome, the caption says how. Otherwise it lists the moves so far.
+/// The caption for a replay of the reader's moves. The reader first made these moves with a Raft rule switched off, and the replay has that
+/// rule switched on. If the rule has just changed the outcome, the caption says how. Otherwise the caption lists the moves so far.
 fn replay(player: &Player) -> Option<Words> {
     if let Some(point) = player.turning_point() {
         return Some(Words::Sentence(tr!("Here the rule makes a difference. {}.", point.sentence.headline)));
@@ -146,7 +146,8 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
             <div id="sentence">{ only_spoken(crate::ui::spoken(&opening)) }{ text }</div>
         </div>
     };
-    // Clear the step's announcement, so that the step is announced again if the reader goes back to it (which undoes their moves).
+    // Once the reader has changed the run, clear the step's announcement for screen readers. Going back to the step undoes the reader's
+    // moves, and the step should then be announced again.
     let left_step =
         (!is_new && player.has_changed_run()).then(|| announcement(player, "step", Due::WhenChanged, ""));
     let may_tell_events = phase == Phase::Reading && is_between_steps(player) && !is_plain(cx);
@@ -163,7 +164,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
     }
 }
 
-/// Renders the caption while a beginner explores a question by acting on the cluster.
+/// Renders the caption during *Try it*, in which a beginner explores a lesson's question by acting on a separate cluster.
 pub(super) fn of_trial(cx: &ViewContext) -> Html {
     html! {
         <div class="caption changing">

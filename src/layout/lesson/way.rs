@@ -9,7 +9,7 @@ use crate::features::time;
 
 /// Renders the navigation row for the given phase.
 pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
-    // While presenting, the main button is always *Next*, so that it does the same as the presentation remote.
+    // While a lesson is presented to a class, the main button is always *Next*, so that it does the same as a presenter's remote control.
     let buttons = if cx.player.shows.to_class {
         [cx.button(Next, on)].into_iter().chain(class::hands(&cx.for_feature(), on)).collect()
     } else {
@@ -55,8 +55,9 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
 /// The buttons that help with an unsolved task. Each button appears once it is useful, next to the buttons already shown.
 fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
     let (player, has_moved) = (cx.player, cx.player.has_changed_run());
-    // If a task defines its own buttons, or its buttons guide a beginner through the solution, the first move starts playback. So no *Play*
-    // button is needed before that move. A run from a shared link does need *Play*, because it has moves that haven't been played yet.
+    // Hide *Play* until the reader's first move if that move starts playback anyway. This applies to a task that defines its own buttons,
+    // and to a task that guides a beginner through the solution. A run from a shared link still needs *Play*, because it has moves that
+    // haven't been played yet.
     let awaits_move = player.current_lesson().is_some()
         && (player.has_own_buttons() || turn::is_guided(player))
         && player.run.is_at_end()
@@ -80,7 +81,8 @@ fn solve(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     cx.player.has_solution().then(|| labeled_button(ShowMe, translatable("Show me how"), on))
 }
 
-/// The *Show me how* button. Returns `None` in homework, where the button costs a point and `give_up` renders it instead.
+/// The *Show me how* button, for tasks in which using it is free. Returns `None` in homework. There the button costs the student a point,
+/// and the function `give_up` renders it instead.
 fn solve_for_free(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     solve(cx, on).filter(|_| !cx.player.has_open_homework())
 }

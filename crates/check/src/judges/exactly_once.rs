@@ -44,8 +44,8 @@ impl Executed {
         (*known == serial).then_some((*index, *witness))
     }
 
-    /// Records an executed command. The list must stay sorted by serial number, so a command that is executed after a later command
-    /// is not recorded. `Gap::LateCommand` is reported instead.
+    /// Records an executed command. The list must stay sorted by serial number. So if a command with the same or a higher serial
+    /// number is already in the list, this command isn't recorded, and the skipped check is reported as `Gap::LateCommand`.
     fn add(&mut self, serial: u64, index: LogIndex, witness: Sighting, verdicts: &mut Verdicts) {
         if self.0.last().is_some_and(|(last, ..)| serial <= *last) {
             return verdicts.skipped(Gap::LateCommand);

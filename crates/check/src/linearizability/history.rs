@@ -11,14 +11,14 @@ use super::{Linearizability, Misplaced, Unjudged};
 pub(super) struct KeyHistory {
     /// Why the key is no longer checked, or `None` if it still is.
     pub(super) unjudged: Option<Unjudged>,
-    /// Whether the answer to a read went unchecked, because the read had been dropped to stay within
-    /// [`Linearizability::MAX_SEEN`].
+    /// Whether the answer to some read wasn't checked. This happens if the checker has stopped tracking that read, in order to stay
+    /// within [`Linearizability::MAX_SEEN`].
     pub(super) has_skipped_read: bool,
     /// The operations that can still take effect. An operation's index in this list is its *slot*. Free slots are `None` and are
     /// reused.
     open: Vec<Option<OpenCall>>,
     pub(super) possibilities: Possibilities,
-    /// The event in which an operation on this key was last answered.
+    /// The number of the event in which an operation on this key was last answered.
     last_answer: Option<u64>,
 }
 
@@ -105,8 +105,8 @@ impl KeyHistory {
         }
     }
 
-    /// Completes an operation. `left` holds the states that are still possible after its answer. If `left` is empty, returns the
-    /// violation and stops checking the key.
+    /// Completes an operation that has been answered. `left` holds the key's possible states that are consistent with the answer.
+    /// If `left` is empty, the history isn't linearizable, so this returns the violation and stops checking the key.
     fn complete(
         &mut self,
         slot: u8,
@@ -128,7 +128,8 @@ impl KeyHistory {
         None
     }
 
-    /// Stops tracking all open reads if any possible state holds more than `MAX_SEEN` possible answers.
+    /// Limits memory use. Each possible state of the key lists the answers that the unanswered operations could still return. If
+    /// any such list is longer than `MAX_SEEN`, this stops tracking all unanswered reads.
     fn give_up_reads(&mut self) {
         if self.possibilities.max_answers() <= Linearizability::MAX_SEEN {
             return;

@@ -84,7 +84,8 @@ pub(super) fn refute(world: &World, prediction: Prediction) -> Refutation {
                 Reason::StartedElection { .. } if *acts == server => {
                     Break(Some(format!("it starts an election at {}", at(event.at))))
                 }
-                // The server is no longer the leader. As a follower it has an election timer, so the prediction no longer applies.
+                // The prediction only holds while the server leads. Once the server has stepped down, it may start an election like
+                // any follower, so stop checking.
                 _ if world.host(server).is_none_or(|host| host.leading().is_none()) => Break(None),
                 _ => Continue(()),
             }
@@ -217,11 +218,11 @@ pub(super) fn find_missing(world: &World, server: ServerId, sentences: &[Sentenc
     if !is_follower || sentences.iter().flat_map(|sentence| &sentence.predictions).any(says_so) {
         return None;
     }
-    // Skip the unclear cases. With a slow disk, winning takes luck. A candidate may be about to win, and a new configuration may
-    // be about to take effect.
+    // Skip the cases in which it is unclear whether `server` can win: a disk is so slow that winning takes luck, another candidate
+    // may be about to win, or a new configuration may be about to take effect.
     let shortest = world.setup().config.election_timeout_min;
-    // A voter with a full disk can't store a new vote. It can only repeat a vote that it gave to `server` earlier, in a term
-    // that `server` has since forgotten. Winning with that vote also takes luck.
+    // A full disk can also make the case unclear. A voter with a full disk can't store a new vote, but it can repeat an earlier
+    // vote for `server`, in a term that `server` has since forgotten. Whether `server` wins with that vote depends on luck.
     let (membership, term) = (world.host(server)?.membership(), world.host(server)?.term());
     let is_unclear = |host: &Host| {
         host.disk_latency().is_some_and(|latency| shortest <= latency.max)
@@ -249,9 +250,10 @@ pub(super) fn refute_winner(world: &World, server: ServerId) -> Refutation {
     };
     let Membership { voters, outgoing, .. } = host.membership();
     let reached: ServerSet = voters.union(outgoing).iter().filter(answers).collect();
-    // A candidate may have received its votes before the links were cut, and messages in flight may bring a new configuration.
+    // The current links may not decide the matter. A candidate may have received its votes before the links were cut, and messages
+    // in flight may bring a new configuration. So the claim isn't refuted in those cases.
     let is_candidate = host.server().is_some_and(|server| matches!(server.role(), Role::Candidate(_)));
-    // Once a joint configuration ends, fewer servers may be enough for a majority.
+    // Don't judge a joint configuration, because fewer servers may be enough for a majority once it has ended.
     let is_certain = !is_candidate
         && outgoing.is_empty()
         && world.hosts().iter().all(|other| other.membership() == host.membership());
@@ -344,15 +346,16 @@ fn times_out(world: &World, server: ServerId, due: Time) -> Refutation {
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Heard {
-    /// A message that was sent after the starting moment arrived.
+    /// The receiver got a message that was sent after the check began.
     Message,
     Nothing,
     /// Before any such message arrived, the sender's role, term or configuration changed, or the receiver's term changed.
     Changed,
 }
 
-/// Continues the run to see whether `to` receives an AppendEntries or InstallSnapshot message that `from` sends after this
-/// moment. A message only counts if `is_true` holds once it has arrived.
+/// Continues the run to see whether the server `to` receives a new AppendEntries or InstallSnapshot message from the server `from`.
+/// Messages that are already in flight don't count. A new message only counts if `is_true` returns true just after the message has
+/// arrived.
 fn next_from(world: &World, from: ServerId, to: ServerId, is_true: impl Fn(&World) -> bool) -> Heard {
     let role = |world: &World| {
         let server = world.server(from)?;
@@ -375,8 +378,8 @@ fn next_from(world: &World, from: ServerId, to: ServerId, is_true: impl Fn(&Worl
     heard.unwrap_or(Heard::Nothing)
 }
 
-/// Repairs all faults, and then finds a server that could win an election. `such` selects the servers to try: its argument is
-/// whether a server has the entry with this index and term.
+/// Repairs all faults, and then finds a server that could win an election. `such` filters the servers to try. It is called with a
+/// flag that says whether a server has the entry with this `index` and `term`.
 fn winner(world: &World, such: impl Fn(bool) -> bool, index: LogIndex, term: Term) -> Option<ServerId> {
     let mut world = world.clone();
     act(&mut world, Action::Links(Links::ALL, LinkAction::Heal));

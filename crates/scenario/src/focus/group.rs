@@ -12,7 +12,8 @@ use crate::{connected_with, holders, latest_membership};
 pub struct Group {
     /// Which servers are in the group.
     pub members: Members,
-    /// `of S1`: use this server's version of the entry, and this server's configuration.
+    /// The server in an `of` clause, such as `of S1`. If set, that server's log determines which entry `has entry` means, and that
+    /// server's configuration determines what counts as a majority.
     pub of: Option<Actor>,
     /// In a joint configuration, whether to count only the old or only the new voters (§6).
     pub half: Option<Half>,
@@ -22,7 +23,7 @@ pub struct Group {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Members {
-    /// `S1 S2`
+    /// `S1 S2`: the servers that are listed by name.
     Named(Vec<Actor>),
     /// `voted S3`: the servers that voted for S3 in its current term, including S3 itself.
     Voted(Actor),
@@ -34,7 +35,7 @@ pub enum Members {
     Holders(u64, Option<Term>),
     /// `voters S1`: the voters in S1's latest configuration.
     Voters(Actor),
-    /// `running`
+    /// `running`: the servers that are neither crashed nor paused.
     Running,
 }
 
@@ -42,9 +43,9 @@ pub enum Members {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Half {
-    /// `old`
+    /// `old`: the voters of the old configuration.
     Old,
-    /// `new`
+    /// `new`: the voters of the new configuration.
     New,
 }
 
@@ -73,8 +74,8 @@ impl Count {
 }
 
 impl Group {
-    /// Creates a group whose `of` field is `None`. If `members` refers to one server, as in `voted S3`, that server's
-    /// configuration decides whether the group is a majority. Otherwise the leader's configuration decides.
+    /// Creates a group without an `of` clause. If `members` refers to one server, as in `voted S3`, that server's configuration is
+    /// used to decide whether the group is a majority. Otherwise the leader's configuration is used.
     #[must_use]
     pub fn new(members: Members, half: Option<Half>) -> Group {
         Group { members, of: None, half }

@@ -3,8 +3,9 @@
 
 use sim::{Excuse, Gap};
 
-/// Returns two texts: the explanation that would excuse a suspicious decision, and what to change in this log to find out
-/// whether it applies. `line` formats a line number of the log, as in *line 6*.
+/// Returns two texts about a suspicious decision in another Raft implementation's log. The first gives the innocent explanation
+/// that the decision might have. The second says what to change in the logging to find out whether that explanation is true. `line`
+/// formats a line number of the log, as in *line 6*.
 #[must_use]
 pub fn narrate_suspicion(excuse: Excuse, line: impl Fn(u32) -> String) -> (String, String) {
     let changes = match excuse {

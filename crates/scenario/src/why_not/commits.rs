@@ -62,9 +62,9 @@ pub(super) fn why_not_committed(
     }
 }
 
-/// The explanation if a different entry is committed at this index, but the newest leader's log can't show that entry. Either
-/// there is no leader, or the leader's snapshot covers the index. The property checkers (`judges`) can still tell, because they
-/// remember every entry that is still in a log.
+/// Explains that a different entry is committed at `index`. This covers the cases in which the newest leader's log can't show the
+/// committed entry: there is no leader, or the leader's snapshot covers the index. The property checkers (`judges`) can still tell
+/// which entry is committed, because they remember every entry that is still in some log.
 fn other_is_committed(
     world: &World,
     judges: &Judges,
@@ -118,7 +118,7 @@ fn newest_leader(world: &World) -> Option<(&Host, &State, &Leader)> {
     Some((host, state, leader))
 }
 
-/// The explanation if the server doesn't have the entry.
+/// Explains why `host` has no entry at `index`.
 fn missing(world: &World, host: &Host, index: LogIndex) -> Vec<Sentence> {
     let s = host.id();
     let headline = match host.log().last_index() {
@@ -143,7 +143,8 @@ fn missing(world: &World, host: &Host, index: LogIndex) -> Vec<Sentence> {
     sentences
 }
 
-/// The explanation if another server knows that the entry is committed.
+/// Explains that the entry is committed, but that `host` doesn't know this yet. Returns `None` if no server knows that the entry is
+/// committed.
 fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sentence> {
     let s = host.id();
     let knows = |other: &&Host| {
@@ -180,8 +181,8 @@ fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sent
         Some((leader, None)) if leader == from => {
             predictions.push(Prediction::Learns { server: s, from, index });
             let appends = |body: &Body| matches!(body, Body::AppendEntries(_));
-            // The follower rejects a message that overtakes an earlier one. So while an AppendEntries is in flight, don't
-            // promise that the very next message will inform the follower.
+            // If an AppendEntries is still in flight, the leader's next message may overtake it, and the follower would then reject
+            // that next message. So in that case, don't promise that the very next message will inform the follower.
             match first_in_flight(world, [from, s], "", &appends) {
                 Some(_) => tr!("{from}, the leader, will say so in one of its next messages."),
                 None => tr!("{from}, the leader, will say so in its next message."),
@@ -219,8 +220,8 @@ fn counts_on_lost(world: &World, leader: ServerId, follower: ServerId) -> bool {
 fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogIndex) -> bool {
     let last = world.host(follower).map(|host| host.log().last_index());
     let has_entries = |body: &Body| matches!(body, Body::AppendEntries(append) if !append.entries.is_empty());
-    // Entries in flight only count if the leader and the follower can reach each other. If some entries get lost, the
-    // follower's reply must be able to tell the leader.
+    // An AppendEntries in flight can fill a gap in the follower's log. Rely on such a message only if the links work in both
+    // directions: if some entries get lost, the follower's reply must be able to tell the leader.
     let (reached, _) = reach(world, leader, [follower].into_iter().collect(), Rpc::ENTRIES);
     let gets_more =
         !reached.is_empty() && first_in_flight(world, [leader, follower], "", &has_entries).is_some();
@@ -240,7 +241,7 @@ fn remembered(world: &World, index: LogIndex, term: Term, sentences: Vec<Sentenc
         "A leader that has the entry will commit it again, along with the first entry of its own term.",
     );
     let forgotten = committed(world, index, Some(term), because(Rule::Leaders4, headline, detail));
-    // Without a leader, there is nothing more to say.
+    // Keep the other `sentences` only if there is a leader. Without a leader, they add nothing to the explanation.
     let rest = sentences.into_iter().filter(|_| newest_leader(world).is_some());
     [forgotten].into_iter().chain(rest).collect()
 }
@@ -337,14 +338,16 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
 fn stays(world: &World, host: &Host, index: LogIndex, term: Term) -> bool {
     let on_disk = holders(world, index, term).on_disk;
     let others = || world.hosts().iter().filter(|other| !on_disk.contains(other.id()));
-    // A follower may use any configuration that precedes the entry in the log, so check all of them.
+    // A follower may still be using any of the configurations that come before this entry in the log, so check all of those
+    // configurations.
     let earlier = host.log().iter().take_while(|entry| entry.index <= index);
     let earlier = earlier.filter_map(|entry| match &entry.command {
         Command::Configure(membership) => Some(*membership),
         _ => None,
     });
     let mut configurations = world.hosts().iter().map(Host::membership).chain(earlier);
-    // A message in flight can still carry entries from a later term after the sender's log has lost them.
+    // A server may have lost entries from a later term after sending them. The message in flight still carries those entries, so
+    // check the messages too.
     let is_later = |flight: &Flight| match &flight.packet {
         Packet::Raft(Message { from, body: Body::AppendEntries(append), .. }) => {
             !on_disk.contains(*from) && append.entries.iter().any(|entry| term < entry.term)
@@ -358,7 +361,7 @@ fn stays(world: &World, host: &Host, index: LogIndex, term: Term) -> bool {
         && !world.flights().any(|(_, flight)| is_later(flight))
 }
 
-/// How many copies of an entry a leader counts.
+/// A sentence that says how many copies of the entry at `index` the leader has counted, and how many it still needs.
 fn counted(state: &State, leader: &Leader, index: LogIndex, name: &str) -> Sentence {
     let (membership, holders) = (state.membership(), counted_holders(state, leader, index));
     let (held, missing) = (tally(membership, holders), still_needed(membership, holders));
@@ -393,7 +396,7 @@ fn first_of_term(state: &State, after: LogIndex) -> LogIndex {
     own.map_or(state.log().last_index().next(), |entry| entry.index)
 }
 
-/// The explanation if the leader's log doesn't have the entry.
+/// Explains what will happen to the entry of `host`, given that the leader (`leading`) doesn't have that entry in its log.
 fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, lost: bool) -> Sentence {
     let (s, l, log): (_, _, HostLog<'_>) = (host.id(), leading.id(), leading.log());
     let leads = leading.term();

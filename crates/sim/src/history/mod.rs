@@ -88,8 +88,8 @@ struct HistoryLimits {
 }
 
 impl Default for HistoryLimits {
-    /// An hour at ten requests per second is 1.2 million events, or 300 keyframes. That is fewer than `recent`, so no keyframe is
-    /// dropped. A whole night at that rate stays below 64 MB.
+    /// With these limits, a run keeps all its keyframes for at least an hour at ten requests per second: that hour has 1.2 million
+    /// events, or 300 keyframes, which is fewer than `recent`. A whole night at that rate uses less than 64 MB.
     fn default() -> HistoryLimits {
         HistoryLimits { spacing: 4_096, keyframes: 400, recent: 320, actions: 100_000 }
     }
@@ -318,8 +318,9 @@ impl<O: Observer> History<O> {
         Ok(())
     }
 
-    /// Jumps forward to the last keyframe on the branch at which `predicate` still holds, without calling the observer in between.
-    /// The cursor doesn't move if there is no such keyframe. Once `predicate` is false, it must stay false for all later moments.
+    /// Jumps forward to the branch's last keyframe (a saved copy of the world and the observer) whose observer satisfies
+    /// `predicate`. The skipped events aren't replayed. The cursor doesn't move if there is no such keyframe. The caller must
+    /// ensure that once `predicate` is false, it stays false for all later moments.
     pub fn skip_while(&mut self, predicate: impl Fn(&O) -> bool) {
         self.target = None;
         let here = self.world().events();
@@ -443,7 +444,7 @@ impl<O: Observer> History<O> {
         }
     }
 
-    /// When the observer is to be called next, if no event or action comes first.
+    /// The time at which the observer has asked to be called next. Returns `None` if an event or an action comes first.
     fn next_observation_at(&self) -> Option<Time> {
         let at = self.observer.looks_at()?;
         let world = self.track.world();
@@ -459,7 +460,7 @@ impl<O: Observer> History<O> {
         self.extend_branch();
     }
 
-    /// Extends the branch to the cursor if necessary.
+    /// If the cursor has moved past the end of its branch, moves the end of the branch to the cursor.
     fn extend_branch(&mut self) {
         self.tree.extend(self.current, Moment::of(self.track.world()));
     }

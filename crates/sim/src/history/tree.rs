@@ -60,7 +60,7 @@ impl Branch {
     }
 }
 
-/// All branches. There is always at least one.
+/// All branches of a history. There is always at least one.
 #[derive(Clone, Debug)]
 pub(super) struct Tree {
     /// Ordered by id.
@@ -177,7 +177,7 @@ impl Tree {
 }
 
 impl Path {
-    /// Whether the path follows `branch` up to this event.
+    /// Whether `branch` is on this path, and the path doesn't leave `branch` before the event count reaches `events`.
     pub(super) fn holds(&self, branch: BranchId, events: u64) -> bool {
         self.0.iter().any(|&(along, until)| along == branch && events <= until)
     }
@@ -188,7 +188,8 @@ impl Path {
         owner.expect("the last branch of a path has no limit").0
     }
 
-    /// For each of the two paths, its first branch that the other path doesn't share. `None` if the path has no such branch.
+    /// Finds where two paths diverge. For `self` and for `other`, returns the first branch that is only on that path, or `None` if
+    /// there is no such branch.
     pub(super) fn part(&self, other: &Path) -> [Option<BranchId>; 2] {
         let shared = self.0.iter().zip(&other.0).take_while(|(one, other)| one.0 == other.0).count();
         [self, other].map(|path| path.0.get(shared).map(|(branch, _)| *branch))

@@ -16,9 +16,9 @@ use crate::{Event, Packet, Setup, SetupError};
 /// The state that the simulation keeps for servers that run an external Raft implementation ("guests").
 #[derive(Clone, Debug, Default)]
 pub(super) struct Guests {
-    /// When each server wants to be woken, by its own clock.
+    /// For each server, when its timer is due to fire, according to that server's own clock.
     deadlines: Vec<Option<Time>>,
-    /// The server that was just woken.
+    /// The server whose timer has just fired.
     woken: Option<ServerId>,
     /// The sequence number of the latest disk write by any of the servers.
     mark: u64,
@@ -83,7 +83,7 @@ impl World {
         }
     }
 
-    /// When a server wants to be woken, by its own clock.
+    /// When the timer of `server` is due to fire, according to that server's own clock.
     pub(super) fn deadline(&self, server: ServerId) -> Option<Time> {
         match &self.guests {
             Some(guests) => {

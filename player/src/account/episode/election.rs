@@ -28,7 +28,7 @@ pub struct Election {
     pub campaigns: u32,
     /// How often a server has asked for pre-votes.
     pub pre_votes: u32,
-    /// How many rounds were ties.
+    /// The number of terms in which the vote was split so that no candidate could win (see `Round::is_tie`).
     pub ties: u32,
     /// The server that most recently asked for votes or pre-votes.
     pub last_candidate: Option<ServerId>,
@@ -40,15 +40,16 @@ pub struct Election {
     pub vote_messages: u64,
     /// The leader that stepped down because it saw a higher term during this election.
     pub deposed: Option<ServerId>,
-    /// The server that started the term that made the `deposed` leader step down, and why it did so.
+    /// The server whose higher term made the `deposed` leader step down, and that server's reason for starting the new term.
     pub deposer: Option<(ServerId, Motive)>,
     /// How the election ended; `None` while it is open.
     pub outcome: Option<ElectionOutcome>,
-    /// The latest periods of this election in which no majority heard a leader.
+    /// The most recent periods of this election in which the cluster had no working leader, meaning no leader that a majority could hear.
     pub gaps: Vec<Gap>,
     /// The total length of the older gaps that were dropped from `gaps`.
     earlier_gaps: Duration,
-    /// Whether, after the latest action, the election couldn't finish without an intervention (see `Outlook::is_blocked`).
+    /// Whether the election was blocked just after the latest action. A blocked election can't finish until another action unblocks it (see
+    /// `Outlook::is_blocked`).
     was_blocked: bool,
 }
 
@@ -72,7 +73,7 @@ pub enum Motive {
     Forced,
     /// The leader transferred leadership to the server (thesis 3.10).
     Handover,
-    /// The server's election timer ran out, although the server wasn't removed, cut off from the leader or forced to time out.
+    /// The server's election timer ran out, and none of the more specific motives (`Removed`, `CutOff` or `Forced`) applies.
     TimedOut,
 }
 
@@ -321,7 +322,8 @@ impl Account {
         self.leaders = Leaders::of(world);
     }
 
-    /// Changes the open election. `change` can add milestones, and ends the election by setting its outcome.
+    /// Calls `change` on the election that is in progress. `change` can add milestones (notable moments of the election). If `change` sets
+    /// the election's outcome, the election ends.
     fn update_election(&mut self, change: &mut dyn FnMut(&mut Election, &mut Vec<Milestone>)) {
         let now = self.now;
         self.update(&is_open_election, &mut |episode| {
@@ -431,7 +433,8 @@ impl Account {
             }
             Reason::BecameLeader { term, voters: votes, of: voters, .. } => {
                 self.wins += 1;
-                // Delayed votes can let another candidate win an earlier term after the election episode has ended.
+                // There may be no election episode in progress: after the episode has ended, delayed votes can still let another candidate
+                // win an earlier term. Begin a new episode to record that win.
                 if self.open_election().is_none() {
                     self.begin_election(self.actions.cause_of_step(now), None, world);
                 }

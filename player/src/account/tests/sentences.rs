@@ -16,8 +16,8 @@ const SOURCES: [&str; 6] = [
     include_str!("../words/request.rs"),
 ];
 
-/// Each pair has some scenario statements, and a text that the headline must contain after they have run. The statements run on five
-/// servers, after S3 has won the first election.
+/// Each pair consists of some scenario statements, and a text that the headline must contain after those statements have run. The
+/// statements run on five servers, after S3 has won the first election.
 const CASES: &[(&str, &str)] = &[
     ("crash S2; wipe S2; restart S2; wait 2s", "S2 lost entries that it had confirmed."),
     ("crash S2; remove S2; wait 300ms", "A majority is now 3 of 4."),
@@ -122,8 +122,8 @@ fn each_sentence_that_the_headline_can_say_is_said_in_some_run() {
     let mut said = BTreeSet::new();
     let mut listen = |player: &Player| {
         said.extend([Voice::Visitor, Voice::Beginner].map(|voice| text(player, voice)));
-        // Also collect the text of recent episodes in both voices. The visitor can select any episode, and the captions of a figure
-        // (picture sequence) use `Voice::Reader`.
+        // Also collect the text of the most recent episodes. `Voice::Visitor` is needed because the visitor can select any episode for the
+        // headline. `Voice::Reader` is needed because the captions of a figure (a recorded run with captions) use it.
         for episode in player.account().unwrap().episodes().rev().take(4) {
             for voice in [Voice::Visitor, Voice::Reader] {
                 let words = episode.words(&player.run, voice);

@@ -22,8 +22,8 @@ impl Speaker<'_> {
         if self.outlook.is_blocked() {
             return Words::new(tr!("{leader} can't repair the log of {follower}."), self.obstacle());
         }
-        // A picture in a figure (`Voice::Reader`) can show the exact moment at which a repair becomes possible, before any of its messages
-        // have arrived.
+        // A figure (a recorded run with captions, described in `Voice::Reader`) can have a step at the exact moment when a log repair
+        // becomes possible. None of the repair's messages have arrived by then, so that step needs its own text.
         let is_before_messages =
             self.episode.start == self.run.moment() && refusals == 0 && repair.deleted.is_none();
         if self.episode.is_open() && self.voice == Voice::Reader && is_before_messages {

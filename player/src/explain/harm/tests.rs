@@ -1,5 +1,5 @@
-//! Tests that `Harm` is reported exactly when the run proves an answer wrong. The oracle reads only the raw events, and never the results
-//! (`Fate`) that the run has recorded for the requests.
+//! Tests that a client's answer is reported as wrong (as a `Harm`) exactly when the run proves it wrong. The test oracle reads only the raw
+//! events. It never reads the outcome (`Fate`) that the run has recorded for a request.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +25,7 @@ impl Call {
         self.answer.is_some_and(|(done, answer)| done < event && !is_refused(self.operation, answer))
     }
 
-    /// Whether the request was executed, but `host` has none of its entries.
+    /// Whether the request was executed, but the log of `host` has none of the entries that executed the request.
     fn is_missing_on(&self, host: &Host) -> bool {
         let lacks = |entry: &Entry| {
             entry.index >= host.log().base_index() && host.log().term_at(entry.index) != Some(entry.term)

@@ -61,7 +61,7 @@ impl Oracle {
         }
     }
 
-    /// Whether Raft's guarantees can break: a rule was off, or a disk has lost data.
+    /// Whether Raft's guarantees may break in this run, because a flaw (a deliberate bug) was switched on or a disk has lost data.
     fn is_unsafe(&self) -> bool {
         use ServerAction::{CrashLossy, ForceNewCluster, Restore, Truncate, WipeDisk};
         self.actions.iter().any(|action| {

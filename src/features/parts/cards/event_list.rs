@@ -116,8 +116,8 @@ fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     let items = feed.latest(filter.has_routine());
     // Leave out the current lesson step, which is already shown above the cluster, and the steps that haven't been read yet.
     let is_listed = |item: &Item| has_sentence(item) && !cx.player.is_current_or_unread(item);
-    // When filtering by rule, list a stale message only if it is stale because of an old term. A server also ignores replies that are
-    // merely late, but that doesn't count as applying Raft's rule about old terms.
+    // A server ignores a message from an old term, and also a reply that is merely late. Only the first case applies a Raft rule. So when
+    // the list is filtered by rule, leave out the ignored messages of the second kind.
     let fits_rule = |item: &Item| {
         filter.rule.is_none()
             || cx.player.run.feed().staleness(item).is_none_or(|why| why == Staleness::OldTerm)
@@ -135,7 +135,7 @@ fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     })
 }
 
-/// Whether an item has any text to show. Most lines of a scenario have none.
+/// Whether an item of the event feed has any text to show. An item for a scenario line only has text if that line is prose for the reader.
 fn has_sentence(item: &Item) -> bool {
     !matches!(&item.news, News::Line(_, line) if line.statement.prose().is_none())
 }
@@ -147,8 +147,8 @@ impl EventList {
     fn kept(&self, shown: &Rc<EventList>) -> Option<Rc<EventList>> {
         let run = |list: &EventList| list.items.first().map(|line| line.run);
         let is_wanted = (shown.filter, shown.drags) == (self.filter, self.drags);
-        // A list's run is read from its first item, but the new list is empty at the beginning of a run. In that case, assume that
-        // the run is the same.
+        // Each item stores the run that it belongs to, so an empty list has no run to compare. The new list is empty at the beginning of a
+        // run. In that case, assume that both lists belong to the same run.
         let is_same = is_wanted && (self.items.is_empty() || run(shown) == run(self));
         (is_same && !shown.items.is_empty()).then(|| Rc::clone(shown))
     }

@@ -37,18 +37,19 @@ commands! {
         /// Find the event that decided the chosen outcome, such as which server leads.
         Decide = button("decide", "Find the moment", "Find out when it was decided").leads_to("experiments")
             .help("Rerun two hundred times from each of several earlier moments");
-        /// Stop looking for the event that decided the outcome.
+        /// Stop the search for the event that decided the chosen outcome (such as which server leads).
         StopDeciding = button("stop-deciding", "Stop", "Stop tracing back").leads_to("experiments").always();
-        /// Go to the event that decided the outcome.
+        /// Go to the event that `Decide` found, which is the event that decided the chosen outcome (such as which server leads).
         ToDecision = button("to-decision", "Show the event", "Show the event").leads_to("experiments")
             .help("Go to the event that made the difference");
         /// Open one run of the experiment. The fields are the index of the curve, the index of the point, and the seed.
         OpenTrial(usize, usize, u64) = button("open-trial", "", "Open a run of an experiment");
         /// Choose what to measure.
         ChooseQuestion(Question);
-        /// Choose the flaw for the search, or none.
+        /// Choose the flaw (deliberate bug) that the servers have during the search for a violation. `None` means no flaw.
         ChooseFlaw(Option<Flaw>);
-        /// Set a limit of the exhaustive search: its index in `Limits`, and its value.
+        /// Set one limit of the exhaustive search, such as the maximum number of crashes. The first field is the limit's index in `Limits`,
+        /// and the second is its new value.
         SetLimit(usize, u8);
         /// Choose the outcome to analyze, such as "S1 leads". The field is an index into the list from `decision::outcomes`.
         ChooseOutcome(usize);

@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 use crate::features::{experiments, time};
 use crate::ui::use_width;
 
-/// The largest coordinate. Coordinates are relative, because a diagram has no size of its own.
+/// The largest coordinate on either axis. Coordinates are relative to the chart's size, because a `Diagram` has no size in pixels.
 const SCALE: u64 = 10_000;
 /// The range of the axis that shows how long the cluster had no leader. The axis is logarithmic, because these times vary so widely.
 const TIME_RANGE_US: [u64; 2] = [50_000, 20_000_000];
@@ -51,7 +51,7 @@ impl Diagram {
         }
     }
 
-    /// A chart of how likely an outcome was at earlier moments of the run.
+    /// A chart of how likely an outcome (such as "S1 leads") was at earlier moments of the run.
     pub(super) fn of_chances(decision: &PastChances) -> Diagram {
         let known = decision.chances.known();
         let at = |chance: &Chance| chance.moment.at.as_micros();
@@ -156,8 +156,8 @@ fn averages(survey: &Survey, varies: &str) -> Diagram {
     }
 }
 
-/// The command that opens one of the runs that were measured for a point on a curve. `permille` selects the run as a quantile of the
-/// measured values, in thousandths, so 500 opens the median run.
+/// The command that opens one of the simulated runs behind a point on a curve. The point's runs are ordered by their measured value, and
+/// `permille` selects a position in that order, in thousandths. For example, 500 opens the median run.
 fn open(curve: usize, point: usize, of: &Point, permille: u64) -> Command {
     experiments::Command::OpenTrial(curve, point, of.run_at(permille).unwrap_or(1)).into()
 }

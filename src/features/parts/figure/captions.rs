@@ -26,9 +26,9 @@ pub(super) enum Told {
 }
 
 impl Told {
-    /// Describes the action that was just performed in `run`. Returns `None` if the action needs no sentence of its own. This is the case
-    /// if the picture or the server's decision explains the action better, or if the action is only a side effect of a button or a scenario
-    /// statement.
+    /// Describes the action that was just performed in `run`, for a caption. Returns `None` if the action needs no sentence of its own. An
+    /// action needs none if the picture, or the sentence about the server's decision, explains it better. An action that is only a side
+    /// effect of a button or a scenario statement needs none either.
     pub(super) fn of(timed: &TimedAction, run: &Experiment) -> Option<Told> {
         let only = |server| ServerSet::from_iter([server]);
         let sides = sides(run.world());

@@ -32,8 +32,8 @@ pub(super) fn caption(text: &Text, line: u32, lesson: &Scenario, comments: &Comm
     sentences.join(language::gap())
 }
 
-/// The title for a figure that is made from a lesson. If the lesson is a task for the reader, the words before the colon in its title
-/// address the reader, so they are replaced with *Task*.
+/// The title for a figure (a recorded run with captions) that is made from a lesson. The title of a task starts with words that address the
+/// learner, followed by a colon. A figure has no learner, so those words are replaced with *Task*.
 pub(super) fn title(title: &Text, lesson: &Scenario) -> String {
     let words = lesson_line(title.as_str());
     let has = |is_such: fn(&Statement) -> bool| lesson.statements().any(is_such);
@@ -45,7 +45,8 @@ pub(super) fn title(title: &Text, lesson: &Scenario) -> String {
     }
 }
 
-/// The translated sentences of a step that refer to something the pictures don't show.
+/// The sentences of a lesson step that refer to the cluster or the logs, although `drawn` says that the pictures don't show that part. The
+/// sentences are translated.
 pub(super) fn not_drawn(text: &Text, line: u32, comments: &Comments, drawn: Drawn) -> Vec<String> {
     let is_missing = |need: Option<Need>| match need {
         Some(Need::Cluster) => !drawn.cluster,

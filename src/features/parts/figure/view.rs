@@ -52,8 +52,8 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Shows what the figure leaves out. A menu lists the run's important moments that have no step, so that the author can add them. A note
-/// says how many of the scenario's questions are missing.
+/// Shows which parts of the run the figure (a recorded run with captions) leaves out. A menu lists the important moments that aren't steps
+/// of the figure, so that the author can add them. A note says how many of the scenario's questions are missing.
 fn left_out(editor: &Editor, on: &Callback<Command>) -> Html {
     const MAX_LISTED: usize = 100;
     let outcomes = editor.left_out();
@@ -130,7 +130,8 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Draws the message diagram if the author has chosen it. The diagram shows only the step labels, because the captions are on the cards.
+/// Draws the sequence diagram of the messages, if the figure's author has chosen that output. Each step is only labeled with its name,
+/// because the editor's cards already show the captions.
 fn diagram(cx: &Cx, editor: &Editor) -> Option<Html> {
     let diagram = cx.state.messages.as_ref()?;
     let first = cx.state.outputs.shown(editor).start;

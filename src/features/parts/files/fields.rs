@@ -8,10 +8,10 @@ use crate::features::files;
 use crate::features::prelude::*;
 use crate::ui::Select;
 
-/// A log whose fields the visitor has yet to map to known names.
+/// A log file with nonstandard field names. The visitor still has to say which standard name each field stands for.
 pub(crate) struct UnmappedLog {
     files: Vec<FileChunk>,
-    /// The fields, each with the known name that it maps to.
+    /// The fields that were found in the log. Each is paired with the standard field name that it stands for, if any.
     fields: Vec<(FoundField, Option<&'static str>)>,
     /// The error from the last attempt to open the log, or an empty string.
     problem: String,
@@ -28,7 +28,7 @@ impl UnmappedLog {
         let mut names = Names::default();
         for (field, known) in &self.fields {
             if let Some(known) = known.filter(|known| *known != field.name) {
-                // This can't fail, because `known` is a known name and the field has a name.
+                // This can't fail, because `known` is one of `Names::KNOWN` and `field.name` isn't empty.
                 let _ = names.set(known, &field.name);
             }
         }
@@ -63,7 +63,8 @@ impl State {
         }
     }
 
-    /// Opens the log with the names that the visitor has given, and remembers them.
+    /// Opens the log with the field names that the visitor has assigned in the dialog. If that succeeds, the names are saved for later
+    /// files.
     pub(super) fn open_with_names(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(unmapped) = &mut self.unmapped else { return };
         let names = unmapped.names();
@@ -89,12 +90,13 @@ fn open_contents((opened, problems): Contents, player: &mut Player) {
     problems.into_iter().for_each(|problem| player.notify(problem));
 }
 
-/// Pairs each field with the known name that it probably stands for. The visitor reviews these guesses in the dialog.
+/// Pairs each field of a log with the standard field name that it probably stands for. The visitor reviews these guesses in the dialog.
 fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static str>)> {
     let exact_match = |field: &FoundField| known_fields().find(|known| *known == field.name);
     let mut taken: Vec<&str> = fields.iter().filter_map(exact_match).collect();
     let meaning = |field: FoundField| {
-        // Don't guess for fields inside `args` and `reply`, because the same names mean something else there.
+        // Don't guess the meaning of fields that are nested in `args` or `reply`, because a name there means something different than at
+        // the top level.
         let is_inner = field.name.starts_with("args.") || field.name.starts_with("reply.");
         let likely = field.likely.filter(|likely| !is_inner && !taken.contains(likely));
         taken.extend(likely);

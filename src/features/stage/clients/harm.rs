@@ -31,9 +31,11 @@ pub(super) fn in_words(client: ClientId, run: &Experiment) -> String {
     lines.map(|line| translated(", ").to_owned() + &line).collect()
 }
 
-/// Whether the picture shows that a client's answer was wrong. A lesson shows a wrong answer only until the next step, because a later
-/// sentence may describe a healthy cluster. Lost writes are the exception, because a write can be lost long after it was acknowledged. A
-/// later step shows a lost write if its `# focus` comment has the keyword `lost`, or if the step has no such comment.
+/// Whether the picture should show that a client's answer was wrong.
+///
+/// A lesson normally shows a wrong answer only until its next step, because a later step may describe a healthy cluster. Lost writes are
+/// the exception, because a write can be lost long after it was acknowledged. A later step still shows a lost write if the step has no
+/// `# focus` comment, or if its `# focus` comment has the keyword `lost`.
 pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
     let Some(request) = latest_request(client, inputs.run) else { return false };
     let Some(harm) = Harm::of(request, inputs.run) else { return false };
@@ -47,7 +49,8 @@ pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
 
 /// A label for each client whose latest answer has turned out to be wrong.
 pub(crate) fn harm_labels(inputs: StageInputs<'_>) -> Vec<Label> {
-    // The ticket shop lessons need no label. Their drawing of the seat that is for sale shows the failure once it has happened.
+    // The introductory ticket shop lessons need no label. They draw the seat that is for sale, and that drawing already shows when
+    // something has gone wrong.
     let is_story = inputs.is_plain() && inputs.room.plan.is_some_and(|plan| plan.has_shop);
     let label = |client: &sim::Client| {
         let harm = of(client.id(), inputs.run).filter(|_| {

@@ -16,11 +16,11 @@ pub(crate) struct Space {
     lines: Rc<[Vector]>,
 }
 
-/// The distance between the positions that are tried along a path, in thousandths of the path.
+/// When a label is placed along a path, this is the distance between the positions that are tried, in thousandths of the path.
 const STEP: u64 = 25;
 
 impl Space {
-    /// The usual gap around a server.
+    /// The usual gap between a server and its label.
     pub(crate) const BESIDE: f64 = 6.0;
 
     /// A space in which only the servers take up room.
@@ -57,14 +57,15 @@ impl Space {
         self.taken.push(area);
     }
 
-    /// Records the lines that labels should not cover. The caller passes `points` along the lines from clients to servers, and along the
-    /// zigzag lines of partitions. This function adds the links inside the ring.
+    /// Records the lines that labels should not cover, as points along those lines. `points` must contain the points of the lines that
+    /// connect clients to servers, and of the zigzag lines that mark partitions. This function adds points for the links inside the ring of
+    /// servers.
     pub(crate) fn set_lines(&mut self, mut points: Vec<Vector>) {
         points.extend(self.layout.points_inside_ring());
         self.lines = points.into();
     }
 
-    /// Whether an area covers none of the lines that `set_lines` has recorded.
+    /// Whether `area` is clear of the lines in the picture that labels should not cover (see `set_lines`).
     pub(crate) fn is_off_lines(&self, area: Rect) -> bool {
         self.lines.iter().all(|point| area.distance(*point) > 0.0)
     }
@@ -72,7 +73,7 @@ impl Space {
     // ── At a server ──
 
     /// Lists the possible positions for a label around a server. Each position is at least `gap` away from the server, and passes the
-    /// `suits` check. The list starts on the side of the server that faces away from the messages.
+    /// `suits` check. The first positions are on the side of the server that faces away from the area where messages travel.
     pub(crate) fn around(
         &self,
         server: ServerId,
@@ -156,7 +157,8 @@ impl Space {
 
     // ── On a path ──
 
-    /// Finds a free position on a path, as close to `wanted` as possible. Both positions are in thousandths of the path.
+    /// Finds a free position for a label of this `size` on the path `way`, as close to `wanted` as possible. Both `wanted` and the result
+    /// are distances along the path, in thousandths of the path.
     pub(crate) fn along(&self, way: Trajectory, size: Vector, wanted: u64) -> Option<u64> {
         let around =
             (0..=1_000 / STEP).flat_map(|step| [wanted.wrapping_sub(step * STEP), wanted + step * STEP]);
@@ -175,7 +177,8 @@ impl Space {
         self.take_along(way, size, 500).map(|part| way.at(part))
     }
 
-    /// The start and the end of the free section around the middle of a path, in thousandths of the path.
+    /// Finds the section near the middle of the path `way` in which a label of this `size` covers nothing. Returns the start and the end of
+    /// that section, in thousandths of the path.
     pub(crate) fn stretch(&self, way: Trajectory, size: Vector) -> Option<[u64; 2]> {
         let middle = self.along(way, size, 500)? / STEP;
         let is_free = |step: &u64| self.is_free(Rect::new(way.at(step * STEP), size));

@@ -4,7 +4,7 @@ use crate::features::prelude::*;
 use crate::features::stage::geometry::{ClientStyle, Layout, Shape};
 use crate::ui::point::{ORIGIN, Rect, Vector, px, vector};
 
-/// One or more closed shapes.
+/// The outline around a group of servers. It consists of one or more closed shapes.
 pub(super) struct Outline {
     pub(super) path: String,
     /// Points on the outline, each with the direction that leads outward. The best points for a label come first.
@@ -30,8 +30,8 @@ fn hull(servers: ServerSet, others: ServerSet, radius: f64, layout: Layout) -> O
     if let ClientStyle::Shop(shop) = layout.client_style
         && shop.disk_unit > 0.0
     {
-        // The outline is drawn at a distance of `radius` from the points. Add four points per disk, so that the outline just encloses the
-        // disk without leaving the picture.
+        // Make the outline enclose the servers' disks too. The outline is drawn at a distance of `radius` from `points`, so add four points
+        // per disk, placed so that the outline fits closely around the disk and stays inside the picture.
         let room = layout.view.inflated(-radius);
         for disk in servers.iter().map(|server| shop.disk(server, &layout)) {
             let [x, y] =
@@ -61,12 +61,14 @@ fn hull(servers: ServerSet, others: ServerSet, radius: f64, layout: Layout) -> O
         let room = layout.band(from, to, layout.servers.difference(strangers)) + INSET;
         let pinch = (radius - room).max(0.0);
         let middle = from.towards(to, 0.5) + normal * (radius - pinch);
-        // A quadratic curve bends only half as far as its control point is displaced, so apply `pinch` a second time.
+        // `middle` is already pulled inward by `pinch`. A quadratic curve only bends half as far as its control point is moved, so move the
+        // control point inward by `pinch` once more.
         path += &format!("Q{} {}", middle - normal * pinch, to + normal * radius);
         path += &arc(to + outward(edge(index + 1)) * radius);
         let places = [0.5, 0.3, 0.7].map(|part| (from.towards(to, part) + normal * (radius - pinch), normal));
         if is_in_other(from) && is_in_other(to) && strangers.intersection(others).is_empty() {
-            // Another outline runs along here, so a label could belong to either.
+            // Another group's outline runs along this edge too, so a label here could seem to belong to either group. These places are
+            // tried last.
             shared.extend(places);
         } else if strangers.is_empty() {
             outer.extend(places);
@@ -99,7 +101,8 @@ fn convex_hull(points: &[Vector]) -> Vec<Vector> {
     corners
 }
 
-/// The outline for a column or a row: a box around each run of adjacent servers. In a column, the box includes their logs.
+/// The outline for servers that are laid out in a column or a row. Adjacent servers of the group share one box. In a column, the box also
+/// encloses the servers' logs.
 fn boxes(servers: ServerSet, inset: f64, layout: Layout) -> Outline {
     const CORNER: f64 = 16.0;
     let size = if layout.shape == Shape::Column {

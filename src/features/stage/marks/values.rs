@@ -11,9 +11,11 @@ const SIZES: [f64; 3] = [1.75, 1.35, 1.0];
 /// The gap between a server and its value.
 const CABLE: f64 = 12.0;
 
-/// Returns two layers: the lines to the servers, and the values. All values use the largest font size at which every value fits.
+/// Draws each server's value. Returns two layers: the lines that connect the values to their servers, and the values themselves. All values
+/// use the largest font size at which every value fits.
 pub(super) fn draw(values: &Values, space: &mut Space, player: &Player) -> (Html, Html) {
-    // In presentation mode, the values must not be larger than an open question.
+    // While a lesson is presented to a class and a question is waiting for an answer, use only the smallest font size, so that the values
+    // aren't larger than the question's text.
     let sizes = if player.shows.to_class && player.waits_for_answer() { &SIZES[2..] } else { &SIZES[..] };
     let attempts = sizes.iter().map(|size| (*size, false)).chain([(1.0, true)]);
     let mut best = None;
@@ -54,7 +56,8 @@ fn place(
     let words = if is_short { &value.short } else { &value.words };
     let plate = Plate::sized(words, font_size);
     let center = layout.position(value.server);
-    // The value goes outside the ring. For the top server, it goes on the side that faces away from the clients.
+    // Place the value on the outer side of the ring of servers. The top server has no outer side on the left or right, so use the side that
+    // faces away from the clients.
     let outward = if center.x.abs() > 1.0 { center.x } else { -layout.column.center.x };
     let side = if outward > 0.0 { 1.0 } else { -1.0 };
     let aside = vector(side * (layout.shape.clearance() + CABLE + plate.size.x / 2.0), 0.0);

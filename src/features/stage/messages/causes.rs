@@ -24,7 +24,7 @@ pub(crate) fn draw_chain(arrows: &[(Endpoint, Endpoint, u32)], layout: Layout) -
     html! { <g class="chain" aria-hidden="true">{ for arrows.iter().filter_map(cause) }</g> }
 }
 
-/// The number of a message in the chain.
+/// Draws a circle with a number in it. The number is a message's position in the chain of causes.
 pub(super) fn badge(at: Vector, number: u32) -> Html {
     html! { <g class="lit" transform={translate(at)}><circle r=".75em" /><text y=".35em">{ number }</text></g> }
 }

@@ -13,7 +13,8 @@ pub(crate) struct NetworkSide {
     pub(crate) servers: ServerSet,
     /// The number of running voters in this group, and the total number of voters in the cluster.
     votes: (u32, u32),
-    /// In a joint configuration, the same two numbers as in `votes`, separately for the old and the new voters.
+    /// In a joint configuration, one pair for the old voters and one for the new voters. Each pair holds how many of those voters are
+    /// running in this group, and how many there are in total.
     halves: Option<[(u32, u32); 2]>,
     quorum: QuorumStatus,
 }
@@ -40,7 +41,7 @@ fn group(world: &World, servers: ServerSet) -> NetworkSide {
     let hosts = || world.hosts().iter().filter(move |host| servers.contains(host.id()));
     let available = available(world, servers);
     let leads = hosts().find(|host| host.status() == Status::Leader);
-    // A server that was just added knows no members yet.
+    // Skip servers that were just added, because their configuration is still empty.
     let members = hosts().filter(|host| !host.membership().voters.is_empty());
     let membership = members
         .max_by_key(|host| (host.membership().is_quorum(available), host.term(), host.log().end()))

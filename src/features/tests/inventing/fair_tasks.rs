@@ -29,8 +29,8 @@ enum Move {
     Watch(Condition),
 }
 
-/// Converts a task's solution to the moves that a reader would make. Each action in the solution becomes a tap on the button that
-/// starts with that action.
+/// Converts a task's solution to the moves that a reader would make. A button can perform several actions, so each action in the solution
+/// becomes a tap on the button whose first action matches it.
 fn solution(task: &Scenario) -> Vec<Move> {
     let as_move = |line: &scenario::Line| {
         if let Statement::Until { condition, .. } = &line.statement {

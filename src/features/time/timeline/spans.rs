@@ -21,7 +21,8 @@ pub(crate) struct Span {
     pub(super) look: Classes,
 }
 
-/// The spans of the current branch, starting at `from`. The longest comes first, so that no span is drawn over a shorter one.
+/// The spans of the current branch, starting at the time `from`. They are sorted from longest to shortest, so that short spans are drawn on
+/// top of long ones.
 pub(super) fn of(run: &Experiment, from: Time) -> Vec<Span> {
     let episodes = Account::at_end_of(run).into_iter().flat_map(Account::episodes);
     let mut shown: Vec<(&Episode, Time, Option<Time>)> = Vec::new();

@@ -7,12 +7,12 @@ use crate::features::experiments::job::work;
 use crate::features::shared::options::Options;
 use crate::features::{Page, experiments, lesson, time};
 
-/// Runs a command, with a worker that does one run at a time.
+/// Runs a command, with a fake worker that completes one simulated run per request.
 fn act(page: &mut Page, action: impl Into<crate::features::Command>) {
     act_within(page, action, 10);
 }
 
-/// Runs a command, with a fake worker that reports `ms` milliseconds for each piece of work.
+/// Runs a command, with a fake worker that reports having spent `ms` milliseconds on each request.
 fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: u64) {
     let mut effects = Vec::new();
     page.update(action, &mut effects);

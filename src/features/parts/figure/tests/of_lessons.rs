@@ -18,8 +18,8 @@ fn saved(page: &mut Page, show: Show) -> String {
     render(Outputs { show: Some(show), ..Outputs::default() }.sheet(editor(page)).draw())
 }
 
-/// Calls `check` for each step of each lesson. The arguments are the lesson's name, the step's text, the step's caption and a function.
-/// Given a kind of picture, that function returns the sentences that must be left out.
+/// Calls `check` for each step of each lesson. `check` receives the lesson's name, the step's text, the step's caption and a function. That
+/// function takes what the pictures show (`Drawn`), and returns the sentences that the caption must then leave out.
 fn for_all_sentences(mut check: impl FnMut(&str, &scenario::Text, String, &dyn Fn(Drawn) -> Vec<String>)) {
     for lesson in lessons::LESSONS {
         let whole = Scenario::parse(lesson.text()).expect("a lesson is valid");

@@ -23,7 +23,8 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
         (Some(count), _) => (tr!("Search"), count.clone()),
         (None, page) => (page.title(), page.about().to_owned()),
     };
-    // Pages on a learning path hide the search field, so that nothing distracts the reader from the page's text and its one button.
+    // Some pages, such as a chapter's page or its recap, are stops on a learning path. These pages hide the search field, so that nothing
+    // distracts the reader from the page's text and its single button.
     let is_stop = matches!(
         page,
         LibraryPage::Chapter(_) | LibraryPage::Recap(_) | LibraryPage::Paper | LibraryPage::End

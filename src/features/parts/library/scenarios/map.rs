@@ -11,8 +11,9 @@ use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::{PAGES, page_href};
 use crate::features::{lesson, opening, practice, scenarios};
 
-/// The learning path that the map shows. The start page sends newcomers to the introductory ticket shop lessons (`Path::Story`). So the map
-/// shows that path until the reader chooses a path or goes beyond those lessons.
+/// The learning path that the course map shows. For a newcomer, this is `Path::Story` (the introductory ticket shop lessons), because the
+/// start page sends newcomers there. Once the reader has chosen a path or gone beyond those lessons, it is the path that is saved in the
+/// reader's progress.
 fn shown_path(cx: &ViewContext) -> Path {
     let progress = &cx.player.progress;
     let has_read_more = LESSONS.iter().any(|lesson| !lesson.is_story() && progress.has_done(lesson));

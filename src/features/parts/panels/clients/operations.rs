@@ -18,7 +18,8 @@ impl State {
         all.filter(|asked| asked.number <= until).take(MAX_SHOWN).collect()
     }
 
-    /// The value for `until` that pages back to the operations before those in the chart. `None` if there are no older operations.
+    /// The value to give `until` (the number of the chart's last operation) so that the chart shows the previous page of operations. `None`
+    /// if there are no older operations.
     pub(super) fn earlier_operation(&self, player: &Player) -> Option<u64> {
         let first = self.shown_operations(player).iter().map(|asked| asked.number).min()?;
         let mut all = player.run.operations().iter();

@@ -61,7 +61,7 @@ pub(super) fn followers(host: &Host, before: Option<&Host>) -> Option<Html> {
     })
 }
 
-/// The names of a server's variables, with empty values.
+/// Like `groups`, but lists only the names of the server's variables and leaves their values blank.
 pub(super) fn without_values(host: &Host) -> Groups {
     groups(host, None)
         .map(|(name, facts)| (name, facts.iter().map(|fact| CardFact::new(fact.name, "")).collect()))

@@ -86,7 +86,7 @@ impl Feature for State {
         cx.screen.is_open(Tab::SpaceTime).then(|| FrameRequest::TimeWindow([self.from, self.until()]))
     }
 
-    /// Scrolls to keep the cursor in view, and collects the events in the visible part.
+    /// Scrolls to keep the current time in view, and collects the events in the visible time range.
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if !screen.is_open(Tab::SpaceTime) {
             (self.diagram, self.is_behind) = (None, false);
@@ -113,7 +113,7 @@ impl State {
         Duration::from_millis(SPANS_MS[self.zoom])
     }
 
-    /// The length of the visible part, divided by `parts`.
+    /// The duration of the visible time range, divided by `parts`.
     pub(super) fn span_fraction(&self, parts: u64) -> Duration {
         Duration::from_micros(self.span().as_micros() / parts)
     }
@@ -142,8 +142,8 @@ impl State {
         Layout { width, height, span: self.span(), servers: world.hosts().len() }
     }
 
-    /// Scrolls so that the cursor is visible. During playback the cursor stays in place and everything else
-    /// moves.
+    /// Scrolls so that the cursor (the marker of the current time) is visible. During playback, the cursor stays in place and the diagram
+    /// scrolls past it.
     fn scroll_into_view(&mut self, now: Time) {
         if now < self.from + self.span_fraction(20) {
             self.from = now - self.span_fraction(2);
@@ -152,8 +152,8 @@ impl State {
         }
     }
 
-    /// Zooms in if `by` is -1, and out if it is 1. The cursor stays at the same position on the screen. If the cursor isn't visible, the
-    /// middle of the diagram stays in place instead.
+    /// Zooms in if `by` is -1, and out if it is 1. The marker of the current time stays at the same position on the screen. If that marker
+    /// isn't visible, the middle of the diagram stays in place instead.
     pub(super) fn zoom(&mut self, by: isize, player: &Player) {
         let now = player.world().now();
         let anchor =
@@ -321,7 +321,7 @@ impl State {
         }
     }
 
-    /// The message whose arrival or loss is being explained, if that arrival or loss happened at the current moment.
+    /// If the page is explaining an event at the current moment, and that event is a message's arrival or loss, returns the message.
     pub(super) fn explained(&self, player: &Player) -> Option<MessageId> {
         let moment = player
             .inspection
@@ -353,8 +353,9 @@ impl State {
         }
     }
 
-    /// Starting at the lane of the selected message's sender, searches downward (or upward) for the first lane that has a message sent at
-    /// around the same time. If that lane has several, returns the message that is closest in time.
+    /// Finds the message to select when the visitor moves down or up by a lane (a server's row in the diagram). Starting at the selected
+    /// message's sender, searches for the nearest lane that has a message sent at around the same time. If that lane has several such
+    /// messages, returns the one that is closest in time.
     pub(super) fn next_lane(&self, down: bool, player: &Player) -> Option<&Passage> {
         let Some(here) = self.message(self.pointed) else {
             return self.next_sent(down);

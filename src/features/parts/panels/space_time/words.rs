@@ -31,7 +31,7 @@ pub(super) fn note(diagram: &SpaceTime, layout: Layout, [all, drawn]: [usize; 2]
     if all == drawn {
         return String::new();
     }
-    // Arrows are only merged if there are hundreds of them, so the text needs no singular form.
+    // Messages only share arrows if there are hundreds of messages, so the text needs no singular forms of "messages" and "arrows".
     let [all, drawn] = [all, drawn].map(|number| text::thousands(number as u64));
     let gap = text::millis(layout.time(Time::ZERO, gap).since(Time::ZERO));
     tr!("{all} messages shown as {drawn} arrows. Similar messages within {gap} share an arrow.")

@@ -109,14 +109,15 @@ impl CommandHandler<State> for Command {
                 translatable("The cluster already has these options"),
             );
         }
-        // Commands without a single action, such as presets, are always enabled. Applying a preset twice is harmless.
+        // Only a command that maps to exactly one simulation action can be checked in advance. Other commands, such as presets, are always
+        // enabled. Applying a preset twice is harmless.
         self.action(cx.state)
             .map_or(Availability::Enabled, |action| Availability::of(cx.player.check(Ok(action))))
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
-        // `LikeEtcd` and `LikeHashicorp` change both options and timeouts, so a lock on `option` or `dial` also locks them. This matters
-        // for an embedding page that was written before these two buttons existed, because such a page doesn't lock them by name.
+        // `LikeEtcd` and `LikeHashicorp` change both options and timeouts, so they are locked if the `option` or the `dial` control is
+        // locked. This matters for older host pages, which don't know the ids of these two buttons and so can't lock them directly.
         ["option", "dial"].into_iter().find(|id| self.product().is_some() && !cx.screen.allowed.allows(id))
     }
 
@@ -141,7 +142,8 @@ impl CommandHandler<State> for Command {
 }
 
 impl Command {
-    /// For `LikeEtcd` and `LikeHashicorp`, the function that configures a `Setup` like that implementation.
+    /// For `LikeEtcd` and `LikeHashicorp`, returns the function that gives a `Setup` the settings of etcd or hashicorp/raft. Returns `None`
+    /// for other commands.
     fn product(&self) -> Option<fn(&mut Setup)> {
         match self {
             Command::LikeEtcd => Some(Setup::make_like_etcd),
@@ -165,7 +167,8 @@ fn start_with(setting: Setting, player: &mut Player) {
     }
 }
 
-/// The production options that are off and can be switched on now.
+/// The actions that switch on the options that production systems use. Options that are already on, or can't be switched on at the moment,
+/// are left out.
 fn missing_options(player: &Player) -> impl Iterator<Item = Action> {
     let complete = Setup { config: Config::complete(), ..Setup::default() }.unlike(&Setup::default());
     complete.into_iter().map(Action::Set).filter(|action| player.world().check(action).is_ok())

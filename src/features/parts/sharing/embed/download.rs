@@ -20,7 +20,7 @@ pub(super) fn save_from_site(name: &str, kind: &'static str, player: &mut Player
     start(Download { name: name.to_owned(), kind, text: String::new() }, player, screen);
 }
 
-/// Saves a self-contained HTML page. The page contains both this embedded playground and the code that runs it.
+/// Saves `snippet` as a self-contained HTML page. The page contains both the embedded playground and the playground's program code.
 pub(super) fn save_page(snippet: &Snippet, player: &mut Player, screen: &mut Screen) {
     let name = text::file_stem(&snippet.title) + ".html";
     start(Download { name, kind: "text/html", text: snippet.document() }, player, screen);
