@@ -13,7 +13,7 @@ pub enum Scene {
     Incident,
     /// The tool for planning a cluster.
     Plan,
-    /// The tool in which the visitor draws logs.
+    /// The *Draw your own logs* tool, in which the visitor enters the Raft log of each server.
     Exam,
     /// The editor in which an author edits the steps of a figure (a recorded run with captions).
     Figure,

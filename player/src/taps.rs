@@ -1,5 +1,6 @@
-//! Implements the buttons of free play. Each press of *Send* is exactly one request, so each request gets its own one-shot client,
-//! which never retries. Lessons and scenarios use the realistic client instead, which queues requests and retries them.
+//! Implements the buttons of free play (using the cluster outside a lesson). Each press of *Send* must be exactly one request, so each
+//! request gets its own "one-shot" client, which never retries. Lessons and scenarios use the realistic client instead, which queues
+//! requests and retries them.
 
 use experiment::{Fate, Receipt};
 use raft::{Body, ClientId, Message, ServerId, ServerSet};
@@ -14,7 +15,7 @@ use crate::receipts::is_visitors;
 use crate::servers::{all_servers, available, has_quorum, sides};
 use crate::traffic::will_arrive;
 
-/// A button of free play that records extra actions in addition to its main action.
+/// A button that records extra simulator actions in addition to its main action. These buttons are used in free play (outside lessons).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tap {
     /// The *Crash* button, which can also drop messages; see [`Player::crash_as_seen`].
@@ -24,7 +25,8 @@ pub enum Tap {
 }
 
 impl Tap {
-    /// The button that can record this kind of instruction.
+    /// The button, *Crash* or *Send*, that may have recorded `instruction` as one of its extra actions. `None` if neither button records
+    /// this kind of instruction.
     pub fn recording(instruction: &Instruction) -> Option<Tap> {
         match instruction {
             Instruction::Servers(ServerAction::CrashSynced, _)
@@ -34,7 +36,7 @@ impl Tap {
         }
     }
 
-    /// Whether *Crash* or *Send* would take this action in this world.
+    /// Whether `action` is one of the extra actions that the *Crash* or *Send* button would record in the current state of `world`.
     pub fn would_take(action: &Action, world: &World) -> bool {
         let flight = |id| world.flights().find(|(other, _)| *other == id).map(|(_, flight)| flight);
         match *action {
@@ -63,8 +65,8 @@ fn sender_if_unsent(flight: &Flight, world: &World) -> Option<ServerId> {
     (flight.sent == world.now()).then_some(from)
 }
 
-/// Whether a message is delivered immediately while playback is paused. This applies to a one-shot client's request, and to a redirect
-/// in reply to it.
+/// Whether `flight` should be delivered immediately if playback is paused. This is true for a request from a client that the *Send* button
+/// uses (a one-shot client, which never retries), and for the `NotLeader` answer that redirects such a request.
 fn is_hurried(flight: &Flight, world: &World) -> bool {
     let is_on_way_to_leader = matches!(
         flight.packet,
@@ -80,8 +82,9 @@ impl Player {
         self.is_free_play() && self.request.client == World::VISITOR && !self.request.is_watched.get()
     }
 
-    /// Rewrites a host page's text so that `C1` refers to the client of the visitor's latest request. Host pages may assume that `C1`
-    /// is the visitor's only client. If the text mentions `C1`, the visitor's later requests are also sent from `C1`.
+    /// Rewrites a text from the host page, such as a condition, so that `C1` refers to the client of the visitor's latest request.
+    /// The *Send* button uses several clients, but host pages may assume that `C1` is the visitor's only client. If the text mentions `C1`,
+    /// the visitor's later requests are also sent from `C1`.
     pub fn follow_visitor(&self, text: &str) -> String {
         let latest = self
             .receipts()
@@ -128,8 +131,9 @@ impl Player {
         self.act_all_or_report(give_up.into_iter().chain([request]).map(Action::Cluster).collect());
     }
 
-    /// Whether the visitor can resend a request. The request must have ended without a successful answer. If the visitor has since sent a
-    /// new request for the same operation, the old request can only be resent while it may still be applied.
+    /// Whether the visitor can resend the request that `receipt` records. The request must have ended without a successful answer. If the
+    /// visitor has since sent the same operation as a new request, there is a second condition: the cluster must still be able to apply the
+    /// old request.
     pub fn can_ask_again(&self, receipt: &Receipt) -> bool {
         let is_repeat =
             |other: &Receipt| receipt.number < other.number && other.operation == receipt.operation;
@@ -154,8 +158,8 @@ impl Player {
         receipt.is_open(self.world()) && receipt.fate != Fate::Overwritten
     }
 
-    /// Chooses a one-shot client for the next request, and returns whether that client is busy. Prefers the first idle client. If all
-    /// are busy, chooses the client with the oldest request, which then has to give that request up.
+    /// Chooses a one-shot client (a client that never retries) for the next request, and also returns whether that client is busy. Prefers
+    /// the first idle client. If all are busy, chooses the client with the oldest request. That client then has to give up its request.
     fn next_client(&self) -> (ClientId, bool) {
         let world = self.world();
         // While a flaw (a deliberate bug) is on, prefer an unused client, because the run may later be replayed without the flaw. A client
@@ -192,15 +196,15 @@ impl Player {
                 && !receipts.iter().any(|receipt| receipt.fate == Fate::Waiting && receipt.server == *server)
         };
         let last = done.max_by_key(|receipt| receipt.changed).map(|receipt| receipt.server);
-        // Until a request has been answered, prefer the leader with the lowest term. After a partition, that is the only leader that the
-        // visitor's client knows of, no matter how much time has passed.
+        // Until a request has been answered, prefer the leader with the lowest term. If a partition has produced a second leader, the
+        // visitor's client only knows of the old leader, no matter how much time has passed.
         let earliest =
             world.hosts().iter().filter(|host| host.leading().is_some()).min_by_key(|host| host.term());
         last.or(earliest.map(Host::id)).filter(is_promising).or(world.leader()).or(running.iter().next())
     }
 
-    /// While playback is paused, immediately delivers the one-shot clients' requests and redirects, so that the visitor sees each
-    /// request appear in a log.
+    /// While playback is paused, immediately delivers the requests from the *Send* button and any `NotLeader` redirects, so that the
+    /// visitor sees each request appear in a log. This only applies to one-shot clients, which never retry.
     pub fn deliver_requests(&mut self) {
         while !self.is_playing() && self.has_one_shot_clients() {
             let next = self.world().flights().find(|(_, flight)| is_hurried(flight, self.world()));

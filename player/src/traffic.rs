@@ -26,7 +26,7 @@ pub fn is_routine(packet: &Packet, world: &World) -> bool {
     is_heartbeat(packet) || is_routine_reply(packet, world)
 }
 
-/// Whether a message will be handled, unless the visitor interferes.
+/// Whether a message will reach its receiver and be processed there, assuming that the visitor doesn't interfere.
 pub(crate) fn will_arrive(flight: &Flight, world: &World) -> bool {
     let is_cut = matches!(&flight.packet, Packet::Raft(message) if world.link(message.from, message.to).cut);
     let listens = match flight.packet.to() {

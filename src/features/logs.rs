@@ -39,7 +39,7 @@ pub type State = LogView;
 pub struct LogView {
     /// Whether the visitor has scrolled away from the newest entries.
     pub is_scrolled_back: bool,
-    /// The width that is available for entries, as a number of narrow columns.
+    /// The width that is available for log entries, measured in how many narrow columns fit.
     pub room: u64,
     /// Whether the visitor has collapsed the logs to one row, in layouts that show the logs above the tools. `None` until the visitor
     /// collapses or expands them.
@@ -88,7 +88,7 @@ pub(crate) fn draw(cx: &ViewContext, on: &Callback<crate::features::Command>) ->
     html! { <Logs table={Rc::new(table)} {on} /> }
 }
 
-/// Lists the highlighted entries and the pointers in the logs, for the test that records what every picture shows.
+/// Lists the highlighted entries and the markers (such as commitIndex) in the logs, for the test that records what every picture shows.
 #[cfg(test)]
 pub(crate) fn emphasized(cx: &ViewContext) -> Vec<String> {
     let table = Table::new(&cx.for_feature());

@@ -18,7 +18,8 @@ impl Route {
         }
     }
 
-    /// The download that must finish before a visit can begin at this route. Without it, the start page would flash briefly.
+    /// The lazily loaded code or lesson text that this route needs. If a visit begins at this route, the app waits until that is loaded,
+    /// because the start page would otherwise flash briefly.
     pub(crate) fn need(self) -> Option<Need> {
         match self {
             Route::Scene(scene) => LazyFeature::of_scene(scene).map(LazyFeature::need),

@@ -35,8 +35,8 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     html! {
         <>
             { text::area(cx, caption::of_trial(cx), turn::group(player, true, told.unwrap_or_default(), actions), on) }
-            // The `guide` function renders `desk` at this position. This placeholder keeps the children aligned, so that Yew reuses the
-            // navigation row's element and the row keeps the focus.
+            // This empty placeholder takes the position at which the `guide` function renders `desk`. Both functions then have the
+            // navigation row at the same child index, so Yew reuses the row's element and the row keeps the focus.
             <></>
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }
         </>

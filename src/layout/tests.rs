@@ -104,7 +104,7 @@ fn fits(sentence: &str, servers: &[(String, bool)]) -> bool {
 struct Found {
     /// The first contradiction of each kind: the kind's number, and a description that says when it was found.
     wrong: Vec<(usize, String)>,
-    /// The words of [`OPPOSITES`] that were on the page.
+    /// The phrases from [`OPPOSITES`] that have appeared on the page.
     seen: Vec<&'static str>,
 }
 
@@ -113,7 +113,8 @@ impl Found {
         let texts = texts(page);
         let has = |text: &str, words: &str| match words.strip_suffix('$') {
             Some(end) => text.ends_with(end),
-            // Ignore false matches: a broken link isn't a broken guarantee, and a paused leader doesn't count as running.
+            // Ignore two kinds of false matches. A text about a broken link must not match the phrase for a broken guarantee, and the
+            // description of a paused leader must not match the phrase for a running leader.
             None => {
                 text.contains(words) && !text.contains("link between") && !text.contains(", paused, leader,")
             }
@@ -257,7 +258,8 @@ fn crash_all(found: &mut Found) {
     }
 }
 
-/// Runs a scenario that crashes a follower. While the event list is open, the headline describes the state of the cluster.
+/// Runs a scenario that crashes a follower, and checks the page with the event list open. In that view, the headline describes the state of
+/// the cluster.
 fn crash_follower(found: &mut Found) {
     let mut page = cluster(5);
     act(&mut page, lesson::Command::OpenText("servers 3\nelect S1\ncrash S2\nwait 100ms\n".to_owned()));

@@ -1,5 +1,5 @@
-//! The playback controls and the timeline. Other features add to the timeline: measured probabilities, and the time range of
-//! the space–time diagram.
+//! The playback controls and the timeline. Other features draw two more things on the timeline: measured probabilities, and the time range
+//! that the space–time diagram shows.
 
 use super::requests;
 use crate::features::prelude::*;

@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 use crate::ui::menu;
 use crate::ui::with_spoken_forms;
 
-/// A broken guarantee, or a wrong decision.
+/// An item in the menu: a broken guarantee, or a decision in an imported log that Raft doesn't allow.
 struct Alert {
     headline: String,
     detail: String,
@@ -63,8 +63,9 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let doubt = if broken.is_empty() { doubt(player) } else { None };
     let gaps = run.judges().gaps();
     let partly_checked = Gap::properties(&gaps);
-    // In an imported log, every decision is checked against Raft's rules. The verdict is about those decisions, so it isn't "Partly
-    // checked" if the only gap in the checks is `Gap::Replay`.
+    // `Gap::Replay` means that an imported log is being replayed, so most properties can't be checked. Don't show "Partly checked" if that
+    // is the only gap. For an imported log, the verdict is about the servers' decisions, and every decision is checked against Raft's
+    // rules.
     let is_about_decisions = gaps == [Gap::Replay];
     let (class, status) = match (broken.first(), later.first()) {
         (Some(_), _) => ("broken", translated("✕ Unsafe")),

@@ -31,7 +31,7 @@ const SEED: u64 = 198;
 /// The width of the cluster's area on a small phone. A prerendered cluster is only ever scaled up, so that its labels stay readable.
 const PHONE_WIDTH: u32 = 344;
 
-/// The start page, with the settings that `index.html` has.
+/// Prerenders the playground on the start page, using the settings in `index.html`.
 pub fn start_page() -> String {
     let element = include_str!("../../index.html")
         .split_once("<raft-playground ")
@@ -82,13 +82,13 @@ fn drawings(page: &Page, slots: &[PaneSlot]) -> Drawings {
 pub struct Shape {
     width: u32,
     height: u32,
-    /// Whether the servers are drawn in rows, each at the start of its log.
+    /// Whether the picture has one row per server, with the server to the left of its log.
     rows: bool,
     html: String,
 }
 
-/// Prerenders the cluster in several sizes. Its layout depends on the available space, which only the browser knows. The page picks one of
-/// these renderings, and the app keeps its layout until the available space changes.
+/// Prerenders the cluster in several sizes, because the layout depends on the available space, and only the browser knows that space. The
+/// page picks one of these renderings. Once the app has started, it keeps the same layout until the available space changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
     let Some(plan) = page.screen.plan.clone() else {
         let wide = [(900, 770), (670, 530), (640, 425), (475, 500), (640, 320), (560, 250)];
@@ -139,9 +139,9 @@ fn description(cx: &ViewContext, has_logs: bool) -> String {
     })
 }
 
-/// Renders the cluster and the logs at this moment. They are in a shadow root, so that the playground's styles don't affect the surrounding
-/// text. Those styles are a separate download, so the picture is wrapped in `<noscript>` to delay that download. If scripts are enabled,
-/// `www/site/texts.js` unwraps the picture only when the text is visible.
+/// Renders the cluster and the logs as an illustration for a lesson's text. The picture is in a shadow root, so that the playground's
+/// styles don't affect the surrounding text. The picture is also wrapped in `<noscript>`, so that the browser doesn't fetch the style sheet
+/// early. If scripts are enabled, `www/site/texts.js` unwraps the picture only when the text is visible.
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page, &[PaneSlot::Stage, PaneSlot::Logs]));
     let has_logs = shows_logs(cx);

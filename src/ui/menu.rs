@@ -63,7 +63,8 @@ fn menu_of(event: &Event) -> Option<(Element, Element)> {
     Some((path.find(|element| element.tag_name() == "DETAILS")?, target))
 }
 
-/// Opens the menu. After a click, the focus moves to the content, because on the `<summary>` the space bar would close the menu.
+/// Opens the menu. If it was opened by a click, the focus moves to the menu's content. If the focus stayed on the `<summary>`, the space
+/// bar would close the menu.
 fn unfold(menu: &Element, by_pointer: bool) {
     // This only fails for invalid attribute names.
     let _ = menu.set_attribute("open", "");

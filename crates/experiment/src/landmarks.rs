@@ -10,7 +10,7 @@ pub enum Landmark {
     Election,
     /// A leader commits entries.
     Commit,
-    /// A new highest term starts.
+    /// A server enters a term that is higher than any term so far.
     Term,
     /// An action that is not part of the scenario.
     Action,

@@ -28,7 +28,7 @@ pub struct TimelineMark {
 /// The kind of a mark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkKind {
-    /// A new highest term.
+    /// A server entered a term that is higher than any term so far.
     Term(Term),
     /// A leader and its term. If several servers are leaders at once, this is the leader with the highest term.
     Leader(ServerId, Term),
@@ -121,7 +121,7 @@ struct MarksOfKind {
 impl MarksOfKind {
     /// The number of newest marks that are never merged.
     const EXACT: usize = 24;
-    /// The number of marks to keep after merging.
+    /// When there are too many marks of one kind, they are merged until at most this many remain.
     const LEFT: usize = Timeline::MOST * 3 / 4;
 
     fn add(&mut self, mark: TimelineMark) {

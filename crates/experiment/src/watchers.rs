@@ -133,8 +133,8 @@ impl Watchers {
                     if let Some(staleness) = scenario::Staleness::of(happened, place, world) =>
                 {
                     self.feed.note_staleness(staleness);
-                    // Record only the rule about stale terms as applied. In the other cases, the cited rule only explains why
-                    // the server does nothing.
+                    // Count a rule as applied only if the message was ignored because of its old term. For other out-of-date
+                    // messages, the cited rule only explains why the server does nothing.
                     if staleness == scenario::Staleness::OldTerm {
                         self.firings.note(*server, raft::Rule::StaleTerms, moment, self.feed.count());
                     }
@@ -172,8 +172,8 @@ impl Watchers {
         }
     }
 
-    /// The server that forgot its vote in this step because of a heartbeat, if any. Only a flaw (a deliberate bug) causes this.
-    /// `decider` can miss the change, because a second flaw can keep the server from writing it to disk.
+    /// The server that forgot its vote in this step because of a heartbeat, if any. Only a flaw (a deliberate bug) causes this. The
+    /// function `decider` can miss the forgotten vote: it relies on a disk write, and a second flaw can suppress that write.
     fn forgetter(&mut self, happened: &[Event], world: &World) -> Option<ServerId> {
         let before = std::mem::replace(&mut self.voters, world.servers_where(&|host| host.vote().is_some()));
         let forgetter = before.difference(self.voters).iter().next()?;
@@ -252,7 +252,7 @@ impl Watchers {
         }
     }
 
-    /// Asks the director what to do next, and reports the scenario lines that start.
+    /// Asks the director (which executes the scenario) what to do next, and reports each scenario line that starts executing.
     fn direct(&mut self, world: &World) {
         if self.director().has_ended() {
             return;

@@ -11,11 +11,12 @@ use crate::destination::Seek;
 use crate::experiment::Experiment;
 use crate::{Arrival, Destination};
 
-/// The state of a rerun without flaws on a new branch. Pass it to [`Experiment::redo`] to continue the rerun.
+/// The progress of a rerun, which repeats a branch's actions on a new branch with the flaws (deliberate bugs) switched off. Pass
+/// this value to [`Experiment::redo`] to continue the rerun.
 #[derive(Clone, Debug)]
 pub struct Redo {
     stage: RerunStage,
-    /// The original branch. `cursor` is where the cursor was on that branch.
+    /// `of` is the original branch, which is being rerun. `cursor` is the moment that was shown on that branch.
     of: BranchId,
     cursor: Moment,
     /// The end of the original branch.
@@ -28,8 +29,8 @@ pub struct Redo {
     actions: Vec<TimedAction>,
     done: usize,
     skipped: usize,
-    /// The rerun's event count minus the original run's event count. It is only valid as long as the two runs don't differ in
-    /// any other way.
+    /// The rerun's event count minus the original run's event count at the same point. This offset is only valid until the events
+    /// of the two runs diverge.
     event_offset: u64,
 }
 
@@ -257,8 +258,8 @@ impl Experiment {
         false
     }
 
-    /// Whether the next event comes before a recorded action. If both have the same time, their event counts decide the order.
-    /// This is exact as long as both runs are the same.
+    /// Whether the next simulation event comes before the action that was recorded at `moment`. If the event and the action have
+    /// the same time, their event counts decide the order. The result is exact until the rerun diverges from the original run.
     fn comes_before(&self, moment: Moment, event_offset: u64) -> bool {
         self.history.next_at().is_some_and(|at| {
             at < moment.at

@@ -18,15 +18,17 @@ pub struct QuizQuestion {
     pub kind: AnswerKind,
     /// The answers to choose from, each with the condition that makes it right. Empty unless the question is multiple-choice.
     pub choices: Vec<(Condition, Text)>,
-    /// The replies to specific answers, each with its line number.
+    /// The feedback texts for specific answers. Each tuple has the number of the `reply` line, the answer, and the text.
     pub replies: Vec<(u32, QuizAnswer, Text)>,
     /// The reply to any wrong answer that has no entry in `replies`.
     pub other_reply: Option<Text>,
     /// Why the right answer is right.
     pub reason: Option<Text>,
-    /// The wrong answers that have an `if` block to play, each with the number of the `if` line.
+    /// The wrong answers for which the scenario has an `if` block, which plays when the reader gives that answer. Each tuple has
+    /// the number of the `if` line, and the answer.
     pub detours: Vec<(u32, QuizAnswer)>,
-    /// The number of the `decide` line, and how the run determines the answer.
+    /// The line number of the question's `decide` statement, and what that statement evaluates to get the right answer from the
+    /// run.
     pub decision: (u32, Decision),
     /// The right answer, once it is decided.
     pub answer: Option<QuizAnswer>,
@@ -150,7 +152,7 @@ impl QuizQuestion {
         }
     }
 
-    /// What decided the answer, in the scenario language: `C1 answered 7`.
+    /// The condition or expression that determined the right answer, written in the scenario language, such as `C1 answered 7`.
     #[must_use]
     pub fn decided_by(&self) -> String {
         match (&self.decision.1, self.answer) {
@@ -164,7 +166,7 @@ impl QuizQuestion {
 }
 
 impl Decision {
-    /// The kind of answer that this decision gives.
+    /// The kind of answer that this `decide` statement produces, such as yes or no, or a number.
     #[must_use]
     pub fn kind(&self) -> AnswerKind {
         match self {

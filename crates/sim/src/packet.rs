@@ -40,7 +40,7 @@ pub enum Packet {
         to: ServerId,
         /// The session that the request belongs to, if the client has a session.
         session: Option<SessionId>,
-        /// The client's number for the operation, or 0 if it requests a session.
+        /// The serial number that the client gave this operation, or 0 if the client is asking to open a session.
         serial: u64,
         /// The request.
         ask: Ask,
@@ -51,7 +51,7 @@ pub enum Packet {
         from: ServerId,
         /// The client.
         client: ClientId,
-        /// The client's number for the operation.
+        /// The serial number that the client gave the operation.
         serial: u64,
         /// The answer.
         answer: Answer,

@@ -1,5 +1,6 @@
-//! Chooses which key moments of a run become the steps of a figure (a captioned sequence of pictures). Outcomes have priority over the
-//! events that led to them.
+//! Chooses which moments of a run become the steps of a figure (a captioned sequence of pictures). The candidates are the key moments
+//! (notable events) of each episode (a group of related events, such as an election or a write). Outcomes have priority over the events
+//! that led to them.
 
 use raft::{Duration, Reason};
 use sim::{Action, LinkAction, Moment, ServerAction};
@@ -18,7 +19,7 @@ const MIN_STALL: Duration = Duration::from_millis(100);
 /// first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Need {
-    /// The figure's author asked for this moment.
+    /// The author of the figure (a captioned sequence of pictures) explicitly asked to include this moment.
     Wanted,
     /// A guarantee is violated, or a request goes wrong, for example because it is lost or runs twice.
     Harm,
@@ -27,8 +28,7 @@ enum Need {
     ChangeOfLeader,
     /// A turning point: a decision that explains a failed request or a surprising winner, or a stage of a snapshot or a membership change.
     Turn,
-    /// A write is committed, or an episode has a result that is less notable than the variants above, such as an answered read or a split
-    /// vote.
+    /// An ordinary result, such as a committed write, an answered read or a split vote. More notable results use the variants above.
     Outcome,
     /// An intermediate step on the way to an outcome.
     Detail,
@@ -37,13 +37,14 @@ enum Need {
 }
 
 impl Episode {
-    /// Whether a key moment changes who leads, or what is committed.
+    /// Whether `key`, a notable event of this episode, changes which server is the leader or which entries are committed.
     pub fn has_lasting_effect(&self, key: &KeyMoment) -> bool {
         matches!(key.milestone, Milestone::Decided { reason: Reason::Committed { .. }, .. })
             || self.need_of(key) == Need::ChangeOfLeader
     }
 
-    /// The last key moment before a restart or a healed link let the episode continue. This moment shows where the episode was stuck.
+    /// The event at which this episode (such as an election or a write) was stuck: the last notable event before a restart or a healed link
+    /// let the episode continue.
     fn stall(&self) -> Option<&KeyMoment> {
         let is_remedy = |key: &KeyMoment| {
             matches!(
@@ -69,15 +70,15 @@ impl Episode {
         request.commit.filter(|_| !has_trouble)
     }
 
-    /// Whether both episodes are routine writes with the same author and the same leader. A figure (picture sequence) combines such writes
-    /// into one step.
+    /// Whether `self` and `other` are both writes that were committed without problems, with the same author and the same leader. A figure
+    /// (picture sequence) combines such writes into one step.
     fn is_similar_write(&self, other: &Episode) -> bool {
         let leader = |episode: &Episode| Some(episode.routine_commit()?.leader);
         leader(self).is_some() && leader(self) == leader(other) && self.author() == other.author()
     }
 
-    /// Whether a key moment starts a repeated, unsuccessful campaign: the same server has both an earlier and a later campaign in this
-    /// episode.
+    /// Whether the event `key` is a server starting an election that is neither its first nor its last attempt in this episode (group of
+    /// related events). Such an attempt has failed, and only repeats an earlier attempt.
     fn is_idle_campaign(&self, key: &KeyMoment) -> bool {
         let candidate = |key: &KeyMoment| match key.milestone {
             Milestone::Decided { server, reason: Reason::StartedElection { .. } } => Some(server),
@@ -152,7 +153,7 @@ impl Account {
         earlier.take_while(|episode| episode.is_similar_write(last)).count()
     }
 
-    /// The key moments after `moment`, each with its priority and its episode.
+    /// The notable events (`KeyMoment`s) after `moment`, each with its priority and the `Episode` that it belongs to.
     fn needs_after(&self, moment: Moment) -> Vec<(Need, &Episode, &KeyMoment)> {
         let mut all = Vec::new();
         // Each leader and term for which a stuck write has already been seen. Further stuck writes at that leader show nothing new.
@@ -173,7 +174,7 @@ impl Account {
                 if is_commit && precedes_similar || !is_commit && follows_similar {
                     continue;
                 }
-                // A second tie or refusal in one episode shows nothing new.
+                // Skip repetitions that show nothing new, such as a second split vote or a second refused vote in the same election.
                 let need = episode.need_of(key);
                 let is_repetition = match &key.milestone {
                     &Milestone::Decided { server, reason: Reason::AppendedCommand { term, .. } }
@@ -207,8 +208,8 @@ impl Account {
     ) -> Vec<Moment> {
         let needs = self.needs_after(first).into_iter().filter(|(need, ..)| *need != Need::None);
         let mut candidates: Vec<(Need, Moment)> = needs.map(|(need, _, key)| (need, key.moment)).collect();
-        // A side effect of an election, or a repair that no action caused, only follows from an earlier outcome. So it doesn't count as the
-        // last outcome (`Need::Ending`).
+        // Some episodes are only consequences of an earlier outcome: the side effects of an election, such as the old leader stepping down,
+        // and log repairs that no action caused. They don't count as the run's last outcome (`Need::Ending`).
         let is_aftermath = |episode: &Episode| {
             episode.is_side_effect()
                 || matches!(episode.kind, Kind::Repair(_)) && episode.cause == Cause::Timer
@@ -237,8 +238,8 @@ impl Account {
         steps
     }
 
-    /// The key moments after `moment` whose priority is higher than `Need::Detail`, in chronological order. If one simulation step has
-    /// several key moments, only the most important is returned.
+    /// The notable events (`KeyMoment`s) after `moment` whose priority is higher than `Need::Detail`, in chronological order. If one
+    /// simulation step has several such events, only the most important is returned.
     pub fn outcomes_after(&self, moment: Moment) -> Vec<(&Episode, &KeyMoment)> {
         let mut all = self.needs_after(moment);
         all.retain(|(need, ..)| *need < Need::Detail);
@@ -247,13 +248,13 @@ impl Account {
         all.into_iter().map(|(_, episode, key)| (episode, key)).collect()
     }
 
-    /// The episode that has the most important key moment at `moment`. In a figure (picture sequence), the caption for this moment
-    /// describes that episode.
+    /// The episode (a group of related events, such as an election) that has the most important event at `moment`. In a figure (picture
+    /// sequence), the caption for `moment` describes that episode.
     pub fn episode_at(&self, moment: Moment) -> Option<&Episode> {
         let need = |episode: &Episode| {
             let here = episode.key_moments.iter().filter(|key| key.moment == moment);
-            // At equal priority, prefer the more specific episode: a failed request over the violated property, and an action's effect over
-            // the action itself.
+            // If two episodes have equal priority, prefer the more specific episode. For example, prefer a failed request to the violation
+            // of a property, and prefer the effect of an action to the action itself.
             let is_general = matches!(episode.kind, Kind::Violation { .. } | Kind::Action { .. });
             Some((here.map(|key| episode.need_of(key)).min()?, is_general))
         };

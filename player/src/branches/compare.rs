@@ -77,8 +77,8 @@ impl Player {
         if compare.second.moment().at != now && compare.second.set_out(Destination::Time(now)).is_ok() {
             compare.second.go_on(MAX_EVENTS_PER_FRAME);
         }
-        // If no difference was found yet, one may still appear as the branch grows. During playback, the search is only repeated once
-        // the branch is a quarter longer, so that all searches together cost only a few times as much as the last search.
+        // If no difference was found yet, one may still appear as the branch grows. During playback, wait until the branch has grown by a
+        // quarter before searching again. All searches together then cost only a few times as much as the last search.
         let (known, all) = (compare.found.events[0], self.run.end().events - compare.found.parted.events);
         let is_due = known + known / 4 < all || !is_playing && known < all;
         if compare.found.difference.is_none()

@@ -1,5 +1,5 @@
-//! Detects answers to clients that the run has proven wrong. The clients can't know that, so these answers would otherwise look like
-//! successes.
+//! Detects when a client got an answer that the run has proven wrong, such as a confirmation for a write that was later lost. The client
+//! can't know that the answer is wrong, so the request would otherwise look like a success.
 
 use experiment::{Experiment, Fate, Receipt, RequestEntry};
 use language::tr;
@@ -64,7 +64,7 @@ fn writes<'a>(read: &'a Receipt, run: &'a Experiment) -> impl DoubleEndedIterato
         .filter(|write| write.runs() > 0 && write.operation.key() == read.operation.key())
 }
 
-/// Whether the value of a read can come from a write.
+/// Whether the value that `read` returned could have come from `write`.
 fn may_explain(write: &Receipt, read: &Receipt) -> bool {
     let is_in_time =
         read.answer.is_some_and(|(answered, _)| write.asked < answered || write.entries.len() > 1);
@@ -75,9 +75,9 @@ fn may_explain(write: &Receipt, read: &Receipt) -> bool {
         }
 }
 
-/// Finds a write that `read` should have seen, but didn't. Such a write completed before the read was sent. It was also sent after every
-/// write that could explain the read's value had completed. The check behind `Receipt::missed` only looks at what the server has applied,
-/// so it overlooks lost writes.
+/// Finds a write that `read` should have seen, but didn't. That write must have completed before the read was sent. Also, every write that
+/// could have produced the read's value must have completed before the missed write was sent. This search is needed because
+/// `Receipt::missed` only considers what the server has applied, and so overlooks lost writes.
 fn missed_lost_write(read: &Receipt, run: &Experiment) -> Option<Operation> {
     if run.judges().violations().is_empty() {
         return None;
@@ -86,8 +86,8 @@ fn missed_lost_write(read: &Receipt, run: &Experiment) -> Option<Operation> {
     let last = writes(read, run).rfind(|write| was_done_before(write, read))?;
     let is_missed =
         writes(read, run).filter(|write| may_explain(write, read)).all(|write| was_done_before(write, last));
-    // Don't report anything if the background load is on. Its writes aren't recorded as `Receipt`s, and one of them may have written the
-    // value.
+    // Don't report anything while automatic client requests are on. Those writes aren't recorded as `Receipt`s, and the read's value may
+    // have come from one of them.
     (is_missed && run.world().setup().load_interval.is_none()).then_some(last.operation)
 }
 

@@ -14,7 +14,8 @@ pub use evidence::{broken, broken_later, moment_of};
 pub use highlight::Highlight;
 pub use story::{Cause, Story};
 
-/// The maximum number of events to replay when collecting evidence. There is always a snapshot of the run within this distance.
+/// The maximum number of events to replay when collecting the evidence for a violation. The history always has a saved copy of the state
+/// within this many events, from which the replay can start.
 const MAX_EVENTS: u64 = 20_000;
 
 /// The explanation that is currently displayed.
@@ -64,7 +65,8 @@ impl Spotlight {
         }
     }
 
-    /// Collects the explanation once the run reaches its moment. Turns the spotlight off if the run has switched to another branch.
+    /// Builds the requested explanation once the run reaches the moment that is to be explained. Hides the explanation if the run has
+    /// switched to another branch.
     pub(crate) fn sync(&mut self, run: &Experiment) {
         match *self {
             Spotlight::Story(_, Collector(collect)) | Spotlight::Awaited(.., Collector(collect)) => {
@@ -108,8 +110,8 @@ impl Player {
         self.go_to_moment(moment);
     }
 
-    /// The sentence about an event that is shown above the cluster. If the visitor jumped to an event in the list, that event takes
-    /// priority over other events at the same moment.
+    /// The sentence that is shown above the cluster and describes an event. If the visitor jumped to an event in the event list, that event
+    /// takes priority over other events at the same moment.
     pub fn headline(&self) -> Option<&Sentence> {
         let chosen = self.inspection.spotlight.story().filter(|story| story.moment == self.run.moment());
         chosen.and_then(|story| story.sentence.as_ref()).or_else(|| self.caption.shown())

@@ -10,7 +10,8 @@ use scenario::{Condition, Instruction, Scenario, ScenarioError, Statement};
 pub struct HostRequest {
     /// The ID that the reply to this request carries.
     pub id: u64,
-    /// The remaining statements, each with its line number. A locked statement is replaced by the reason why it may not run.
+    /// The statements that haven't run yet, each with its line number. If the host page has locked (forbidden) a statement, the queue holds
+    /// the reason as an `Err` instead.
     pub(crate) statements: VecDeque<(u32, Result<Statement, String>)>,
     /// The results of the statements that have run.
     pub(crate) results: Vec<String>,
@@ -30,8 +31,9 @@ const IN_THE_SETUP: &str = translatable(
 );
 
 impl HostRequest {
-    /// Rewrites the conditions of `until` and `expect` statements with [`Player::follow_visitor`](crate::Player::follow_visitor). Stops
-    /// at the first statement that itself sends a client request.
+    /// Rewrites the conditions of `until` and `expect` statements so that `C1` refers to the client of the visitor's latest request.
+    /// `follow` does the rewriting (see [`Player::follow_visitor`](crate::Player::follow_visitor)). Stops at the first statement that
+    /// itself sends a client request.
     pub fn follow_visitor(&mut self, follow: impl Fn(&str) -> String) {
         for statement in self.statements.iter_mut().flat_map(|(_, statement)| statement) {
             match statement {
@@ -122,7 +124,7 @@ pub fn read_statement(line: &str) -> Result<Option<Statement>, StatementError> {
             | Statement::End,
         )) => Err(StatementError::Elsewhere(IN_A_SCENARIO)),
         Ok(statement) => Ok(statement),
-        // A line that is a valid scenario but not a statement belongs to the setup.
+        // If the line isn't a statement but does parse as a whole scenario, it must be a setup line, such as `servers 3`.
         Err(_) if Scenario::parse(line).is_ok() => Err(StatementError::Elsewhere(IN_THE_SETUP)),
         Err(error) => Err(StatementError::Wrong(error)),
     }

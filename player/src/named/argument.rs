@@ -60,7 +60,7 @@ pub struct Comparison {
 /// One side of a comparison.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Side {
-    /// The server that this side belongs to.
+    /// The server whose log entry or current term is on this side of the comparison.
     pub server: ServerId,
     /// The index of the compared entry; `None` if the server's current term is compared.
     pub index: Option<u64>,
@@ -125,7 +125,8 @@ pub struct GhostCell {
     pub term: Term,
     /// The label of the entry's command; empty if there is none.
     pub label: String,
-    /// Whether the server's log currently contains this entry.
+    /// In a row that shows the log that a server should end up with: whether the server already has this entry. Always false in a row of
+    /// deleted entries.
     pub is_matched: bool,
 }
 
@@ -178,7 +179,8 @@ impl Player {
         }
     }
 
-    /// Adds the groups that a `# focus` keyword or `show majorities` implies.
+    /// Adds the outlines around groups of servers that the lesson asks for indirectly, with a keyword in a `# focus` comment or with
+    /// `show majorities`.
     fn add_implied_groups(&self, argument: &mut Argument, named: &Named) {
         let world = self.world();
         let mut add = |members, words: String, has_sign| {
@@ -205,13 +207,14 @@ impl Player {
         }
     }
 
-    /// Adds annotations for what has happened since the previous step, where an annotation shows it better than a label. Deleted
-    /// entries are drawn even if the step has its own `# focus` comment, because the logs can't show entries that are gone.
+    /// Adds annotations for what has happened since the previous step, in the cases where a drawing is clearer than a text label. Deleted
+    /// entries are drawn even if the step chooses its own annotations with a `# focus` comment, because the logs can't show entries that
+    /// are gone.
     fn add_news(&self, argument: &mut Argument, named: &Named) {
         let world = self.world();
         let news = self.marks(&self.run);
-        // `news` covers everything since the last sentence or question at an earlier moment, so the previous step may already have
-        // shown the same changes.
+        // Avoid showing the same events twice. `news` starts at the last sentence or question at an earlier moment of the run, so it can
+        // include events that the previous step has already shown.
         let is_told = named.has_focus && (self.follows_verdict() || self.follows_sentence_here());
         if let Some(news) = news.filter(|_| !is_told && (self.has_taught_entries() || self.shows_logs())) {
             argument.ghosts = self.deleted(all_servers(world), news, None);
@@ -250,8 +253,8 @@ impl Player {
         }
     }
 
-    /// Builds the outline for a group. [`COUNT`] in `words` is replaced by the group's count. While a question is open, the count and
-    /// the majority sign are hidden.
+    /// Builds the outline around a group of servers. `words` is the outline's label, in which [`COUNT`] is replaced by a count
+    /// such as *2 of 5*. While a question is unanswered, the count and the sign for a majority are hidden.
     fn group(&self, group: &focus::Group, words: &str, has_sign: bool) -> Option<Group> {
         let count = group.count(self.world())?;
         let is_hidden = self.waits_for_answer();
@@ -322,7 +325,7 @@ impl Player {
                 Relation::Ordered(one.term().cmp(&other.term())),
             ),
         };
-        // Without a label, the term of an entry could be taken for the term of its server.
+        // Add a default label, because a reader could otherwise mistake an entry's term for the server's current term.
         let label = label.or_else(|| match compared {
             Compared::Entry(index) => Some(tr!("Entry {index} of each")),
             Compared::Last => Some(tr!("Last entry of each")),

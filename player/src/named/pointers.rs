@@ -14,9 +14,9 @@ use crate::servers::all_servers;
 pub(super) struct NamedIndex {
     variable: Variable,
     owner: Owner,
-    /// The followers in *matchIndex for S2 and S3*.
+    /// The followers that the text names after *for*, such as S2 and S3 in *matchIndex for S2 and S3*.
     followers: ServerSet,
-    /// All servers that the same text mentions.
+    /// All servers that are mentioned in the same text as the variable. They help to guess which server's variable is meant.
     nearby: ServerSet,
 }
 
@@ -40,15 +40,16 @@ enum Kind {
 pub struct Pointer {
     /// The server whose log the variable points into.
     pub server: ServerId,
-    /// The index that the variable points at; `None` if a question hides the value, or a crash has erased it.
+    /// The log index that the variable points at. `None` if the value is hidden until the reader answers a question, or if a crash has
+    /// erased the value.
     pub index: Option<u64>,
     /// The name and the value: *S1's nextIndex 4*.
     pub words: String,
 }
 
 impl Player {
-    /// The variables to draw. A variable is drawn if the current step mentions it, if the step's question asks about it, or if a
-    /// `show indexes` line selects it.
+    /// The Raft variables, such as commitIndex, to draw as markers on log entries. A variable is drawn if the current step mentions it, if
+    /// the step's question asks about it, or if a `show indexes` line selects it.
     pub fn pointers(&self) -> Vec<Pointer> {
         let named = self.named();
         let asked = self.asked_indexes();
@@ -64,8 +65,8 @@ impl Player {
         if wanted.is_empty() {
             wanted = indexes(&named.variables);
         }
-        // Hide the current value of the variable that the question asks about, unless the text mentions that variable. The value would
-        // suggest a wrong answer.
+        // If the question asks about a variable, hide the variable's current value, because that value would suggest a wrong answer. The
+        // value stays visible if the step's text mentions the variable.
         let is_given = |kind| wanted.iter().any(|variable| variable.kind() == kind);
         let hides_asked = self.waits_for_answer() && asked.iter().any(|asked| !is_given(asked.kind()));
         wanted.extend(&asked);
@@ -165,8 +166,8 @@ fn leader(world: &World) -> Option<&Host> {
     world.host(world.leader()?)
 }
 
-/// The index and the term of the entry that a variable points at. The term is only reliable if Raft has a variable for it, such as
-/// prevLogTerm for prevLogIndex.
+/// The index and the term of the log entry that a Raft variable points at. The term is only reliable if the index variable has a matching
+/// term variable, as prevLogIndex has prevLogTerm.
 type Place = (LogIndex, Term);
 
 impl NamedIndex {
@@ -212,7 +213,7 @@ impl NamedIndex {
                 let name = tr!("{}'s {}", leader.id(), self.variable.word());
                 places.map(|(follower, place)| pointer(follower, &name, place)).collect()
             } else {
-                // The fields of an AppendEntries refer to the sender's log, so the pointer goes to the leader.
+                // The fields of an AppendEntries refer to the sender's log, so draw the marker in the leader's log.
                 Vec::from_iter(
                     places.next().map(|(_, place)| pointer(leader.id(), self.variable.word(), place)),
                 )
@@ -228,8 +229,8 @@ impl NamedIndex {
         }
         let of_host = |host: &Host| match self.of(host) {
             Some(place) => Some(pointer(host.id(), self.variable.word(), place)),
-            // A question inherits the variables of the previous step, and the server may have crashed since that step. So don't report its
-            // variables as lost at a question.
+            // At a question, don't say that a crashed server has lost the variable. The question only inherits its variables from the
+            // previous step, and the server may have crashed after that step.
             None if self.kind() == Kind::LastIncluded || player.is_at_question() => None,
             None => Some(Pointer {
                 server: host.id(),
@@ -240,8 +241,9 @@ impl NamedIndex {
         hosts.iter().filter(|host| owners.contains(host.id())).filter_map(of_host).collect()
     }
 
-    /// The servers whose variable is meant. If the text names no owner, this tries in order: the server that the reader plays, the
-    /// servers that the text mentions, and the leader (or all servers, if they have the same value).
+    /// The servers whose copy of this variable the lesson's text refers to. If the text names no owner, the guesses are, in order: the
+    /// server whose role the reader plays, the servers that the text mentions, and the leader. If all servers have the same value, the last
+    /// guess is all servers instead of the leader.
     fn owners(self, is_same_everywhere: bool, player: &Player) -> ServerSet {
         let world = player.world();
         let all = all_servers(world);

@@ -14,7 +14,7 @@ pub(super) const PREFIX: &str = "homework ";
 pub(super) struct Merged {
     /// How many assignments gained completion codes or answers from the file. Each student's assignment counts separately.
     pub(super) added: usize,
-    /// Whether the file has first answers that contradict this browser's answers. Such answers are ignored.
+    /// Whether the file and this browser disagree on a student's first answer to a question. The file's answer is then ignored.
     pub(super) has_conflict: bool,
 }
 
@@ -64,15 +64,16 @@ pub(super) fn merge(own: &mut Value, loaded: &Value, merged: &mut Merged) {
     }
 }
 
-/// Takes a student's work from a file, but only if it continues the work in this browser. A first answer is never replaced. Otherwise a
-/// student could try again in another browser and import the better result.
+/// Imports a student's work from a file, but only if that work continues the work in this browser. A student's first answer to a question
+/// is never replaced, because the student could otherwise try again in another browser and import the better result.
 fn merge_student(ours: &mut Value, theirs: &Value, merged: &mut Merged) {
     let our_codes = list(&ours["codes"]);
     let their_codes = list(&theirs["codes"]);
     let our_answers = SavedAnswers::read(text(&ours["answers"]));
     let their_answers = SavedAnswers::read(text(&theirs["answers"]));
     merged.has_conflict |= our_codes.iter().zip(their_codes).any(|(our, their)| our != their);
-    // The saved answers belong to the first lesson that has no completion code yet.
+    // Each finished lesson has a completion code, which includes the answers to that lesson. The separately saved answers belong to the
+    // first lesson that has no completion code yet.
     let Some(later_codes) = their_codes.get(our_codes.len()..) else {
         merged.has_conflict |= !is_in_code(&their_answers, text(&our_codes[their_codes.len()]));
         return;

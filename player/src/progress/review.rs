@@ -17,7 +17,7 @@ const MAX_DAYS: u32 = 3_650;
 pub enum ReviewItem {
     /// A question of a lesson, by its index.
     Question(&'static Lesson, usize),
-    /// A new practice question of this kind.
+    /// A practice question of this kind, which is newly generated for each review.
     Practice(Practice),
 }
 
@@ -49,8 +49,8 @@ impl Card {
         self.answered.saturating_add(self.interval)
     }
 
-    /// A sort key for merging two cards for the same question. The higher key wins: the later answer, or the worse answer if both are
-    /// from the same day.
+    /// A sort key that decides which of two records for the same question is kept. The record with the higher key is kept: the one with the
+    /// later answer or, if both answers are from the same day, the one with the worse result.
     fn rank(&self) -> [u32; 4] {
         [self.answered, !self.repetitions, !self.interval, !self.ease]
     }
@@ -92,7 +92,8 @@ impl Reviews {
     /// than the previous answer did.
     pub(super) fn answer(&mut self, question: ReviewItem, is_right: bool, day: u32) {
         if !self.knows(question) {
-            // The first answer is a prediction made before the topic was taught, so it already counts as the first repetition.
+            // Start with one repetition instead of none. The first answer is a prediction that the reader made before the topic was taught,
+            // so it already counts as the first repetition.
             self.cards.push(Card { question, answered: day, interval: 0, repetitions: 1, ease: 250 });
         }
         let card = self.cards.iter_mut().find(|card| card.question == question);
@@ -113,8 +114,8 @@ impl Reviews {
         self.cards.iter().map(line).chain(self.is_off.then(|| format!("{OFF}\n"))).collect()
     }
 
-    /// Adds the card from a line of the stored progress, unless a later answer to its question is already known. Lines that aren't
-    /// about reviews are ignored.
+    /// Parses a line of the stored progress and adds its review record (`Card`), unless a later answer to the same question is already
+    /// known. Lines that aren't about reviews are ignored.
     pub(super) fn add(&mut self, line: &str) {
         self.is_off |= line.trim() == OFF;
         let Some(card) = read(line) else { return };
@@ -146,7 +147,8 @@ mod tests {
         lessons::basics().map(|lesson| ReviewItem::Question(lesson, 0))
     }
 
-    /// The days between answers, each given on the day on which the question is due.
+    /// Gives each of the `answers` (true for a right answer) on the day on which the question is due. Returns how many days pass after each
+    /// answer until the question is due again.
     fn intervals(answers: &[bool]) -> Vec<u32> {
         let (mut reviews, question) = (Reviews::default(), ReviewItem::Practice(Practice::Win));
         let wait = |is_right: &bool| {

@@ -17,7 +17,8 @@ impl Player {
         title.or(self.has_scenario().then_some("Untitled"))
     }
 
-    /// Converts a line number of the running scenario to the line number in the text that the visitor sees.
+    /// Converts a line number of the running scenario to the line number in the text that the visitor sees. The numbers can differ if the
+    /// running scenario was parsed from a different text, as in a restored session.
     pub fn line_in_text(&self, number: u32) -> u32 {
         let in_text = |opened: &OpenScenario| {
             let index = self.run.scenario().lines.iter().position(|line| line.number == number)?;
@@ -34,7 +35,7 @@ impl Player {
         text.map_or(shown, |text| released_number(text, shown))
     }
 
-    /// The line number of the current statement, or of the last one; `None` without a scenario.
+    /// The line number of the current statement, or of the statement that was executed last. `None` without a scenario.
     pub fn current_line_number(&self) -> Option<u32> {
         let line = self.run.director().line()?;
         Some(self.line_in_text(line.number))
@@ -50,7 +51,7 @@ impl Player {
         self.lesson().and_then(Lesson::named)
     }
 
-    /// Whether a lesson is open and runs with the seed from its own text.
+    /// Whether an unedited built-in lesson is open, and the run uses the random seed that the lesson's text specifies.
     pub fn has_lessons_seed(&self) -> bool {
         let is_unchanged = self
             .reading
@@ -61,7 +62,8 @@ impl Player {
             && self.whole_scenario().is_some_and(|whole| whole.setup.seed == self.world().setup().seed)
     }
 
-    /// The open scenario with its solution, also during a detour or a replay.
+    /// The complete open scenario, including the solution to its task. The result stays the same while the player shows the consequences of
+    /// a wrong answer or replays the run.
     pub fn whole_scenario(&self) -> Option<&Rc<Scenario>> {
         self.reading.opened.as_ref()?.whole.as_ref()
     }
@@ -77,8 +79,8 @@ impl Player {
         self.has_statement(|statement| matches!(statement, Statement::Do(scenario::Instruction::Request { client, .. }) if sim::Client::is_one_shot(*client)))
     }
 
-    /// Whether the scenario has any text for the caption. If a scenario has ended without a step or a result, as on some host pages,
-    /// the caption narrates the run's events instead.
+    /// Whether the scenario supplies any text for the caption. If not, the caption narrates the run's events instead. That happens when a
+    /// scenario has ended and has no steps, description or results, as on some host pages.
     pub fn has_words(&self) -> bool {
         let has_result = || {
             self.has_expectations()
@@ -93,8 +95,8 @@ impl Player {
                 || has_result())
     }
 
-    /// Whether the scenario is drawn as a ticket shop. This requires the comment `# focus shop`, and names for the values of the key that
-    /// stands for the seat on sale.
+    /// Whether the scenario is drawn as a ticket shop, in which one key stands for the seat on sale. For that, the scenario must have the
+    /// comment `# focus shop`, and must define names for the key's values.
     pub fn has_shop(&self) -> bool {
         self.names().key().is_some() && self.reading.comments().is_some_and(|comments| comments.has_shop)
     }
@@ -112,8 +114,8 @@ impl Player {
         lines.any(|line| matches!(line.statement, Expect(_) | ExpectRefused(_) | Goal(_) | Never(_)))
     }
 
-    /// Marks a restored run as the lesson `name`. Does nothing if the run's statements don't match the lesson, which happens when
-    /// another version has changed more than the lesson's wording.
+    /// Marks a restored run as the lesson `name`. Does nothing if the run's statements don't match the lesson. That happens if the run was
+    /// saved by another version of the playground, in which the lesson differed in more than its wording.
     pub(crate) fn recognize_lesson(&mut self, name: &str) {
         let Some(lesson) = Lesson::named(name) else { return };
         let Some(text) = lesson.loaded_text() else { return };
@@ -131,7 +133,7 @@ impl Player {
         });
     }
 
-    /// The kind of the open question, if it is for practice.
+    /// The kind of practice question, if the open scenario is a generated practice question.
     pub fn practice(&self) -> Option<Practice> {
         self.reading.opened.as_ref()?.practice
     }

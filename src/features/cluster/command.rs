@@ -52,7 +52,8 @@ commands! {
             .help("Remove this rule. Held messages stay held until you release them");
         /// Start a run with this seed.
         Start(u64) = one_of(&["new-seed"]);
-        /// Run statements from the host page. Each statement is checked against the locks separately.
+        /// Run statements from the host page. Each statement is checked separately for whether it uses a control that the host page has
+        /// locked.
         CarryOut(HostRequest) = IDLE;
     }
 }

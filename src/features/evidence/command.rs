@@ -16,7 +16,7 @@ commands! {
         ExplainLatest = button("look-into", "Why?", "Explain the broken guarantee").keys(&["X"]);
         /// Show the evidence for a violation, given its index in the list of violations.
         Broken(usize) = button("broken", "", "Show the evidence").help("Go to the violation and show the evidence");
-        /// Show the evidence for a violation that lies ahead in the run, at this moment.
+        /// Show the evidence for a violation that happens later in the run. The `Moment` is when the violation happens.
         BrokenLater(Moment) = button("broken", "", "Show the evidence")
             .help("Go to the violation and show the evidence");
         /// Go to a moment that is part of the evidence.
@@ -25,7 +25,7 @@ commands! {
         GoToBreak(Moment) = button("go-to-break", "Go to violation", "Go to the violation");
         /// Go to the moment when a server cast its second vote.
         GoToVote(Moment) = button("go-to-break", "Go to the vote", "Go to the vote");
-        /// Open the *World* panel at the switch for a flaw (a deliberate bug).
+        /// Open the *World* panel, and show the switch that turns this flaw (a deliberate bug) on or off.
         ShowFlaw(Flaw) = button("show-flaw", "", "A flaw is on")
             .help("Show its switch").leads_to("world");
         /// Switch a flaw on or off.

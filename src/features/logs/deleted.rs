@@ -24,8 +24,8 @@ pub(crate) struct Deletion {
     pub(super) entries: Vec<(Term, String)>,
 }
 
-/// The rows of deleted entries below the current logs. If there are too many rows, a server's row is preferred if the current step mentions
-/// that server. While the logs show only what one server knows, only that server's own deletions appear, because it can't know about other
+/// The rows of deleted entries, which are shown below the logs. If there are too many rows, the servers that the current step mentions have
+/// priority. While the logs show only what one server knows, only that server's own deletions appear, because it can't know about other
 /// deletions.
 pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
     let is_known = |host: &&Host| {

@@ -21,7 +21,7 @@ pub(crate) struct Roster {
 /// The criterion for counting a server in a list of voters. Counted servers are drawn filled.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Counted {
-    /// The servers that have the highlighted entry. Each list also shows whether they are a majority.
+    /// Count the servers that have the highlighted log entry. Each list of voters also shows whether those servers are a majority.
     Copies,
     Running,
 }
@@ -30,18 +30,19 @@ enum Counted {
 struct List {
     name: String,
     voters: ServerSet,
-    /// The voters that are counted; `None` while a question is open.
+    /// The voters that meet the `Counted` criterion. `None` while a question is unanswered.
     counted: Option<ServerSet>,
 }
 
-/// How many lines to reserve below the logs: one for a plain count of copies, and more for lists of voters.
+/// How many lines of text to reserve below the logs. One line is enough to say how many servers have an entry. Lists of voters need more
+/// lines.
 pub(super) fn lines(player: &Player) -> usize {
     let is_joint = |host: &Host| host.leading().is_some() && host.membership().is_joint();
     let hosts = player.world().hosts();
     match hosts.len() {
         _ if !changes_members(player) && !hosts.iter().any(is_joint) => 1,
         ..=5 => 3,
-        // With more than five servers, the log rows need the space.
+        // With more than five servers, reserve one line less, because the table of logs needs the space.
         _ => 2,
     }
 }
@@ -121,7 +122,8 @@ impl List {
         voters + translated("; ") + &tr!("{some} of {all}, needs {majority}")
     }
 
-    /// Draws the voters. The counted voters come first, so that they reach the majority bar exactly if they are a majority.
+    /// Draws the list of voters, with a bar after as many voters as make a majority. The voters that meet the criterion `kind` come first,
+    /// so they extend to the bar if and only if they are a majority.
     fn draw(&self, kind: Counted) -> Html {
         let counted = self.counted.unwrap_or(ServerSet::EMPTY);
         let majority = raft::majority(self.voters);
@@ -138,7 +140,7 @@ impl List {
                 true => html! { <b class="safe">{ "✓" }</b> },
                 false => html! { <b class="broken">{ "✕" }</b> },
             });
-        // If the line has room, add a text that explains the majority bar.
+        // If there is room, add a text such as *needs 3*, which explains the bar that marks a majority.
         let has_room = kind == Counted::Running && self.counted.is_some() && self.voters.len() <= 5;
         let needed = has_room.then(|| html! { <span>{ tr!("needs {majority}") }</span> });
         html! {

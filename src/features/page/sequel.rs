@@ -1,10 +1,11 @@
-//! Decides whether the open card closes, and whether playback resumes, after the visitor acts on the cluster.
+//! Decides what happens after the visitor acts on the cluster: whether the open card (the details of the selected server) closes, and
+//! whether playback resumes.
 
 use crate::features::prelude::*;
 use crate::features::shared::card::ServerCard;
 use crate::features::{Page, inside, server};
 
-/// What happens to the open card and to playback after an action on the cluster.
+/// What happens to playback and to the open card (the details of the selected server) after an action on the cluster.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Sequel {
     /// The card closes, so that the visitor can see the effect of the action.
@@ -46,15 +47,15 @@ impl Page {
         }
     }
 
-    /// Lets the visitor see the effect of an action. Closes the card if necessary, and starts playback during a task or after the
-    /// last step of a lesson.
+    /// Lets the visitor see the effect of an action. Closes the selected server's card if necessary. Also starts playback if the reader is
+    /// solving a task, or if the lesson is past its last step.
     pub(super) fn show_consequences(&mut self, sequel: Sequel, out: &mut Vec<SideEffect>) {
         let player = &self.player;
         let has_tools = self.screen.detail(player) == Detail::Tools;
         let is_task = player.is_hands_on_task();
         let has_ended = !has_tools && player.has_scenario() && !player.has_next_step();
         let sequel = match self.screen.server_card(player) {
-            // With the tools open, the card is a panel that doesn't cover the cluster, so it can stay open.
+            // While *Details* is open, the server's card is a panel that doesn't cover the cluster, so the card can stay open.
             _ if has_tools => Sequel::GoOn,
             Some(ServerCard::Inspector) if !is_task => sequel,
             _ => Sequel::Close,
@@ -69,7 +70,7 @@ impl Page {
             (_, None) => {}
         }
         if is_task || has_ended {
-            // If the task pauses on success and the action itself has reached the goal, stay paused.
+            // Start playback, unless the task is set to pause on success and the action has already reached the task's goal.
             self.change(|player| {
                 player.set_playing(!(player.pauses_on_success() && player.has_reached_goals()))
             });

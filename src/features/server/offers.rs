@@ -1,4 +1,5 @@
-//! The buttons of a task. There is one for each `button` line, and one for each action in the solution that has a `label`.
+//! The buttons with which the reader solves a lesson's task. There is a button for each `button` line of the scenario, and for each action
+//! in the task's solution that has a `label`.
 
 use experiment::End;
 use player::names::is_refused;
@@ -17,8 +18,8 @@ pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Co
             *via = Some(Who::Server(server));
         }
         let (command, refusal) = cx.checked_if_visible(server::Command::Offer(statements))?;
-        // Without `aria-description`, a screen reader would read the title. Right after a successful click, the title says why the button
-        // is disabled, which would sound like a failure.
+        // Set `aria-description`, because a screen reader would otherwise read the `title` attribute. Right after a successful click,
+        // `title` says why the button is disabled, and the click would sound as if it had failed.
         Some(html! {
             <button type="button" class="offer" title={refusal.map(Unavailable::sentence)} aria-disabled={refusal.map(|_| "true")}
                 aria-description={label.clone()} onclick={click(command, on)}>{ label }</button>
@@ -53,8 +54,8 @@ fn slip(action: &Action, player: &Player) -> Option<&'static str> {
             let latest = player.run.operations().latest(client);
             match latest.map(|asked| (asked.operation, asked.end)) {
                 Some((_, None)) => Some(translatable("The previous request is still waiting for an answer")),
-                // Repeating a successful compare-and-swap would fail, which would look as if the client had lost the value
-                // that it had just set.
+                // Don't let the visitor repeat a successful compare-and-swap. The repetition would fail, and it would look as if the client
+                // had lost the value that it had just set.
                 Some((before @ Operation::Swap { .. }, Some((_, End::Answered(answer)))))
                     if before == operation && !is_refused(operation, answer) =>
                 {

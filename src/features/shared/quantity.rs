@@ -44,7 +44,7 @@ fn divide_exactly(value: u64, divisor: u64) -> Option<u64> {
 
 /// Splits a range into its two ends. The range can be written as *10–20*, as *10-20* or, as in scenarios, as *10..20*.
 fn split_range(text: &str) -> Option<(&str, &str)> {
-    // Search by hand, because the standard library's substring search would make the download larger.
+    // Search by hand, because the standard library's substring search would make the wasm bundle larger.
     let dots = text.as_bytes().windows(2).position(|two| two == b"..").map(|at| (at, 2));
     let dash = || {
         let found = text.char_indices().find(|(_, character)| matches!(character, '-' | '–'));

@@ -1,5 +1,5 @@
-//! Tracks the visitor's progress on the “things to try” checklist. The narrator suggests the next item, and the feature
-//! `tries` shows the list.
+//! Tracks the visitor's progress on the “things to try” checklist. The narrator (the text that describes the run) suggests the next item,
+//! and the feature `tries` shows the list.
 
 use experiment::{Feat, Feats};
 

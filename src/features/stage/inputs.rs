@@ -23,7 +23,8 @@ pub(super) const LOST_AFTER: u64 = 600;
 /// The zoom in presentation mode. It enlarges the smallest text to 18 pixels, for a projector.
 const PRESENTED_ZOOM: f64 = 1.5;
 
-/// Everything that the stage depends on. The constructors translate the page's mode into settings for the picture.
+/// Everything that is needed to draw the stage (the picture of the cluster). The constructors translate the page's mode into settings for
+/// the picture.
 #[derive(Clone, Copy)]
 pub(crate) struct StageInputs<'a> {
     /// The state that the pictures of all branches share: the time, and the open lesson.
@@ -34,7 +35,8 @@ pub(crate) struct StageInputs<'a> {
     /// Whether this picture is one step of a figure (a sequence of static pictures). Such a step shows one decision, and only the messages
     /// that belong to that decision.
     pub(crate) is_figure_step: bool,
-    /// The moment of the previous step, for a run that has no steps of its own.
+    /// The moment of the previous step in a figure (a sequence of static pictures). The moment is passed in because the figure's run has no
+    /// steps of its own.
     pub(crate) step_before: Option<Moment>,
     pub(crate) viewpoint: Viewpoint<'a>,
     pub(crate) marked: Marked<'a>,
@@ -44,7 +46,8 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) room: Room<'a>,
 }
 
-/// Whether election timers are drawn. Beginners in free play or in a task only need them to see which server will start the next election.
+/// Whether election timers are drawn. Beginners in free play or in a task only need the timers while the cluster needs a leader, to see
+/// which server will start the next election.
 fn has_timers(player: &Player, screen: &Screen) -> bool {
     match screen.detail(player) {
         Detail::Values if player.is_hands_on_task() => {
@@ -128,7 +131,8 @@ impl<'a> StageInputs<'a> {
         let rows =
             screen.plan_of_frame(player).filter(|plan| state.is_in_rows && plan.has_logs() && !has_inspector);
         let links = if rows.is_some() {
-            // The arcs are too close together to tap, so the visitor cuts links from a server's card instead.
+            // With one row per server, the links are arcs that are too close together to tap. The visitor cuts links from a server's card
+            // instead.
             LinkUse::None
         } else if matches!(state.tool, Some(Tool::Cut(_)))
             || cx.view.is_task_with(super::Command::Cut) && !player.has_own_buttons()
@@ -172,8 +176,8 @@ impl<'a> StageInputs<'a> {
                     && screen.mode(player) == Mode::Playing
                     && !cx.view.is_locked(super::Command::Compose)
                     || player.replays_taps() && !player.names().are_given(),
-                // Where the picture has no *Heal* button, either *Heal* is one of the four main action buttons, or the lesson heals the
-                // partition itself.
+                // The picture doesn't always need its own *Heal* button. In the cases without that button, either *Heal* is one of the four
+                // main action buttons, or the lesson heals the partition itself.
                 offers_healing: has_tools && !has_guests
                     || is_by_hand && !is_plain && !player.has_own_buttons(),
                 offers_restart: plays_freely
@@ -204,7 +208,7 @@ impl<'a> StageInputs<'a> {
         }
     }
 
-    /// Whether the picture uses a beginner's words.
+    /// Whether the picture's labels use everyday words, for beginners.
     pub(super) fn is_plain(self) -> bool {
         self.reader == Reader::Beginner
     }
@@ -227,7 +231,8 @@ impl<'a> StageInputs<'a> {
         self.viewpoint.sight.is_none_or(|sight| sight.knowledge.server == server)
     }
 
-    /// What has happened since the previous step. This is `None` at high speeds, and while the picture shows only what one server knows.
+    /// The events since the previous step, which the picture points out. `None` at high playback speeds, and while the picture shows only
+    /// what one server knows.
     pub(super) fn marks(self) -> Option<Marks<'a>> {
         match self.step_before {
             _ if self.viewpoint.sight.is_some() || self.motion.traffic.is_some() => None,
@@ -249,16 +254,16 @@ impl<'a> StageInputs<'a> {
         (self.is_figure_step && moment == self.run.moment()).then_some(server)
     }
 
-    /// Whether messages are shifted along their paths so that they don't overlap, which happens at a lesson step, for example. Otherwise,
-    /// messages keep their normal positions even when playback pauses, so that they don't jump.
+    /// Whether messages are shifted along their paths so that they don't overlap. This is true at a step of a lesson or a figure, and with
+    /// reduced motion. Otherwise, messages keep their normal positions even when playback pauses, so that they don't jump.
     pub(super) fn is_arranged(self) -> bool {
         self.motion.style == MotionStyle::Reduced
             || self.is_figure_step
             || self.player.is_at_step() && !self.player.is_free()
     }
 
-    /// Whether the picture illustrates a lesson's sentence that the visitor is reading. This is false while *Details* is open or a task is
-    /// unsolved.
+    /// Whether a lesson is stopped at a step, so that the picture illustrates the text that the visitor is reading. This is false
+    /// while *Details* is open or a task is unsolved.
     pub(super) fn is_read(self) -> bool {
         let player = self.player;
         let is_open_task = player.is_hands_on_task() && !player.has_reached_goals();
@@ -274,8 +279,8 @@ impl<'a> StageInputs<'a> {
 /// the page stays open.
 const MAX_ROW_LENGTH: usize = 4;
 
-/// Whether a message is emphasized even if it is routine, like a heartbeat. This is the case if the visitor has selected, held or traced
-/// the message, or has written the code of its sender.
+/// Whether a message is emphasized even if it is routine traffic, such as a heartbeat. This is the case if the visitor has selected or held
+/// the message, or if an explanation highlights it. All messages are emphasized if the servers run the visitor's own Raft implementation.
 pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> bool {
     inputs.marked.selection == Some(Selected::Message(id))
         || inputs.marked.highlight.number(id).is_some()
@@ -283,8 +288,9 @@ pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs
         || inputs.symbols.routine == Routine::Worded
 }
 
-/// Whether a message is hidden because the inspector shows a server. Only the messages to and from that server are drawn. While the
-/// inspector shows a decision, all messages in flight are hidden, and only the message that has just arrived is shown.
+/// Whether a message is hidden because the inspector (a panel with one server's state) is open. The picture then shows only the messages to
+/// and from that server. While the inspector shows one of the server's decisions, all messages in flight are hidden, and only the message
+/// that has just arrived is shown.
 fn is_out_of_sight(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     let Some(sight) = inputs.viewpoint.sight.filter(|_| inputs.room.inspector.is_some()) else {
         return false;
@@ -293,8 +299,8 @@ fn is_out_of_sight(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     inputs.player.shows_decision() || flight.packet.from() != own && flight.packet.to() != own
 }
 
-/// Whether a message is irrelevant to the decision that a figure shows. The only relevant messages are those that the deciding server has
-/// just sent and, if it is a candidate, the RequestVote messages of all candidates.
+/// Whether a message is irrelevant to the server's decision that a figure (a sequence of static pictures) shows. Messages are relevant if
+/// the deciding server has just sent them. If that server is a candidate, the RequestVote messages of all candidates are relevant too.
 fn is_stray(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     let Some(decider) = inputs.decider() else { return false };
     let world = inputs.run.world();
@@ -309,7 +315,8 @@ fn is_stray(flight: &Flight, inputs: StageInputs<'_>) -> bool {
 
 /// The visible messages, in the order in which they were sent. At high speeds, moving messages are omitted.
 pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
-    // The first step of a beginners' lesson shows no messages if there is a leader, because they are left over from the lesson's setup.
+    // If the first step of a beginners' lesson already has a leader, show no messages. Any messages in flight are left over from the
+    // lesson's setup.
     let player = inputs.player;
     let is_first = player.sentence() == Some(0) && player.is_at_step();
     if inputs.is_plain() && player.is_for_beginners() && is_first && player.world().leader().is_some() {
@@ -346,7 +353,7 @@ pub(super) fn progress(now: Time, inputs: StageInputs<'_>, id: MessageId, flight
         return 1_000;
     }
     if inputs.motion.style == MotionStyle::Reduced {
-        // Messages that do not move are offset, so that they do not overlap.
+        // With reduced motion, messages don't move. Spread them over three fixed positions so that they don't overlap.
         return [500, 360, 640][(id.0 % 3) as usize];
     }
     let until = flight.held.unwrap_or(now);

@@ -33,7 +33,8 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> DrawnMarks {
     let groups = groups::draw(&argument, written, space);
     let terms = argument.comparison.as_ref().and_then(|comparison| terms::draw(comparison, space));
     let (lines, terms) = terms.unwrap_or_default();
-    // Beginners already see the values next to the servers. With one row per server, the values are at the end of each log.
+    // Skip the value annotations in two cases in which the values are already visible. Beginners see them next to the servers, and the
+    // layout with one row per server shows them at the end of each log.
     let has_room_for_values = inputs.symbols.contents == Contents::Term && inputs.room.rows.is_none();
     let values = argument.values.as_ref().filter(|_| has_room_for_values);
     let (cables, values) =

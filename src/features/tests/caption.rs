@@ -6,7 +6,7 @@ use crate::features::{Command, look, server, time};
 
 const S1: raft::ServerId = raft::ServerId::new(1);
 
-/// A page on which the visitor has just crashed S1, so that the caption has the highest priority.
+/// A page on which the visitor has just crashed S1, so that the caption shows an important event, which has priority over others.
 fn crashed() -> Page {
     let mut page = Page::new(
         &Options { autoplay: Some(false), names_panels: true, ..Options::default() },

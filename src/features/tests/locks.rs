@@ -220,7 +220,8 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
             "{statement}: the text of the panel"
         );
 
-        // A session that contains the action must be rejected too. This is skipped if the action isn't possible in this cluster.
+        // Opening a saved session that contains the locked action must be rejected too. This check is skipped if the action isn't possible
+        // in this cluster.
         let mut free = with_leader("all");
         carry_out(&mut free, "wait 40ms", true).expect("time goes on");
         let before = free.player.world().events();
@@ -378,7 +379,7 @@ fn lessons_and_the_host_page_may_use_locked_controls() {
         page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
     }
     assert!(page.player.is_over() && page.player.run.failures().is_empty());
-    // A session of a lesson can be opened even if its actions are locked.
+    // A saved session of a lesson can be opened even if the lesson performs actions that are locked for the visitor.
     let session = snapshot(&page);
     let open = Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session)));
     assert!(!is_refused(&mut with_leader("-crash"), open));
@@ -449,7 +450,8 @@ fn where_a_crash_is_locked_its_key_does_not_advise_one() {
     assert_eq!(key(&locked(&["crash"])), None);
 }
 
-/// Values for `controls` that allow the four buttons of free play, but lock actions that those buttons use internally.
+/// Values for the `controls` setting. Each value allows the four main buttons of free play, but locks extra actions that those buttons
+/// perform internally, such as dropping or delivering a message.
 const ONLY_TAPS: [&str; 4] =
     ["-crash-synced", "-drop", "-deliver", "send+read+crash+restart+time-out+play+pause+undo"];
 

@@ -1,5 +1,5 @@
-//! Why a server ignores an out-of-date message. The server records the same `Reason` in all cases, although only one case is
-//! about an old term.
+//! Works out why a server ignored an out-of-date message. The server itself records `Reason::IgnoredStaleReply` in all cases,
+//! although an old term is only one of the possible causes.
 
 use language::translated;
 use raft::{AppendOutcome, Body, Reason, Rule};
@@ -15,7 +15,7 @@ pub enum Staleness {
     OldTerm,
     /// The message answers a vote request, but the server is no longer counting those votes (§5.2).
     LateVote,
-    /// The message rejects entries that the leader is no longer offering (§5.3).
+    /// The message rejects an AppendEntries, but the leader has already retried or has received a newer reply (§5.3).
     LateRefusal,
     /// The server is no longer waiting for the message. No rule of the paper covers this case.
     Unawaited,
@@ -32,7 +32,8 @@ impl Staleness {
             return None;
         };
         let host = world.host(server)?;
-        // A server that resumes from a pause handles many messages in one step, so its term may have risen since this message.
+        // Find the term that the server had when it received the message. A server that resumes from a pause processes many
+        // messages in one step, so its term may have risen later in the same step.
         let term_then = step[place..].iter().find_map(|event| match event.kind {
             EventKind::Explained { reason: Reason::HigherTerm { old, .. }, .. } => Some(old),
             _ => None,

@@ -6,17 +6,19 @@ use sim::{Action, Answer, ClusterAction, Event, EventKind, LossCause, ServerActi
 /// How important a sentence is to a visitor who sees Raft for the first time. The variants are in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
-    /// The event happens all the time, like a heartbeat, or a later sentence says more about it. A list of events may hide it.
+    /// An unimportant event, which a list of events may hide. Either the event happens all the time, like a heartbeat, or the
+    /// sentence for a later event says more about it.
     Routine,
     /// The lowest weight that a list of events doesn't hide.
     Minor,
     /// Something starts: a log gets entries, or a client sends a request.
     Step,
-    /// A rule decides about a vote, a log match or a commit.
+    /// A server applies a Raft rule to decide on a vote, on whether logs match, or on a commit.
     Decision,
     /// A turning point: an election starts, or a server deletes entries.
     Turn,
-    /// There is a new leader, a visitor or scenario has acted, or a fault has its effect.
+    /// The cluster's situation changes: a new leader is elected, the visitor or the scenario performs an action, or a fault takes
+    /// effect.
     Change,
     /// A `say` line of a scenario.
     Said,
@@ -51,7 +53,7 @@ pub fn weigh(event: &Event) -> Option<Weight> {
         | EventKind::Applied { .. }
         | EventKind::Restored { .. }
         | EventKind::Returned { answer: Answer::SessionOpened { .. } | Answer::NotLeader { .. }, .. } => None,
-        // The remaining actions, and the events that result from faults.
+        // This covers all other actions, and the events that result from faults.
         _ => Some(Weight::Change),
     }
 }

@@ -13,14 +13,14 @@ use crate::{
 };
 
 impl Words<'_> {
-    /// The rest of a `choice` line: `S1 leads: some text`.
+    /// Parses the text after the keyword `choice`, such as `S1 leads: some text`.
     pub(super) fn choice(&mut self) -> Parsed<QuizLine> {
         let condition = self.condition()?;
         self.colon()?;
         Ok(QuizLine::Choice(condition, self.text()?))
     }
 
-    /// The rest of a `reply` line: `no: some text`, `other: some text` or `right: some text`.
+    /// Parses the text after the keyword `reply`, such as `no: some text`, `other: some text` or `right: some text`.
     pub(super) fn reply(&mut self) -> Parsed<QuizLine> {
         let is_right = self.take_named(&[("other", false), ("right", true)]);
         let answer = if is_right.is_some() { None } else { Some(self.answer()?) };
@@ -68,7 +68,8 @@ impl Words<'_> {
             self.expect("servers")?;
             return self.how_many().map(Decision::Number);
         }
-        // `S1 commit` is a number, but `S1 commit 3` is a condition.
+        // Try to parse a number first, and then a condition. Both can start alike: `S1 commit` is a number, but `S1 commit 3` is a
+        // condition.
         let mut number = self.clone();
         let whole = number.quantity().and_then(|quantity| number.finish().map(|()| quantity));
         let problem = match whole {

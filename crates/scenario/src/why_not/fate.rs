@@ -7,8 +7,8 @@ use sim::{Flight, Host, Packet, World};
 
 use super::elections::could_lead;
 
-/// What can happen to the entry in future runs. The result is `Fate::Unknown` unless the cluster is within the limits of the
-/// analysis and meets its assumptions.
+/// What can happen in future runs to the entry with this `index` and `term`. Returns `Fate::Unknown` if the cluster is outside
+/// the limits of the analysis, or doesn't meet its assumptions.
 pub(super) fn fate(world: &World, index: LogIndex, term: Term) -> Fate {
     let servers = world.hosts().iter().map(|host| given(world, host)).collect::<Option<_>>();
     servers

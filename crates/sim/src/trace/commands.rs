@@ -8,10 +8,11 @@ use raft::{LogIndex, ServerId, Term};
 use super::{Report, Trace};
 use crate::Mistake;
 
-/// The command that a server has in one log entry. Each such command is taken from the first line that shows it.
+/// The command that a server has in one entry of its Raft log. The command is taken from the first line of the log file that shows
+/// it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct SeenCommand {
-    /// The line in the log, starting from 1.
+    /// The line of the log file that shows the command, starting from 1.
     pub line: u32,
     /// The server that has the entry.
     pub server: ServerId,
@@ -35,8 +36,8 @@ pub(super) fn positions(reports: &[Report], commands: &[SeenCommand]) -> Vec<Opt
     commands.iter().map(|command| positions.get(&(command.line, command.server)).copied()).collect()
 }
 
-/// Finds the entries that have the same index and term as an entry seen earlier, but a different command. The key of each mistake is
-/// the index in `Trace::reports` of the report that shows the mistake.
+/// Finds the entries that have the same index and term as an entry seen earlier, but a different command. Returns a map from an
+/// index in `Trace::reports` to the mistake that this report shows.
 pub(super) fn other_commands(trace: &Trace, servers: u8) -> BTreeMap<usize, Mistake> {
     let mut mistakes = BTreeMap::new();
     // A single-server cluster isn't checked. If that server crashes before it has saved its term, it can lead the same term again

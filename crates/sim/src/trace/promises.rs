@@ -1,5 +1,6 @@
-//! Finds out what a server must have saved to disk. A server may log a change before saving it, because Figure 2 only requires
-//! saving "before responding to RPCs". So a crash may undo a change until another server can rely on that change.
+//! Finds out from a trace (another implementation's logged run) what a server must have saved to disk. A server may report a state
+//! change in the trace before saving it, because Figure 2 only requires saving "before responding to RPCs". So a crash may legally
+//! undo a change, unless another server may already rely on that change.
 
 use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 
@@ -53,13 +54,14 @@ impl TraceEvidence {
             })
     }
 
-    /// Whether `server` was required to save the entry at `index`, which it held before `position`.
+    /// Whether `server` was required to save the entry at `index` to disk. This refers to the entry that the server held before the
+    /// report at `position`.
     pub(super) fn promised_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
         let (before, _) = self.states_around(server, position);
         let report = |(state, _): &ReportedState| &self.trace.reports()[*state as usize];
         if before.last().is_some_and(|last| index <= report(last).after.log_start()) {
-            // The entry is in the snapshot, so its term is unknown. Only the reports in which `index` is committed are certain to be
-            // about this entry, and not about an earlier entry at the same index.
+            // The entry is in the snapshot, so its term is unknown. Only consider the reports in which `index` is committed,
+            // because the other reports could be about an earlier entry at the same index.
             return before.iter().filter(|state| index <= report(state).after.committed()).any(|state| {
                 let position = state.0 as usize;
                 self.confirms(report(state), index) && !self.interrupted.contains(&position)
@@ -82,7 +84,8 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether `server` appended the entry at `index` as a leader, and no line shows that the server has sent or saved the entry.
+    /// Whether `server` appended the entry at `index` as a leader, and nothing in the trace shows that the server has sent or saved
+    /// the entry.
     pub(super) fn is_unsent_own_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
         let Some(Slot::Entry(term)) = self.state_before(server, position).map(|before| before.slot(index))
         else {
@@ -106,8 +109,9 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether the report at `position` shows a leader that commits up to `index` or beyond, and has a majority only if its own copy
-    /// counts. If the other servers alone are a majority, a leader may commit an entry before saving it (thesis 10.2.1).
+    /// Whether the report at `position` shows a leader that commits at least up to `index`, and needs its own copy of the entry for
+    /// a majority. Such a leader must have saved the entry. If the other servers alone are a majority, a leader may commit an entry
+    /// before saving it (thesis 10.2.1).
     fn counts_itself(&self, position: usize, index: LogIndex) -> bool {
         let report = &self.trace.reports()[position];
         let Report { server, after, .. } = report;
@@ -116,8 +120,8 @@ impl TraceEvidence {
         if after.role != Some(SeenRole::Leader) || !self.commits_as_leader(report, position, commit) {
             return false;
         }
-        // Some programs log each intermediate commit index on the way to the entry that they commit. An entry of an earlier term may
-        // be such an intermediate step.
+        // Some implementations advance the commit index one entry at a time, and log each value. So a commit index that points at
+        // an entry of an earlier term may be only an intermediate value, and proves nothing.
         if after.term != Some(term) {
             return false;
         }
@@ -128,13 +132,13 @@ impl TraceEvidence {
         !after.members.unwrap_or(all).is_quorum(holders)
     }
 
-    /// The followers that have acknowledged the entry at `index`. The report at `position` belongs to their leader. Returns `None`
-    /// unless the trace has all their replies.
+    /// The followers that have acknowledged the entry at `index` to the leader that made the report at `position`. Returns `None`
+    /// if the trace may lack some of their replies.
     fn counted_copies(&self, position: usize, index: LogIndex) -> Option<ServerSet> {
         let reports = self.trace.reports();
         let Report { server, told, after, .. } = &reports[position];
         let states = &self.states[slot(*server)];
-        // Some programs log a reply after the state change that it caused, so include the next report too.
+        // Some implementations log a state change first, and only then the reply that caused it. So include the next report too.
         let end = states.partition_point(|(state, _)| *state as usize <= position)
             + usize::from(*told == Told::Change);
         let heard = states.get(..end)?;

@@ -1,4 +1,4 @@
-//! Single entries of a log, as far as the trace shows them.
+//! Looks up what a trace (another implementation's logged run) shows about individual entries of a server's Raft log.
 
 use raft::{LogIndex, ServerId, Term};
 
@@ -21,7 +21,7 @@ impl Slot {
 }
 
 impl Letter {
-    /// Whether this is a Pre-Vote or its reply, which a server sends without entering the term.
+    /// Whether this message is a pre-vote request or reply. A server sends these without entering the term that they carry.
     pub(super) fn is_pre_vote(&self) -> bool {
         matches!(self.says, Says::RequestVote { pre_vote: true, .. } | Says::Vote { pre_vote: true, .. })
     }
@@ -54,7 +54,7 @@ impl SeenLog {
         LogIndex(after.saturating_add(terms.len() as u64))
     }
 
-    /// Returns the index after which the listed entries begin, and the terms of those entries.
+    /// The part of the Raft log whose terms the trace lists. Returns the index just before that part, and the terms of its entries.
     fn entries(&self) -> (u64, &[Term]) {
         match self {
             SeenLog::Last(last) => (last.0, &[]),
@@ -100,7 +100,7 @@ impl Seen {
         self.log.as_ref().map_or(Slot::Unknown, |log| log.slot(index))
     }
 
-    /// Whether a snapshot may have replaced the entry after this index.
+    /// Whether the entry at `index + 1` may have been compacted into a snapshot.
     pub(super) fn may_have_replaced(&self, index: LogIndex) -> bool {
         match &self.log {
             Some(SeenLog::Terms(_)) => false,
@@ -132,7 +132,7 @@ impl Seen {
             || matches!(self.slot(index), Slot::Entry(term) if later.slot(index).differs_from(term))
     }
 
-    /// Whether the log of `later` lacks any entry of this state's log.
+    /// Whether this state's log has an entry that is missing or replaced in the log of the state `later`.
     pub(super) fn lost_entries(&self, later: &Seen) -> bool {
         let (Some(old), Some(new)) = (&self.log, &later.log) else { return false };
         let is_other = |(index, term): (u64, &Term)| new.slot(LogIndex(index)).differs_from(*term);

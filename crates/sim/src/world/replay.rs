@@ -44,7 +44,8 @@ pub(super) struct TraceReplay {
     /// See [`Trace::extent()`].
     extent: RangeInclusive<LogIndex>,
     next: usize,
-    /// The index of the next event in [`Trace::surroundings()`].
+    /// The index of the next event to replay from [`Trace::surroundings()`], which lists the faults and the clients' calls and
+    /// answers.
     next_surrounding: usize,
     /// The servers that were restarted and haven't reported their start yet.
     restarted: ServerSet,
@@ -52,15 +53,15 @@ pub(super) struct TraceReplay {
     may_hear_leader: ServerSet,
     /// The followers that have stepped down or entered a new term, although the trace shows no message that caused it.
     stepped_down: ServerSet,
-    /// Whether the trace shows which replies were handled. Otherwise, a reply may have been handled at any time.
+    /// Whether the trace records when a server processes a reply. If it doesn't, a reply may have been processed at any time.
     logs_replies: bool,
-    /// For each logged server, how its built-in stand-in decided on the last message.
+    /// For each server in the trace, what the built-in Raft server that stands in for it decided about the last message.
     decided: Vec<Option<OwnDecision>>,
     /// The first harmless mistake of each kind.
     harmless: Vec<HarmlessMistake>,
-    /// The first suspicion of each kind.
+    /// The decisions that look wrong, but that the trace doesn't prove to be mistakes. Only the first of each kind is kept.
     suspicions: Vec<Suspicion>,
-    /// The servers whose Raft log follows from the trace. For all other servers, the built-in stand-in has a guessed log.
+    /// The servers whose Raft log can be reconstructed from the trace. For all other servers, the replay uses a guessed log.
     known_logs: ServerSet,
     /// See [`World::logged_flight()`].
     logged_flights: Vec<(MessageId, Flight)>,
@@ -88,7 +89,7 @@ impl Default for Trace {
 }
 
 impl TraceReplay {
-    /// The next event in [`Trace::surroundings()`].
+    /// The next fault, client call or client answer to replay from [`Trace::surroundings()`].
     fn peek_surrounding(&self) -> Option<&(Time, EventKind)> {
         self.trace.surroundings().get(self.next_surrounding)
     }
@@ -196,7 +197,8 @@ impl World {
         }
     }
 
-    /// Replays an event outside the servers. A fault is shown, but its consequences come only from the trace.
+    /// Replays an event that happened outside the servers: a fault, or a client's call or answer. A fault is displayed, but its
+    /// consequences aren't simulated. They come only from the trace.
     fn replay_surrounding(&mut self, kind: EventKind, out: &mut Vec<Event>) {
         self.record(kind.clone(), out);
         let EventKind::Acted(action) = kind else { return };
@@ -218,15 +220,16 @@ impl World {
         }
     }
 
-    /// Replays the next report.
+    /// Replays the next item of the trace: either a report (a logged event at a server) or an event outside the servers, such as a
+    /// fault.
     fn report(&mut self, out: &mut Vec<Event>) {
         let Some(replay) = &mut self.replay else {
             return;
         };
         let trace = replay.trace.clone();
         let next = trace.reports().get(replay.next);
-        // If both have the same time, replay the event from `surroundings` before the report. A restart action must come before the
-        // report in which the server starts.
+        // If an outside event (such as a fault) and a server's report have the same time, replay the outside event first. A restart
+        // action must come before the report in which the server starts.
         if let Some((at, kind)) = replay.peek_surrounding()
             && next.is_none_or(|report| *at <= report.at)
         {
@@ -250,7 +253,7 @@ impl World {
         if let Some(before) = before.or_else(|| self.before(report)) {
             self.adopt_state(&before, report, begun, out);
         }
-        // The entries in a message are taken from the log that the report describes.
+        // Send only after adopting the reported state, because the message's entries are copied from the Raft log in that state.
         if let Told::Send(letter) = &report.told {
             self.send_reported(report.server, letter, out);
         }
@@ -314,8 +317,8 @@ impl World {
         }
     }
 
-    /// Whether this vote would make the built-in server the leader, although the logged server stays a candidate and no line shows a
-    /// leader of that term.
+    /// Whether the server in the trace fails to win an election that it should have won. That is the case if this vote would make
+    /// the built-in server the leader, but the traced server stays a candidate and the trace shows no leader of that term.
     fn misses_win(&self, report: &Report, Message { from, term, body, .. }: &Message) -> bool {
         let (Some(raft), Some(replay)) = (self.server(report.server), &self.replay) else { return false };
         let Role::Candidate(candidate) = raft.role() else { return false };
@@ -408,7 +411,7 @@ impl World {
         let mut observed = observed(replay, before, raft, self.decided(server), &report.after);
         if report.after.voted_for.is_none() && matches!(report.told, Told::Handle { grants: Some(false), .. })
         {
-            // The logged server refused, so it cast no new vote, even if the built-in server granted one.
+            // The server in the trace refused the request, so it cast no new vote, even if its built-in stand-in granted a vote.
             observed.voted_for = before.voted_for.filter(|_| before.term == observed.term);
         }
         let knows_log = self.knows_log_after(raft, report, &observed);
@@ -477,12 +480,13 @@ impl World {
         self.step_server(server, out, |server, now, out| server.imitate(now, observed, out));
     }
 
-    /// The vote that a server has granted in `term` although its logged state doesn't show it. The reply is what counts as the vote
-    /// (§5.2).
+    /// The candidate that a server has voted for in `term`, although the server's logged state shows no vote. A reply that grants
+    /// the vote counts as voting (§5.2).
     fn unrecorded_vote(&self, before: &BeforeEvent, report: &Report, term: Term) -> Option<ServerId> {
         let evidence = &self.replay.as_ref()?.evidence;
-        // If the next line doesn't show the vote either, the vote counts as forgotten. But if no server's logged state ever shows a
-        // vote for this candidate in this term, keep the vote.
+        // Normally, an earlier vote counts as forgotten if the server's next logged state doesn't show it either. The exception is
+        // a vote that no server's logged state ever shows for this candidate and term. That vote is kept, because the log file may
+        // use a different name for the candidate.
         let earlier =
             before.voted_for.filter(|vote| before.term == term && !evidence.records_vote(term, *vote));
         earlier.or_else(|| evidence.granted(report).filter(|(granted, _)| *granted == term).map(|(_, to)| to))

@@ -1,4 +1,5 @@
-//! Tracks actions: who performed them, which actions get their own episode, and which action caused a later change.
+//! Tracks the actions on the cluster, such as crashes and partitions: who performed each action, which actions get their own episode (an
+//! item in the summary of the run), and which action caused a later event.
 
 use experiment::{ObservedStep, is_decision};
 use raft::{DiskWrite, Reason, ServerId, ServerSet, Term};
@@ -16,7 +17,7 @@ use crate::servers::{all_servers, available, cut, index_of, listeners};
 /// An action, together with when it was performed and by whom.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Deed {
-    /// The moment after the action.
+    /// The moment of the run immediately after the action was performed.
     pub moment: Moment,
     /// What was done.
     pub action: Action,
@@ -57,22 +58,24 @@ pub enum Effect {
     LostVote { server: ServerId, candidate: ServerId },
 }
 
-/// What the `Account` has to remember about earlier actions, so that it can name the cause of a later change.
+/// What the `Account` (the summary of a run) has to remember about earlier actions, so that it can name the action that caused a later
+/// event.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(crate) struct Actions {
     /// The latest action.
     latest: Option<Deed>,
     /// The moment of the visitor's latest action.
     by_visitor: Option<Moment>,
-    /// The latest action that submitted a request. A busy client only sends the request later, and the request's episode then needs this
-    /// action as its cause.
+    /// The latest action that submitted a client request. If the client is busy, it sends the request later. This field lets the `Episode`
+    /// for that request still name the action as its cause.
     pub(crate) latest_request: Option<Deed>,
     connections: [Connections; Setup::MAX_SERVERS as usize],
     /// For each server, the term and the candidate of the latest vote that it started writing to its disk.
     votes: [Option<(Term, ServerId)>; Setup::MAX_SERVERS as usize],
 }
 
-/// Whether a server is running, and which servers it can reach. `changed_by` is the latest action that changed either.
+/// A server's connectivity: whether it is running, and which servers it can reach. `changed_by` is the latest action that changed any of
+/// these facts.
 #[derive(Clone, PartialEq, Default, Debug)]
 struct Connections {
     is_down: bool,
@@ -177,8 +180,8 @@ impl Account {
         self.actions.latest.as_ref().filter(|deed| deed.by_visitor().is_some())
     }
 
-    /// Records an action and returns it as a `Deed`. Returns `None` if the action only sets up a server's state, or is only a side effect
-    /// of a button press.
+    /// Records an action, and returns it with its time and author. Returns `None` if the action only sets up a server's state, or is only a
+    /// side effect of a button, such as a message that *Crash* drops.
     pub(crate) fn note_action(&mut self, action: &Action, step: &ObservedStep) -> Option<Deed> {
         let sets_scene = matches!(action, Action::Server(_, ServerAction::SetState(_)));
         if sets_scene || self.actions.is_part_of_tap(action, step) {

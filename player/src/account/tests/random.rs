@@ -16,11 +16,11 @@ use crate::account::{Account, ElectionOutcome, Episode, Kind, MAX_CLOSED, MAX_OP
 use crate::explain::random_runs::{free_play, kind, pause, pick, rare_actions, tap};
 
 const TURNS: u64 = 50;
-/// The family of [`rare_actions`] that switches options.
+/// Selects the group of [`rare_actions`] that switches Raft options on and off.
 const OPTIONS: u64 = 3;
 
-/// Plays a random run. The seed selects a family of rare actions, and an odd seed also switches on a flaw. Occasionally the visitor rewinds
-/// and does something else, which starts a new branch. `look` is called after each turn.
+/// Plays a random run. The seed selects a group of rare actions to mix in, and an odd seed also switches on a flaw (a deliberate bug).
+/// Occasionally the simulated visitor rewinds and does something else, which starts a new branch. `look` is called after each turn.
 pub(super) fn play(seed: u64, look: &mut dyn FnMut(&Player)) -> Player {
     let dice = &mut Dice::new(seed);
     let config = if seed.is_multiple_of(3) { Config::complete() } else { Config::default() };
@@ -115,13 +115,13 @@ fn has_succeeded(blocked: &Episode, outlook: &Outlook, later: &Experiment) -> bo
     let had_leader = blocked.election().is_some_and(|election| !election.is_leaderless());
     let is_hindered = |server| outlook.hindrances.iter().any(|hindrance| hindrance.server == server);
     match &episode.kind {
-        // While there is a working leader, only the challengers are blocked. The election may still end because they give up or because the
-        // leader hands over, so only a win by a blocked server counts.
+        // While there is a working leader, only the candidates that challenge it count as blocked. The election may still end, because
+        // those candidates give up or the leader transfers leadership. So only a win by a blocked server counts as success.
         Kind::Election(election) if had_leader => {
             matches!(election.outcome, Some(ElectionOutcome::Won { leader, .. }) if is_hindered(leader))
         }
-        // A write that is stuck at one leader may be committed by the next leader. That doesn't contradict the `Outlook`, so only an answer
-        // from the blocked server counts.
+        // A write that is stuck at one leader may be committed by the next leader. That doesn't contradict the claim that the first leader
+        // is blocked, so only an answer from the blocked server counts as success.
         Kind::Request(request) => request.receipt.fate == Fate::Done && is_hindered(request.receipt.server),
         Kind::Membership(change) => change.is_committed && later.world().leader().is_some_and(is_hindered),
         Kind::Repair(repair) => repair.is_complete && repair.snapshot.is_none(),
@@ -129,8 +129,9 @@ fn has_succeeded(blocked: &Episode, outlook: &Outlook, later: &Experiment) -> bo
     }
 }
 
-/// Checks each `Outlook` by running a copy of the run forward. A blocked episode must not succeed. The servers in `able` must be able to
-/// win an election, and the servers with an obstacle must be unable to.
+/// Checks each `Outlook` (a claim about what blocks an unfinished election, request or other episode) by running a copy of the run forward.
+/// A blocked episode must not succeed. The servers in `able` must be able to win an election, and the servers with an obstacle must be
+/// unable to win.
 fn false_outlooks(run: &Experiment) -> Vec<String> {
     let mut errors = Vec::new();
     let world = run.world();
@@ -153,7 +154,8 @@ fn false_outlooks(run: &Experiment) -> Vec<String> {
             continue;
         }
         let hindered = outlook.hindrances.iter().map(|hindrance| (hindrance.server, false));
-        // A flaw can keep a server from winning although its links and its log allow it.
+        // Only check the servers in `able` if no flaw (deliberate bug) is on. A flaw can keep a server from winning an election although
+        // its links and its log would allow a win.
         let able = outlook.able.iter().filter(|_| world.setup().flaws().is_empty());
         for (server, is_able) in hindered.chain(able.map(|server| (server, true))) {
             if scenario::could_win(world, server) == Some(!is_able) {
@@ -325,7 +327,8 @@ fn the_accounts_of_a_few_random_runs_agree_with_their_events() {
 #[test]
 #[ignore = "slow"]
 fn the_account_of_a_random_run_agrees_with_its_events_however_it_is_reached_and_each_lie_is_noticed() {
-    // In run 330, a leader's clock jumps while it is challenged. In run 443, two leaders of one term write at the same index.
+    // Two extra seeds cover rare cases. With seed 330, a leader's clock jumps while a candidate challenges it. With seed 443, two leaders
+    // of one term write at the same index.
     check_runs((0..60).chain([330, 443]));
 }
 

@@ -240,8 +240,8 @@ impl Reader<'_> {
         write.is_read() || seen == request.commit.map(|commit| (commit.moment, commit.leader, commit.holders))
     }
 
-    /// For a read, checks the followers that supposedly confirmed the leader: a message from each of them must have arrived during the
-    /// read.
+    /// For a read, checks the list of followers that are said to have confirmed the leader's leadership. A message from each of these
+    /// followers must have arrived during the read.
     fn has_confirmation(&self, request: &Request) -> bool {
         let Some(Confirmation::Replies(followers)) = request.confirmation else { return true };
         followers.iter().all(|follower| {
@@ -272,7 +272,8 @@ self.during().iter().flat_map(Step::kinds).any(is_reply)
             Fate::Overwritten => {
                 request.commit.is_none() && !self.at(receipt.changed).world.hosts().iter().any(is_stored)
             }
-            // With a flaw, a follower can apply an entry that no leader has committed.
+            // Accept an applied entry in place of a commit. With a flaw (a deliberate bug), a follower can apply an entry that no leader
+            // has committed.
             Fate::Untold | Fate::Lost => {
                 request.commit.is_some() || self.steps.iter().flat_map(Step::kinds).any(is_applied)
             }

@@ -1,4 +1,5 @@
-//! Short names of episodes for the timeline. The timeline also shows episodes that lie after the run's current moment.
+//! Short names for episodes (groups of related events, such as an election or a write), for use on the timeline. The timeline also shows
+//! episodes that lie after the run's current moment.
 
 use language::tr;
 
@@ -6,7 +7,8 @@ use crate::account::{ElectionOutcome, Episode, Kind};
 use crate::text::{capitalize, operation};
 
 impl Episode {
-    /// A label of a few words for the episode. Empty for step-downs, actions and disk failures.
+    /// A label of a few words for the episode, such as *S1 won*. The label is empty if the episode is a leader stepping down, an action on
+    /// the cluster, or a disk failure.
     pub fn name(&self) -> String {
         match &self.kind {
             Kind::Election(election) => match election.outcome {

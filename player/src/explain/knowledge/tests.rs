@@ -1,5 +1,5 @@
-//! The property test of `Knowledge`: it must show what a server last learned, and may only change through that server's own events and
-//! clock.
+//! A property test of `Knowledge` (what one server knows about the cluster). `Knowledge` must show what the server last learned, and may
+//! only change because of that server's own events or clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 

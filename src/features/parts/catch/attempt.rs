@@ -39,7 +39,7 @@ impl State {
         }
     }
 
-    /// The `TestRecord` key for the text that is open in the editor.
+    /// The key under which `TestRecord` stores the test that is open in the editor.
     pub(super) fn test_name(&self) -> &'static str {
         self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
     }

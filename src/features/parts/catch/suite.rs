@@ -18,12 +18,13 @@ expect S1 leads
 /// The visitor's test suite, and which of the flaws (deliberate bugs) it catches.
 pub(super) struct SuiteCheck {
     pub(super) suite: Suite,
-    /// The levels checked so far, each with the index of the first test that catches its flaw, if any.
+    /// The levels checked so far. Each level has one flaw (a deliberate bug), and is paired with the index of the first test that catches
+    /// the flaw, if any.
     pub(super) found: Vec<(Level, Option<usize>)>,
 }
 
 impl State {
-    /// Whether some flaws are still to be checked.
+    /// Whether the visitor's test suite still has to run against some of the flaws (deliberate bugs).
     pub(super) fn is_checking(&self) -> bool {
         self.checked.as_ref().is_some_and(|checked| checked.found.len() < Level::all().count())
     }
@@ -41,8 +42,8 @@ impl State {
         self.checked = Some(SuiteCheck { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
     }
 
-    /// The code that a student submits as homework. `None` until all flaws have been checked, at least one was caught, and the
-    /// student number is known.
+    /// The completion code, a string that a student submits as proof of the homework. It is only available once the test suite has run
+    /// against all flaws (deliberate bugs) and caught at least one, and the student number is known.
     pub(super) fn completion_code(&self, player: &Player) -> Option<String> {
         let checked = self.checked.as_ref().filter(|_| !self.is_checking())?;
         if self.open != Open::All || checked.found.iter().all(|(_, by)| by.is_none()) {

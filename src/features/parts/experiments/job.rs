@@ -35,7 +35,7 @@ fn answer(request: &str, is_late: impl Fn() -> bool) -> Option<String> {
             }
             Some(values)
         }
-        // Estimate the probability that the run reaches the given outcome if it is continued at random after its first `events` events.
+        // Estimate how likely the run is to reach `outcome` if its first `events` events are kept and the rest is random.
         ["decide", events] => {
             let (outcome, scenario) = rest.split_once('\n')?;
             let past = Past::new(Scenario::parse(scenario).ok()?, Condition::parse(outcome).ok()?);
@@ -122,7 +122,7 @@ pub struct Explored {
     pub states: u64,
     /// The search has visited every state that is at most this many steps from the start.
     pub depth: u64,
-    /// The servers that can be elected.
+    /// The servers that become leader in at least one of the states visited so far.
     pub elected: ServerSet,
     /// The result, if the search is over.
     pub end: Option<ExploreEnd>,

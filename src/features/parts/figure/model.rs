@@ -29,11 +29,12 @@ pub(super) struct Step {
     pub(super) moment: Moment,
     /// The author's caption. `None` uses the proposed caption.
     pub(super) caption: Option<String>,
-    /// If the step comes from a step of the scenario, the index of that step in `Recording::stops`.
+    /// If this step of the figure was taken from a step of the scenario, the index of the scenario's step in `Recording::stops`.
     pub(super) stop: Option<usize>,
-    /// The key of the chosen question. Text that the author typed for other questions is kept, in case the author switches back.
+    /// Identifies the quiz question that the author chose for this step. Text that the author typed for other questions is kept, in case
+    /// the author switches back.
     pub(super) question: Option<String>,
-    /// The author's rewordings of ready-made questions, as pairs of question key and text.
+    /// The author's own wordings for generated questions. Each pair has the question's key and the new text.
     pub(super) wordings: Vec<(String, String)>,
     pub(super) own: OwnQuestion,
     /// Whether the picture shows only one server's view of the cluster. That server is the one that just made a decision.
@@ -70,18 +71,18 @@ impl Step {
         self.caption.as_ref().unwrap_or(&facts.caption)
     }
 
-    /// The author's own question, if that is the question chosen for this step.
+    /// The question that the author wrote from scratch, if the author chose it for this step instead of a generated question.
     pub(super) fn own_question(&self) -> Option<&OwnQuestion> {
         (self.question.as_deref() == Some(OWN)).then_some(&self.own)
     }
 
-    /// The generated question that the author chose for this step, if any. Also `None` if the steps have changed so that the next step
-    /// doesn't answer that question.
+    /// The generated question that the author chose for this step, if any. A question is answered by the figure's next step, so this is
+    /// also `None` if the author has edited the steps and the next step no longer answers the question.
     pub(super) fn ready_question<'a>(&self, facts: &'a Facts) -> Option<&'a Question> {
         facts.questions.iter().find(|question| Some(&question.key) == self.question.as_ref())
     }
 
-    /// The author's rewording of the chosen ready-made question.
+    /// The author's own wording for the generated question that is chosen for this step, if any.
     pub(super) fn wording(&self) -> Option<&String> {
         self.wordings.iter().find(|(key, _)| Some(key) == self.question.as_ref()).map(|(_, words)| words)
     }
@@ -133,8 +134,8 @@ impl Facts {
         next: Option<Moment>,
         recording: &mut Recording,
     ) -> Facts {
-        /// A generated question starts by describing the actions before the next step. If that takes more sentences than this limit, no
-        /// generated questions are offered, because the reader could only guess the answer.
+        /// A generated question starts by describing the actions that happen before the next step. This is the maximum number of sentences
+        /// in that description. If more are needed, no generated questions are offered, because the reader could only guess the answer.
         const MAX_PREMISES: usize = 6;
         let moment = step.moment;
         let previous = before.map(|(moment, _)| moment);

@@ -19,7 +19,8 @@ impl State {
             return self.read_cluster(part, player, screen);
         }
         self.cluster = None;
-        // Check for a progress file first, because the learner's code in it could be mistaken for a JSON log.
+        // Check for a progress file (saved learning progress) first. Such a file can contain a program that the learner wrote, and that
+        // program could be mistaken for a JSON log.
         if part.bytes.starts_with(b"raft-progress") {
             screen.close_dialog(player);
             return screen.effects.push(SideEffect::UseStorage(progress::load, progress::text_of(part)));

@@ -13,7 +13,7 @@ commands! {
     "plan", "Plan a cluster" {
         /// Show the planned cluster that this string encodes. The string comes from the `plan` parameter of a link.
         Open(String);
-        /// Change a field.
+        /// Set a field of the planning form to this text.
         Enter(FormField, String);
         /// Compare the planned cluster with the alternative at this index. If that alternative is already selected, stop comparing.
         WhatIf(usize);
@@ -70,7 +70,8 @@ impl CommandHandler<State> for Command {
                 Err(why) => player.warn(format!("plan={}: {why}", text::short(&line))),
             },
             Command::Enter(field, text) => {
-                // Clear the flags when the visitor chooses another product, such as etcd, because each product has its own flags.
+                // Clear the configuration flags when the visitor chooses another Raft product, such as etcd, because each product has its
+                // own flags.
                 let form = if field == FormField::Product {
                     state.form.clone().with(FormField::Flags, "")
                 } else {

@@ -10,10 +10,12 @@ use super::lettering::plate_height;
 use crate::features::prelude::*;
 use crate::ui::point::{Rect, Vector, vector};
 
-/// In pixels: the space above the first row for the log indexes, and the space below the last row for pointers into its log.
+/// `HEAD_PX` is the space above the first row, for the log indexes. `TAIL_PX` is the space below the last row, for markers such as
+/// commitIndex. Both are in pixels.
 const HEAD_PX: f64 = 16.0;
 const TAIL_PX: f64 = 12.0;
-/// The distances from the left edge to the centers of the servers, and to the first cell of each log.
+/// `SERVERS_PX` is the distance from the left edge to the centers of the servers. `CELLS_PX` is the distance from the left edge to the
+/// first cell of each log.
 const SERVERS_PX: f64 = 55.0;
 const CELLS_PX: f64 = 88.0;
 const MAX_RADIUS_PX: f64 = 27.0;
@@ -65,7 +67,7 @@ impl Layout {
         Rect::new(vector(left + width / 2.0, self.position(server).y), vector(width, height))
     }
 
-    /// The strip below a server's log cells. Labels can use it unless pointers into the log are drawn there.
+    /// The strip below a server's log cells. Labels can use this strip unless markers such as commitIndex are drawn there.
     pub(crate) fn below_cells(&self, server: ServerId) -> Rect {
         let cells = self.cells(server, 1.0);
         let size = vector(cells.size.x, plate_height(self.font_size));

@@ -39,8 +39,8 @@ impl Placement {
     }
 }
 
-/// A moving message. It only moves within `stretch`, the free section of its path: it waits at both ends, and travels at its true speed in
-/// between.
+/// A moving message. It is only drawn within `stretch`, the unobstructed section of its path. The drawing waits at the start of that
+/// section until the simulated message gets there, moves at the true speed, and then waits at the end of the section.
 struct Glide<'a> {
     flight: &'a Flight,
     way: Trajectory,
@@ -82,8 +82,8 @@ impl Glide<'_> {
         let pieces = if self.way.is_straight() { 1 } else { 8 };
         let moves =
             (0..=pieces).map(|piece| from + (to - from) * piece / pieces).map(|part| (time(part), part));
-        // Keep the message at the end of its path until the app notices that the message has arrived. Starting a second animation for this
-        // would cost an animation frame.
+        // Add a final keyframe that holds the message at the end of its path until the app notices the arrival. Starting a second animation
+        // to hold the message would cost an animation frame.
         let end = (time(self.reach().max(to)) + 1_000.0, to);
         let schedule = [(time(0), from)].into_iter().chain(moves).chain([end]).collect();
         Placement { schedule, ..Placement::still(self.way, from) }
@@ -94,7 +94,8 @@ impl Glide<'_> {
 struct Placer<'a, 'b> {
     inputs: StageInputs<'a>,
     space: &'b mut Space,
-    /// The space without any labels in it. Dots use this space, because they can pass underneath labels.
+    /// A copy of `space` in which no room is reserved for labels. Messages that are drawn as dots use this copy, because dots can pass
+    /// underneath labels.
     bare: Space,
     /// The moving messages with labels that have been placed so far.
     glides: Vec<Glide<'a>>,
@@ -173,7 +174,8 @@ pub(crate) fn place(
             // On a crowded link, dots may overlap.
             let placement = placer.fit(id, flight, way, None).or_else(|| {
                 let part = placer.bare.along(way, DOT, progress(now, inputs, id, flight));
-                // In a very flat row, no position is free, so use the position that is furthest from the servers.
+                // If the servers are in a row and the picture has very little height, no position is free. Then use the position that is
+                // furthest from the servers.
                 let room = |part: &u64| layout.distance(way.at(*part), layout.servers) as u64;
                 let roomiest = || (250..=750).step_by(25).max_by_key(room).filter(|_| stands_out);
                 Some(Placement::still(way, part.or_else(roomiest)?))
@@ -195,7 +197,8 @@ pub(crate) fn place(
             );
         }
     }
-    // Reserve the labels' space, so that the crosses of lost messages avoid it. During playback, reserve space all along each label's path.
+    // Reserve the space of the moving labels, so that the ✕ marks for lost messages are placed elsewhere. During playback, reserve space
+    // all along each label's path.
     for glide in placer.glides {
         let [from, to] = if inputs.player.is_moving() { glide.stretch } else { [glide.behind(now); 2] };
         for part in [from, from.midpoint(to), to] {

@@ -23,13 +23,13 @@ struct Rate {
 }
 
 const ENDPOINTS: usize = Setup::MAX_SERVERS as usize + 1;
-/// How long a message counts. Its weight fades over this time.
+/// How long a sent message contributes to the traffic on its link, in microseconds. The contribution fades over this time.
 const WINDOW_US: u64 = 200_000;
-/// The weight of a new message.
+/// How much a newly sent message adds to `Rate::weight`, before it starts to fade.
 const MESSAGE_WEIGHT: u32 = 256;
 
 impl Traffic {
-    /// Counts the messages of new events.
+    /// Adds each message that was sent in `happened` to the traffic on its link.
     pub(crate) fn record(&mut self, happened: &[Event]) {
         for event in happened {
             if let EventKind::Sent { packet, .. } = &event.kind {

@@ -21,7 +21,7 @@ const CROSSING_BAND: f64 = 12.0;
 struct Island {
     discs: Vec<Vector>,
     bands: Vec<Band>,
-    /// Whether the area that the bands enclose is part of the island.
+    /// Whether the polygon between the island's servers is filled, in addition to the discs and the bands that connect them.
     is_filled: bool,
 }
 
@@ -102,7 +102,7 @@ fn cross(layout: Layout, one: ServerSet, other: ServerSet) -> bool {
     2 < sides.iter().zip(next).filter(|(side, next)| side != next).count()
 }
 
-/// Drawing the shape twice, first a little larger, gives an outline.
+/// Draws the background shape of one side of a partition. To get an outline, the shape is drawn twice, first a little larger.
 fn draw(island: &Island, layout: Layout) -> Html {
     let shape = |class: &'static str, more: f64| {
         html! {

@@ -1,4 +1,5 @@
-//! Draws the links between the servers. In a large cluster or a row, a link is only drawn if it is cut, has a fault, or can be tapped.
+//! Draws the links between the servers. If the cluster is large or its servers are arranged in a row, a link is only drawn if it is cut,
+//! has a fault, or can be tapped.
 
 use raft::Pace;
 use scenario::Symbol;
@@ -93,8 +94,8 @@ fn round_trip(inputs: StageInputs<'_>, a: ServerId, b: ServerId) -> Option<Strin
     Some(text::millis(raft::Duration::from_micros(micros + if micros < 10_000 { 50 } else { 500 })))
 }
 
-/// If every link has faults and most links have the same faults, removes those faults from the links, and returns a single note that
-/// describes them.
+/// If most links have the same fault description, removes that description from those links, and returns a single note to show instead.
+/// Does nothing if any link is free of faults.
 fn take_shared_faults(links: &mut [LinkView]) -> Option<String> {
     let faults = || links.iter().flat_map(|link| &link.directions).map(|way| &way.faults);
     let (all, count) = (faults().count(), |one: &String| faults().filter(|other| *other == one).count());
@@ -145,7 +146,7 @@ fn delay(world: &World, from: ServerId, to: ServerId) -> Option<Duration> {
     })
 }
 
-/// The progress of a snapshot from a leader to a follower.
+/// A label that says how much of its snapshot the leader `from` has sent to the follower `to`.
 fn snapshot(from: &Host, to: &Host) -> Option<String> {
     let (_, leader) = from.leading()?;
     let (_, progress) = leader.followers().find(|(follower, _)| *follower == to.id())?;
@@ -332,7 +333,7 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
 
 /// Draws the ✕ on a cut link. If possible, the ✕ avoids other links, which would otherwise look cut, too.
 fn cut_cross(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Space) -> Option<Html> {
-    /// The positions to try, in thousandths of the link, the best first.
+    /// The positions to try for the ✕, in order of preference. Each is in thousandths of the link's length.
     const PLACES: [u64; 7] = [500, 400, 600, 300, 700, 200, 800];
     const MARGIN: f64 = 2.0;
     let layout = space.layout;
@@ -346,7 +347,7 @@ fn cut_cross(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Spa
     space.place(&clear).map(|at| plate.label("fault bare", at)).or_else(|| cross(way, space))
 }
 
-/// A cross anywhere on a link.
+/// Draws a ✕ at any free position on a link.
 fn cross(way: Trajectory, space: &mut Space) -> Option<Html> {
     let plate = Plate::cross(space.layout);
     Some(plate.label("fault bare", space.on(way, plate.size)?))

@@ -1,4 +1,4 @@
-//! Tools for partitions and links: what the next clicks on the stage do.
+//! The tools for partitioning the network and cutting links. The selected tool determines what clicks in the cluster's picture do.
 
 use player::servers::{all_servers, is_any_cut};
 use sim::{ClusterAction, LinkAction, Links};
@@ -43,7 +43,8 @@ pub(crate) fn partition(group: ServerSet, player: &mut Player) {
     }
 }
 
-/// Cuts the links that a drawn line has crossed. If those links divide the servers into two groups, this is done as a single partition.
+/// Cuts the `crossed` links, which the visitor has drawn a line across. If those links divide the servers into two groups, they are cut
+/// with a single partition action.
 pub(crate) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) {
     let all = all_servers(player.world());
     let is_crossed = |one, other| crossed.contains(&(one, other)) || crossed.contains(&(other, one));

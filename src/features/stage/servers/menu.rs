@@ -1,4 +1,4 @@
-//! The place of a server's menu.
+//! Positions a server's menu next to the server.
 
 use crate::features::prelude::*;
 use crate::features::stage::geometry::{Layout, Shape, Space};
@@ -13,7 +13,7 @@ const MENU_PX: Vector = vector(264.0, 48.0);
 pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Option<String> {
     let (width, height) = cx.state.measured?;
     let layout = picture::layout(StageInputs::of(cx));
-    // In a column, the menu would cover the logs.
+    // If the servers are arranged in a column, their logs are next to them, and the menu would cover the logs.
     if layout.shape == Shape::Column {
         return None;
     }
@@ -34,7 +34,7 @@ pub(crate) fn places_in_row(cx: &FeatureContext<State>) -> Option<Vec<(ServerId,
 
 /// The area for a server's menu, in pixels. The area is within the picture, covers no server, and preferably faces away from the cluster.
 fn place(mut layout: Layout, size: Vector, pixels: Vector, server: ServerId) -> Option<Rect> {
-    // While the prerendered layout is still in use, the browser scales and centers the picture.
+    // The layout may have been prerendered for another size. The browser then scales and centers the picture, so do the same here.
     let scale = (pixels.x / layout.view.size.x).min(pixels.y / layout.view.size.y);
     layout.view.size = pixels / scale;
     let mut space = Space::without_clients(layout);

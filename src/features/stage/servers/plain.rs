@@ -16,14 +16,15 @@ use crate::features::stage::inputs::StageInputs;
 pub(crate) struct StoredValue {
     /// The value with its key, as in *x=7*.
     pub(crate) text: String,
-    /// A shorter text. If the scenario defines names for the key's values, this text omits the key.
+    /// A shorter form of `text`. It omits the key if the scenario defines names for the key's values.
     pub(crate) short: String,
     pub(crate) index: LogIndex,
     pub(crate) term: Term,
     /// The number of servers that have this entry in their logs.
     pub(crate) copies: u32,
-    /// Whether a majority has stored the value. This is `None` while it would give away the answer to a question. It is also `None` for an
-    /// uncommitted entry from an earlier term that is on a majority, because such an entry can still be replaced (§5.4.2).
+    /// Whether a majority has stored the value. This is `None` if showing it would give away the answer to a question. It is also `None` if
+    /// a majority has the entry but the entry is uncommitted and from an earlier term, because such an entry can still be replaced
+    /// (§5.4.2).
     pub(crate) safe: Option<bool>,
 }
 
@@ -146,8 +147,8 @@ pub(crate) fn drawn(player: &Player) -> String {
     sentences.join(language::gap())
 }
 
-/// Chooses the two values that there is room for: the latest value, and the latest safe value before it. If no earlier value is safe, the
-/// second is the value just before the latest.
+/// Chooses which values to draw on a server, because there is only room for two. The first is the latest value. The second is the latest
+/// earlier value that a majority has stored or, if there is none, the value just before the latest.
 pub(super) fn shown(values: &[StoredValue]) -> Option<(&StoredValue, Option<&StoredValue>)> {
     let (latest, earlier) = values.split_last()?;
     Some((latest, earlier.iter().rfind(|value| value.safe == Some(true)).or(earlier.last())))

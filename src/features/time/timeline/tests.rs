@@ -110,7 +110,7 @@ fn a_branch_starts_at_its_first_difference_and_is_connected() {
     play(&mut page, 2_000);
     scrub(&mut page, 3_000);
     crash(&mut page, 2);
-    // C splits off from B, and B from A.
+    // There are three branches: B splits off from A, and C splits off from B.
     let lanes = |page: &Page| {
         let rows = timeline(page).rows;
         rows.iter().map(|row| (text::letter(row.branch), row.from, row.rise)).collect::<Vec<_>>()

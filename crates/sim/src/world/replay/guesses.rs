@@ -1,5 +1,6 @@
-//! Finds the decisions of the built-in server that depend on a guess. A replay has to guess even if the trace has every event,
-//! because no line shows the entries in a snapshot, or why a server stepped down.
+//! When a trace is replayed, a built-in Raft server stands in for each logged server. This module finds the stand-in's decisions
+//! that depend on a guess. A replay has to guess even if the trace has every event, because a trace never shows which entries a
+//! snapshot contains, or why a server stepped down.
 
 use std::iter::once;
 
@@ -30,7 +31,7 @@ impl World {
                         && covered.any(|(index, term)| own_term(LogIndex(index)) != Some(*term))
             }
             (Says::RequestVote { .. }, reason) => {
-                // The server may have stepped down because it heard from a leader, in which case it may ignore candidates
+                // The trace doesn't say why the server stepped down. If it heard from a leader, it is allowed to ignore candidates
                 // (thesis 4.2.3).
                 let may_stick = replay.stepped_down.contains(server)
                     && !accepts

@@ -117,8 +117,8 @@ impl Record {
         self.marks.push(Mark { what, roles: self.roles.clone() });
     }
 
-    /// Adds the messages that are already in flight at the first step. They can only be relevant if an `Episode`, such as an election or a
-    /// write, is in progress.
+    /// Adds the messages that are already in flight at the figure's first step. These messages are only marked as worth drawing if an
+    /// `Episode`, such as an election or a write, is in progress.
     fn begin_with_flights(&mut self, run: &Experiment) {
         let has_episode =
             Account::of(run).is_some_and(|account| account.open_episodes().any(|one| !one.is_by_page()));
@@ -153,8 +153,8 @@ impl Record {
         }
         for event in run.happened() {
             match &event.kind {
-                // Usually the server's reply shows that it stored the entries. But if the figure has a step at this moment, the reply is
-                // drawn after that step's caption, so add a note here.
+                // Usually the diagram needs no note that a server has stored entries, because the server's reply shows it. But if a step of
+                // the figure is at this moment, the reply is only drawn after that step's caption, so add a note.
                 &EventKind::Explained { server, reason: Reason::AppendedEntries { first, last, .. } }
                     if is_at_step =>
                 {
@@ -168,7 +168,7 @@ impl Record {
         }
     }
 
-    /// Marks a message as relevant. If the message is a reply, also marks its request.
+    /// Marks the message at index `trip` as worth drawing. If the message is a reply, also marks its request.
     fn keep(&mut self, trip: usize) {
         self.trips[trip].matters = true;
         if let Some(request) = self.trips[trip].request {

@@ -8,7 +8,8 @@ const CALM: &str = "servers 5\noption no-op off\nelect S5\nrequest C1 S5 set x 7
 const SPLIT: &str = "partition S4 S5\nrequest C11 S5 set x 8\nuntil S4 log 2";
 const HEALED: &str = "elect S2\nrequest C12 S2 set x 9\nuntil S2 commit 2\nheal\nuntil all commit 2";
 
-/// Returns one player for each piece of a scenario. Each player has played the scenario up to the end of its piece.
+/// Treats `pieces` as consecutive sections of one scenario, and returns one player per section. Each player has played the scenario up to
+/// the end of its section.
 fn played(pieces: &[&str]) -> Vec<Player> {
     let play = |count: usize| {
         let mut player = Player::new(sim::Setup::default());

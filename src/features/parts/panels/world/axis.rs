@@ -170,7 +170,8 @@ fn gap(timing: Timing) -> Html {
 fn band(row: usize, name: &str, length: Value) -> Html {
     let (from, to) = (position(length.min), position(length.max));
     let y = ROWS[row];
-    // There is no room beside the band on a phone, so the label is above it, on the side with more space.
+    // A phone has no room for the label beside the bar, so draw the label above the bar. Align it so that it extends toward the side with
+    // more space.
     let (x, class) = if from < 50.0 { (from, "start") } else { (to, "end") };
     html! {
         <g class={classes!("band", format!("row-{row}"))} aria-hidden="true">
@@ -278,7 +279,8 @@ fn value_text(handle: Handle, timing: Timing) -> String {
     tr!("{value}: {} each way and {} to write; {verdict}", length(travels), length(writes))
 }
 
-/// The value that a key moves a handle to. Arrow keys move to the next round number, and Page Up and Page Down move by five round numbers.
+/// The new value of a handle at `at` after the visitor presses `key`. Arrow keys move to the next round number, and Page Up and Page Down
+/// move by five round numbers.
 fn moved(key: &str, at: u64) -> Option<u64> {
     let stops = decades(MIN_US, MAX_US);
     let below = stops.partition_point(|stop| *stop < at);
@@ -296,7 +298,7 @@ fn moved(key: &str, at: u64) -> Option<u64> {
     Some(stops[index.min(last)])
 }
 
-/// The round duration on the axis that is closest to the pointer, in microseconds.
+/// Converts the mouse or touch position `x` to a duration on the axis, snapped to the nearest round number. The result is in microseconds.
 fn pointed_at(node: &NodeRef, x: i32) -> Option<u64> {
     let axis = node.cast::<Element>()?.get_bounding_client_rect();
     let at = 100.0 * (f64::from(x) - axis.left()) / axis.width().max(1.0);

@@ -31,7 +31,7 @@ commands! {
         SaveSvg = button("save-svg", "Save SVG", "Save the picture of the cluster as SVG");
         /// Save this moment as PNG.
         SavePng = button("save-png", "Save PNG", "Save the picture of the cluster as PNG");
-        /// The link for a session is ready.
+        /// The background task that encodes the session as a link has finished. The string is the link.
         Packed(String) = IDLE;
     }
 }

@@ -65,7 +65,8 @@ fn a_broadcast_as_long_as_a_timeout_gives_no_stable_leader() {
     check(ms(1_000, 1_000), TimingVerdict::CannotHold);
 }
 
-/// Runs a cluster for 30 s. Returns two numbers: how much of the last 27 s a majority had a leader (in thousandths), and the highest term.
+/// Runs a cluster for 30 s, and returns two numbers. The first is the fraction of the last 27 s during which a majority had a leader, in
+/// thousandths. The second is the highest term.
 fn led(mut world: World) -> (u64, u64) {
     let (start, end) = (3_000, 30_000);
     let mut led = 0;
