@@ -1,4 +1,5 @@
-//! The interface for `www/write/judge`, in the sandbox of *Write Raft*.
+//! The wasm interface for *Write Raft*, where a learner implements Raft. The scripts in `www/write/judge` call this interface in a sandbox,
+//! to test the learner's servers.
 
 use wasm_bindgen::prelude::*;
 
@@ -26,8 +27,8 @@ pub async fn open_simulation(catalog: String) -> Result<Simulation, JsValue> {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Runs the servers for this many `seconds`. `faults` names the random faults to inject. If it is `adversary`, the adversary
-    /// chooses the faults instead.
+    /// Runs the learner's servers for this many `seconds`. `faults` names the random faults to inject. If `faults` is the string
+    /// `adversary`, an adversary chooses the faults instead.
     pub fn attempt(&self, servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> JudgedRun {
         JudgedRun((self.0.attempt)(servers, seed, faults, seconds))
     }

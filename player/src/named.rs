@@ -46,7 +46,7 @@ pub struct Named {
 pub struct Callout {
     /// What the label points at.
     pub target: Target,
-    /// The label's sign and text, not yet translated.
+    /// The label's text, not yet translated, and its leading ✓ or ✕ if it has one.
     pub label: Label,
 }
 
@@ -90,7 +90,7 @@ impl Named {
         self.variables.iter().any(|named| named.variable() == variable)
     }
 
-    /// Whether the step asks for nothing specific, so that the picture should show what has happened in the run.
+    /// Whether the step doesn't say what the picture should show. In that case, the picture shows what has happened in the run.
     pub fn leaves_choice_to_run(&self) -> bool {
         !self.has_focus && self.keywords.is_empty() && self.variables.is_empty()
     }
@@ -151,7 +151,8 @@ impl Named {
         self.callouts.extend(targets.iter().filter_map(callout));
     }
 
-    /// Adds an annotation. A `Mark::Value` has no room for a label, so its label becomes a callout at each of the named servers.
+    /// Adds an annotation from a `# focus` comment. A `Mark::Value` annotation has no room for a label, so its label is instead attached to
+    /// each server that the annotation names.
     fn add_mark(&mut self, mark: &Mark, label: Option<&Label>, world: &World) {
         if let (Mark::Value(actors, _), Some(label)) = (mark, label) {
             let targets: Vec<_> = actors.iter().map(|actor: &Actor| focus::Target::One(*actor)).collect();

@@ -55,7 +55,8 @@ impl Notices {
         self.list.last().filter(|notice| count < notice.id)
     }
 
-    /// Drops the notices after the first `count`, such as those about a dialog.
+    /// Drops the notices whose ID is greater than `count`. For example, closing a dialog drops the notices that were added while it was
+    /// open.
     pub fn drop_since(&mut self, count: u64) {
         self.list.retain(|notice| notice.id <= count);
     }

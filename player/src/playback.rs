@@ -15,7 +15,7 @@ pub use speed::Speed;
 /// The playback speed, and how virtual time is currently advancing.
 #[derive(Default)]
 pub(crate) struct Playback {
-    /// If a host page has opened a recorded run from a link, the time at which the recording ends. Playback stops at this time, unless the
+    /// The time at which the recording ends, if a host page has opened a recorded run from a link. Playback stops at this time, unless the
     /// reader has acted.
     pub(crate) recording_end: Option<raft::Time>,
     pub(crate) motion: Motion,
@@ -24,8 +24,8 @@ pub(crate) struct Playback {
     pub(crate) remainder: u64,
     /// For how long nothing has happened, in wall-clock time.
     pub(crate) quiet_us: u64,
-    /// Whether virtual time was still advancing at the end of the latest frame (true), or stood still for the reader (false). `None` if
-    /// that frame didn't run playback, or if playback has been started, paused or interrupted by a jump since.
+    /// Whether virtual time was advancing at the end of the latest animation frame. `Some(false)` means that playback was waiting for the
+    /// reader. `None` means that the frame didn't run playback, or that playback has since been started, paused or interrupted by a jump.
     pub(crate) time_passes: Option<bool>,
     /// Whether playback is suspended without being paused, for example while a dialog is open.
     is_waiting: bool,
@@ -34,16 +34,17 @@ pub(crate) struct Playback {
     /// Whether the reader has just answered a question, and playback is running on to the step that reveals the right answer. The flag is
     /// cleared when playback reaches a step, or is paused or started again.
     pub(crate) plays_to_answer: bool,
-    /// While a card explains the server decision that the *Step* button has gone to, the moment of that decision.
+    /// The *Step* button can stop at a server's decision, and the server's card then explains that decision. While the card does so, this
+    /// is the moment of the decision.
     pub(crate) decision: Option<BranchMoment>,
     /// The remaining wall-clock time during which the *auto* speed must not accelerate.
     pub(crate) patience_us: u64,
-    /// The remaining wall-clock time for which playback rests at a split vote.
+    /// Playback pauses briefly at a split vote. This is the wall-clock time that remains of that pause.
     pub(crate) tie_us: u64,
 }
 
 impl Playback {
-    /// Restarts the reading time, because the reader is at another step.
+    /// Restarts the count of how long the reader has had to read the current step. Call this when the reader gets to another step.
     pub(crate) fn reset_reading_time(&mut self) {
         (self.waited_us, self.plays_to_answer) = (0, false);
     }

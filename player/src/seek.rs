@@ -110,8 +110,8 @@ impl Player {
     /// Goes to a time or a scenario line, and pauses there.
     pub fn seek(&mut self, place: Place) {
         self.set_playing(false);
-        // A host page's button that seeks back and then acts creates a branch on each press, and readers may have no way to delete
-        // branches. So restart the scenario when the branch limit is reached.
+        // A button on a host page may seek back and then act. Each press of such a button creates a branch, and readers may have no way to
+        // delete branches. So restart the scenario when the branch limit is reached.
         let is_full = self.run.history().branches().len() == sim::History::<()>::MOST_BRANCHES;
         if is_full && matches!(self.find(place), Ok(SeekTarget::Line { .. })) {
             self.begin_without_changes();

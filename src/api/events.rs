@@ -90,9 +90,9 @@ pub struct HostSnapshot {
     goals: Vec<u32>,
     violations: Vec<(Property, u64)>,
     line: Option<(u64, u32)>,
-    /// A student's first answers.
+    /// The first answer that a student gave to each question.
     answers: String,
-    /// The completion code.
+    /// The completion code, which a student hands in to show that they have finished the lesson.
     code: Option<String>,
     /// How many times a presenter or a student has continued past the last step of a lesson.
     gone_on: u64,
@@ -247,8 +247,8 @@ impl HostSnapshot {
             tab: page.screen.tab,
             rest: is_still.then(|| page.player.run.moment()),
         };
-        // While playback jumps to another moment, `rest` is `None`. Clear the previous `rest` too, so that the start of a jump
-        // doesn't count as a change.
+        // While playback jumps to another moment, the new state's `rest` (the paused moment) is `None`. Clear `rest` in the previous state
+        // too, so that the start of a jump doesn't send a `change` event.
         let known = self
             .shown
             .map(|known| if page.player.is_under_way() { ViewState { rest: None, ..known } } else { known });

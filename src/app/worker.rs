@@ -133,7 +133,8 @@ impl WorkerJob {
             {
                 let request = job.request.take();
                 job.request.set(Rc::clone(&request));
-                // A download error is ignored, because the panel that made the request has already loaded the code.
+                // `work_for` fails only if it can't download the code that the request needs. Ignore that error, because the panel that
+                // made the request has already loaded this code.
                 yew::platform::spawn_local(async move {
                     job.answer(work_for(&request, ON_PAGE_MS).await.unwrap_or_default())
                 });

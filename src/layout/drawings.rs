@@ -98,7 +98,7 @@ impl PaneSlot {
 }
 
 const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
-    // While the drawer's tabs take the title's place in the bar, the title moves to this menu. That applies only in `Mode::Watching`,
+    // While the drawer's tabs replace the title in the top bar, the title moves to the *More* menu. That applies only in `Mode::Watching`,
     // because a lesson shows its title above its text.
     let has_title = title::lacks_title(cx) && cx.screen.mode(cx.player) == Mode::Watching;
     let heading = html! {
@@ -199,8 +199,9 @@ impl Drawings {
                 && !backdrop.fits(&page.view_context())
             {
                 self.draw(slot, page);
-                // Redraw the logs without waiting for their turn. They must keep up with a headline about a request, with a lesson's step,
-                // and with a fast replay of the visitor's moves.
+                // Panes normally take turns to be redrawn, but redraw the logs at once in three cases: the headline describes a request, a
+                // lesson is at a step, or the visitor's actions are being replayed at high speed. The logs must not lag behind in these
+                // cases.
                 let player = &page.player;
                 if player.subject_receipt().is_some() || player.is_at_step() || player.is_replaying_moves() {
                     self.draw(PaneSlot::Logs, page);

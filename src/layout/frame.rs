@@ -15,7 +15,7 @@ use crate::ui::style;
 pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html {
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
     let details = screens::of_details(cx);
-    // Reserve space for the drawer before its views are downloaded, so that nothing moves when they load.
+    // Reserve space for the drawer even before the code that draws it has been downloaded, so that nothing moves when that code loads.
     let has_drawer = details.is_some() && cx.screen.has_drawer(player);
     let drawer = screens::of_drawer(cx);
     // When two runs are compared, the second run appears beside the cluster or, on narrow screens, in the panel. The
@@ -29,7 +29,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     let (card, entry) = (drawings.show(PaneSlot::Card, cx), drawings.show(PaneSlot::Entry, cx));
     let class = classes(cx, mode, has_drawer);
     let (popup, after_logs) = if has_drawer {
-        // When a step shows a server's decision, the headline already describes it, so omit the card to leave room for the tool.
+        // While a server's decision is being explained, the headline already describes the decision. So omit the server's card, to leave
+        // more room for the tool that is open in the drawer.
         let card = if player.shows_decision() { Html::default() } else { card };
         let contents = DrawerContents {
             cards: html! { <>{ card }{ entry }</> },

@@ -1,4 +1,5 @@
-//! Helpers that use sorted vectors as maps and sets. Each kind of tree collection would add 3 KB to the download.
+//! Helpers that use sorted vectors as maps and sets. Each kind of tree collection, such as a `BTreeMap`, would add 3 KB to the wasm
+//! binary that visitors download.
 
 use std::collections::BinaryHeap;
 
@@ -14,8 +15,8 @@ pub(crate) fn entry<K: Ord + Copy, V>(sorted: &mut Vec<(K, V)>, key: K, new: imp
     &mut sorted[position].1
 }
 
-/// Sorts a list and removes duplicates. It uses heapsort to keep the download small: `sort_unstable` would add 3 KB, and the heap
-/// adds an eighth of that.
+/// Sorts a list and removes duplicates. It uses heapsort to keep the wasm binary small: `sort_unstable` would add 3 KB, and
+/// `BinaryHeap` adds an eighth of that.
 pub(crate) fn distinct<T: Ord>(list: &mut Vec<T>) {
     *list = BinaryHeap::from(std::mem::take(list)).into_sorted_vec();
     list.dedup();

@@ -73,9 +73,9 @@ impl Experiment {
         })
     }
 
-    /// Creates a copy of this experiment with its cursor on another branch, to show both branches side by side. The copy starts
-    /// seeking to the time of this cursor, or to the end of `branch` if that is earlier. The two experiments share the history so
-    /// far, but not later changes.
+    /// Creates a copy of this experiment that is positioned on `branch`, to show both branches side by side. The copy starts
+    /// seeking to this experiment's current time, or to the end of `branch` if that is earlier. The two experiments share the
+    /// history so far, but not later changes.
     ///
     /// # Errors
     ///
@@ -95,8 +95,8 @@ impl Experiment {
     }
 }
 
-/// Describes the first difference, for example: *On the first run, S2 becomes leader of term 2 (at 1.204 s); on crash S1 instead,
-/// S3 starts an election for term 2 (at 1.302 s)*.
+/// Describes the first difference. In this example, the branches are named “the first run” and “crash S1 instead”: *On the first
+/// run, S2 becomes leader of term 2 (at 1.204 s); on crash S1 instead, S3 starts an election for term 2 (at 1.302 s)*.
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [one, other] = &self.names;

@@ -228,7 +228,7 @@ fn a_try_line_may_be_refused() {
     holds("try add S6\ntry crash leader\ntry drop any\nelect S1\ntry add S6\nexpect S1 said refused-change");
     holds("crash S2\ntry crash S1 S2 S3\nexpect S1 S2 S3 is crashed");
     holds("servers 3\nelect S1\nrequest set x 1\nuntil S1 commit 1\ntry remove S2\nuntil voters S1 S3");
-    // A line that delivers a message doesn't fail if the server refuses its content.
+    // A `deliver` line succeeds even if the receiving server refuses the request in the message.
     holds("elect S1\nrequest S2 set x 1\nuntil message C1->S2\ndeliver C1->S2\nuntil C1 answered");
 }
 

@@ -52,7 +52,7 @@ pub struct Director {
 /// The director's request to its caller: what to do next.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Next {
-    /// A line begins. There is nothing to do.
+    /// A line of the scenario begins. This is only a notification, so the caller doesn't have to do anything.
     Begin(Line),
     /// Apply this action to the world, then call [`Director::acted`] to report whether the world refused it.
     Act(Action),
@@ -73,7 +73,7 @@ enum DirectorTask {
     Ready,
     /// A line has begun.
     Begun(Statement),
-    /// Do the remaining actions of the line, and treat a refusal as specified.
+    /// Perform the remaining actions of the line. The `OnRefusal` says what to do if one of them is refused.
     Act(vec::IntoIter<Action>, OnRefusal),
     /// Run until this time.
     Wait(Time),
@@ -173,8 +173,8 @@ impl Director {
         &self.nevers
     }
 
-    /// Progress towards a condition, as two numbers: how many servers satisfy the condition's first claim, and how many have
-    /// to. `None` if the first claim can't be counted or is already true. Also `None` if a later claim is false.
+    /// Progress towards a condition, as two numbers: how many servers satisfy the condition's first claim, and how many servers
+    /// must satisfy it. Returns `None` if the first claim can't be counted, if it is already true, or if a later claim is false.
     #[must_use]
     pub fn count(&self, condition: &Condition, world: &World, judges: &Judges) -> Option<(u32, u32)> {
         View { world, judges, excerpt: &self.excerpt }.count(condition)
@@ -475,7 +475,8 @@ impl Director {
     /// After the requested action is done, checks whether a server refused it immediately. After a `state` line, also checks
     /// whether the new state is possible.
     fn judge_outcome(&mut self, world: &World, record: &[Event]) {
-        // These events may come from an action of the visitor, while the scenario's own action is still pending.
+        // Check that `record` starts with the action that the director requested. The events may instead come from an action of the
+        // visitor, while the director's action is still pending.
         let is_done = |asked: &mut (Action, OnRefusal)| {
             let first = record.first().map(|event| &event.kind);
             matches!(first, Some(EventKind::Acted(action)) if *action == asked.0)
@@ -708,7 +709,7 @@ fn moment(time: Time) -> Length {
 }
 
 impl Election {
-    /// Records which of the server's vote requests to drop.
+    /// Finds the candidate's vote requests in `record`, and notes which of them must be dropped.
     fn watch(&mut self, record: &[Event]) {
         for Event { kind, .. } in record {
             if let EventKind::Sent { id, packet: Packet::Raft(message), .. } = kind
@@ -731,7 +732,7 @@ impl Election {
             Role::Candidate(candidate) => {
                 let (granted, refused) = (candidate.granted(), candidate.refused());
                 let membership = running.state().membership();
-                // Servers that hear from a leader don't answer at all.
+                // A server that still hears from a leader doesn't answer the vote request at all.
                 let silent = membership.voters.union(membership.outgoing).difference(granted.union(refused));
                 let has = [
                     (translated("votes from"), granted),

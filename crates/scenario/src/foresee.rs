@@ -32,7 +32,7 @@ pub fn foresee(world: &World, message: MessageId) -> Option<Sentence> {
     if !world.link(from, to).cut {
         return Some(sentence);
     }
-    // The forced delivery above ignores cut links, so add that the message won't actually arrive.
+    // The simulated delivery above ignores cut links. This link is cut, so the sentence must say that the message won't arrive.
     Some(Sentence {
         detail: tr!("If it did arrive: {}. {}", sentence.headline, sentence.detail),
         headline: tr!("It won't arrive: the link from {from} to {to} is cut"),

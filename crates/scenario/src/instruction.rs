@@ -11,9 +11,9 @@ use crate::conditions::membership;
 use crate::{Instruction, MemberChange, Party, Pick, Route, Selection, Servers, Who};
 
 impl Instruction {
-    /// The actions for this instruction, chosen so that it takes effect completely or not at all. A group such as `all` means
-    /// only the servers in the group that can perform the action now. If no server in the group can, or if a server that is
-    /// named by number can't, only the first refused action is returned.
+    /// The actions for this instruction, chosen so that it takes effect completely or not at all. A group such as `all` means only
+    /// the servers in the group that can perform the action now. The instruction is impossible if no server in the group can
+    /// perform the action, or if a server that is named by number can't. In that case, only the first refused action is returned.
     ///
     /// # Errors
     ///

@@ -221,9 +221,9 @@ impl Statement {
         self.prose().is_some() || matches!(self, Statement::Quiz(QuizLine::Decide(_)))
     }
 
-    /// Whether the line is `show`, `name`, `label`, `you`, `reply other` or `reply right`. These lines don't change the run,
-    /// the steps or the answers. So when such a line is added, a lesson counts as unchanged for its completion codes, for saved
-    /// sessions, and for pages that embed it.
+    /// Whether the line is `show`, `name`, `label`, `you`, `reply other` or `reply right`. These lines don't change the run, the
+    /// steps or the answers. So adding such a line to a lesson doesn't affect students' completion codes, saved sessions, or pages
+    /// that embed the lesson.
     #[must_use]
     pub fn is_annotation(&self) -> bool {
         matches!(
@@ -244,7 +244,7 @@ pub enum Subject {
     Client(ClientId),
     /// `seat 1`: a value of a key.
     Value(Key, i64),
-    /// `answered 0`: whatever a client has obtained when its request succeeds with this answer.
+    /// `answered 0`: the thing that a client obtains when its request succeeds with this answer, such as a ticket.
     Answer(i64),
 }
 
@@ -263,7 +263,7 @@ pub enum Symbol {
     Logs,
     /// `disks`: what each server has in memory and what it has on disk.
     Disks,
-    /// `matches`: which entries in the reader's log match the leader's log. The reader plays the role of one server.
+    /// `matches`: when the reader takes the role of a server, which entries in that server's log match the leader's log.
     Matches,
     /// `majorities`: which servers have the latest entry, and which have voted for the latest candidate.
     Majorities,
@@ -613,11 +613,11 @@ pub enum Decision {
     Choice,
     /// `decide S1 leads`: yes if the condition is true, and no otherwise.
     Condition(Condition),
-    /// `decide S1 commit`: this number, or none.
+    /// `decide S1 commit`: the answer is the value of this quantity, or `none` if it has no value.
     Number(Quantity),
-    /// `decide which server leads`: the only server with these traits, or none.
+    /// `decide which server leads`: the answer is the only server that satisfies the predicate, or `none` if no server does.
     Server(Traits),
-    /// `decide which servers could win`: all servers with these traits, or none.
+    /// `decide which servers could win`: the answer is all servers that satisfy the predicate, or `none` if no server does.
     Servers(Traits),
 }
 
@@ -632,7 +632,7 @@ pub enum Quantity {
     Answer(ClientId),
     /// `S1 S2 shared`: the last entry that all of these servers have in common.
     Shared(Servers),
-    /// `how many servers vote S1`.
+    /// `how many servers vote S1`: the number of servers that satisfy the predicate.
     HowMany(Traits),
     /// `how many servers could crash`: the number of servers that could crash while a remaining server could still win an
     /// election. The servers crash one at a time, starting with the leader.

@@ -22,8 +22,8 @@ pub struct Client {
     /// Whether a guest (a server of another implementation) refused the last request. A refused request had no effect, so it is safe
     /// to send again.
     pub(crate) was_refused: bool,
-    /// Whether a one-shot client's request was sent more than once. In that case a refusal doesn't end the operation, because
-    /// another copy of the request may still take effect.
+    /// Whether the request was sent more than once. This matters for a one-shot client (one that never retries by itself): a
+    /// refusal then doesn't end the operation, because another copy of the request may still take effect.
     pub(crate) was_repeated: bool,
     waiting: Vec<(Option<ServerId>, Operation)>,
 }
@@ -153,7 +153,8 @@ impl Client {
         Some(Packet::Request { client: self.id, to: self.asks, session: self.session, serial, ask })
     }
 
-    /// Whether this attempt is still the latest and unanswered.
+    /// Whether the client is still waiting for an answer to the operation `serial`, and has sent exactly `attempts` requests for
+    /// it.
     pub(crate) fn awaits(&self, serial: u64, attempts: u32) -> bool {
         self.call.is_some_and(|call| call.serial == serial && call.attempts == attempts)
     }
@@ -211,8 +212,8 @@ impl Client {
         !self.trail.redirects.is_empty()
     }
 
-    /// Whether the client can take another operation. While a one-shot client waits for an answer, it can only repeat the operation
-    /// in progress.
+    /// Whether the client can take another operation. A one-shot client has no queue, so while it waits for an answer, it only
+    /// accepts a repetition of the operation in progress.
     pub(crate) fn accepts(&self, operation: Operation) -> bool {
         if Client::is_one_shot(self.id) {
             self.call.is_none_or(|call| call.operation == operation)

@@ -30,7 +30,7 @@ pub enum SettingUnit {
     Span,
     /// One duration, in microseconds.
     Duration,
-    /// A percentage, in thousandths.
+    /// A percentage, stored in thousandths: 25 means 2.5%.
     Percent,
     /// A number of items.
     Count,

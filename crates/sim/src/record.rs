@@ -132,7 +132,7 @@ pub enum EventKind {
         /// The write that failed.
         write: DiskWrite,
     },
-    /// A new cluster was started.
+    /// A `ForceNewCluster` action restarted some servers as a new cluster.
     StartedNewCluster {
         /// The voter whose data was copied to all voters of the new cluster.
         server: ServerId,
@@ -151,10 +151,11 @@ pub enum EventKind {
     CouldNotRead { server: ServerId, index: LogIndex, is_snapshot: bool },
     /// The new cluster, which was started from the data of `server`, lacks the committed entries from `first` to `last`.
     LostCommitted { server: ServerId, first: LogIndex, last: LogIndex },
-    /// A witness (a voter without data) got a copy of its new cluster's data, and is an ordinary voter again.
+    /// A witness (a voter without data) became part of a new cluster through `ForceNewCluster`. It got a copy of that cluster's
+    /// data, and is an ordinary voter again.
     WitnessGotData { server: ServerId },
-    /// A server refused a message from another cluster. Each server records this only once per sender, until another new cluster is
-    /// started.
+    /// A server refused a message from another cluster. Each server records this event only once per sender. It can record the
+    /// event again after `ForceNewCluster` has started another cluster.
     RefusedOtherCluster { server: ServerId, from: ServerId },
 }
 

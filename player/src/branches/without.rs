@@ -42,8 +42,8 @@ impl Player {
 
     /// Continues replaying the actions for one frame.
     fn repeat(&mut self, mut repetition: Repetition) {
-        // `Experiment::redo` returns after each of its three stages. Call it up to three times, so that a short replay finishes in one
-        // frame and no other buttons appear briefly in between.
+        // `Experiment::redo` returns after each of its three stages. Call it up to three times, so that a short replay finishes within one
+        // animation frame. Otherwise, other buttons would appear briefly between the stages.
         let mut stages = (0..3).map(|_| self.run.redo(&mut repetition.redo, MAX_EVENTS_PER_FRAME));
         match stages.find(|is_done| *is_done != Ok(false)).unwrap_or(Ok(false)) {
             Ok(false) => self.playback.motion = Motion::Repeating(repetition, Player::repeat),

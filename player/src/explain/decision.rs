@@ -101,7 +101,7 @@ impl Decision {
         Decision::of(&before, &happened, world)
     }
 
-    /// The most important ruling of the step. The other rulings either prepare it or follow from it.
+    /// The most important ruling (application of a Raft rule) in the step. The other rulings either lead up to this one or follow from it.
     pub fn main(&self) -> &Ruling {
         let rank = |ruling: &&Ruling| match ruling.reason {
             Reason::LeftCluster { .. } => 8,
@@ -154,8 +154,8 @@ impl Ruling {
                 |check: &Check| self.checks.len() > 1 && matches!(check.comparison, Comparison::Terms { .. });
             return self.checks.iter().filter(|check| !goes_without_saying(check)).collect();
         };
-        // Keep the replica count even though it passed: a withheld commit (Figure 8) is only surprising if the visitor sees that a majority
-        // has the entry.
+        // Keep the check that counts the entry's copies, even though that check passed. A leader's refusal to commit (Figure 8) is only
+        // surprising if the visitor sees that a majority has the entry.
         let stays =
             |check: &&Check| check.is_skipped || matches!(check.comparison, Comparison::Copies { .. });
         self.checks.iter().take_while(|check| *check != failed).filter(stays).chain([failed]).collect()

@@ -34,7 +34,8 @@ impl Player {
 
     fn begin_aside(&mut self, run: Experiment, kind: AsideKind) {
         let lesson = self.suspend_for(run);
-        // Copy the answers, so that the same homework questions count as unanswered during the side run.
+        // Copy the lesson's answers to the side run (the detour or replay), so that both runs agree on which homework questions are still
+        // unanswered.
         self.reading.answers.given.clone_from(&lesson.reading.answers.given);
         self.reading.aside = Some(Box::new(Aside { lesson, kind }));
         if !self.is_over() {

@@ -162,7 +162,8 @@ impl Player {
 
     /// Starts a scenario without its solution, which is left to the reader.
     pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, mut opened: Option<OpenScenario>) {
-        // Keep an existing `whole`: when a scenario is restarted, its solution has already been removed from `scenario`.
+        // `whole` is the scenario including its solution. Don't overwrite it if it is set: when a scenario is restarted, the solution has
+        // already been removed from `scenario`.
         if let Some(opened) = &mut opened {
             opened.whole.get_or_insert_with(|| scenario.clone().into());
         }
@@ -192,7 +193,8 @@ impl Player {
         }
     }
 
-    /// Closes the open scenario, if any, and starts a new cluster with the setup that free play had before.
+    /// Closes the open scenario, if any, and returns to free play. The new cluster has the setup that was in use before the scenario was
+    /// opened.
     pub fn leave_scenario(&mut self) {
         if !self.has_scenario() {
             return;
@@ -241,8 +243,9 @@ impl Player {
             opened.whole = None;
         }
         let is_homework = opened.as_ref().is_some_and(|opened| opened.attempt.is_some());
-        // Homework keeps the lesson's original setup, because the completion code is verified by a replay with that setup. It also
-        // keeps the first answers, because the completion code contains them.
+        // When homework is restarted, it keeps the lesson's original setup, because the student's completion code (the proof of having
+        // finished) is verified by a replay with that setup. It also keeps the student's first answers, because the completion code
+        // contains them.
         let mut first_answers = Vec::new();
         if is_homework {
             first_answers = std::mem::take(&mut self.reading.answers.given);

@@ -58,8 +58,8 @@ mod tests {
     use super::*;
     use crate::{Commits, Named, PlayerEvent};
 
-    /// S1 is the only server, so our own implementation would commit the entry at once. The logged S1 doesn't, and later deletes the
-    /// entry.
+    /// The log file of a cluster whose only server is S1. The playground's own Raft would commit S1's entry at once. In this log file, S1
+    /// doesn't commit the entry, and later deletes it.
     const LOG: &str = r#"{"run":"a","servers":1}
         {"time":0,"server":1,"event":"start","state":"follower","currentTerm":0,"votedFor":null,"log":[],"commitIndex":0}
         {"time":1,"server":1,"state":"leader","currentTerm":1,"votedFor":1,"log":[],"commitIndex":0}

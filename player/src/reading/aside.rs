@@ -24,9 +24,9 @@ impl Player {
         self.is_hands_on_task() && !self.shows.host_panels
     }
 
-    /// Whether the open task ends with a replay that pauses to explain the first decision that differs. That explanation needs
-    /// [`link_reasons`](crate::link_reasons). False if the host page chooses its own panels, because such a page relies on playback
-    /// stopping only at the steps in the text.
+    /// Whether the open task ends with a replay that pauses to explain the first decision that differs from the original run. That
+    /// explanation needs [`link_reasons`](crate::link_reasons). False if the host page chooses its own panels, because such a page expects
+    /// playback to stop only at the steps that are written in the scenario.
     pub fn tells_replay(&self) -> bool {
         self.pauses_on_success() && self.has_statement(|statement| matches!(statement, Statement::Again(..)))
     }
@@ -66,8 +66,8 @@ impl Player {
         }
     }
 
-    /// The names of the reader's actions that have been replayed so far. Returns `None` once the replay has moved on from its first
-    /// sentence to the next.
+    /// The names of the reader's actions that have been replayed so far. Returns `None` once the replay shows its second sentence or a
+    /// later one.
     pub fn replayed_moves(&self) -> Option<Vec<&str>> {
         let moves = self.replay()?.moves.iter().filter(|(at, _)| *at <= self.world().now());
         (self.sentence() <= Some(0)).then(|| moves.map(|(_, name)| &**name).collect())
@@ -84,8 +84,8 @@ impl Player {
         Some(moves[first..].join(" → "))
     }
 
-    /// The next moment at which a replay should pause although the scenario has no step there. This is the first decision that differs from
-    /// the original run. In free play, once that decision is reached, it is the end of the replay.
+    /// The next moment at which a replay should pause although the scenario has no step there. This is the moment of the first decision
+    /// that differs from the original run. A replay in free play pauses a second time, at its end.
     pub fn turning_moment(&self) -> Option<Moment> {
         let turn = self.replay()?.turning_point.as_ref().map(|point| point.moment);
         match self.rerun() {

@@ -16,10 +16,11 @@ pub enum Place {
     End,
     /// A time since the start of the run.
     At(Time),
-    /// The beginning of a scenario line, identified by the stable line number that host pages use.
+    /// The beginning of a scenario line, identified by the line number that host pages use. That number stays the same when lines are added
+    /// to a lesson.
     Line(u32),
-    /// The beginning of a scenario line, identified by its number in the running scenario. Unlike the numbers that host pages use, this
-    /// number is unique.
+    /// The beginning of a scenario line, identified by its number in the running scenario. This number is unique, whereas several lines can
+    /// share one of the numbers that host pages use.
     OwnLine(u32),
 }
 

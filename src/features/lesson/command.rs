@@ -38,9 +38,9 @@ commands! {
         EnterAnswer = button("answer", "Answer", "Enter the answer").always();
         /// Type a number as the answer.
         TypeAnswer(String);
-        /// Open the input field for the votes of the class, with the text typed so far.
+        /// Open the input field in which a presenter enters how the class voted on a question. The value is the text typed so far.
         CountHands(String) = button("count-hands", "Count hands", "Enter the class's votes").always();
-        /// Type the votes of the class.
+        /// Edit the text that says how the class voted on a question.
         Vote(String);
         /// See the answer to a question.
         ShowMe = button("show-answer", "Show answer", "Show the answer").always();
@@ -96,8 +96,8 @@ impl CommandHandler<State> for Command {
             Command::StopAutoPlay => {
                 Availability::visible_if(cx.player.has_scenario() && cx.player.reading().is_auto_playing())
             }
-            // Beginners experiment on a separate cluster. Other readers change the lesson's own cluster, so they may have to answer
-            // the questions first.
+            // For beginners, *Try it* opens a separate cluster. For other readers, it changes the lesson's own cluster, so a student may
+            // have to answer the lesson's questions first.
             Command::TryIt if !cx.player.is_for_beginners() => {
                 Availability::disabled_if(cx.player.must_answer_first(), QUESTIONS_FIRST)
             }

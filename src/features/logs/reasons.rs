@@ -16,7 +16,7 @@ pub(crate) struct Reason {
 #[derive(PartialEq, Eq, Debug)]
 struct Fact {
     words: String,
-    /// Whether the cell is highlighted, because it shows the point that the table makes.
+    /// Whether the cell is highlighted, because it holds the fact that the table is meant to demonstrate.
     is_marked: bool,
     columns: usize,
 }

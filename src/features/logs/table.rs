@@ -56,10 +56,10 @@ pub(crate) struct Reserved {
     /// The servers that need a line below their log for pointers (labels such as commitIndex) in at least one step.
     pub(crate) pointed: ServerSet,
     pub(crate) state_letters: usize,
-    /// Whether any step is annotated with the values in the state machines.
+    /// Whether any step of the lesson shows the value of one key in each server's state machine.
     pub(crate) has_values: bool,
-    /// Whether the column of state machines is hidden. In the layout with one row per server, the column still appears if a step is
-    /// annotated with values.
+    /// Whether the column of state machines is hidden. In the layout with one row per server, the column still appears if a step shows the
+    /// value of a key (`has_values`).
     pub(crate) hides_state: bool,
     pub(crate) has_ghost: bool,
 }
@@ -83,8 +83,8 @@ pub(crate) struct Row {
     pub(crate) machine: Option<String>,
     /// In a figure, the entries that the server has deleted since the previous step.
     pub(crate) deleted: Option<Deletion>,
-    /// The index of an entry to mark as a problem. This can be a corrupt entry, or an acknowledged write that the cluster has lost although
-    /// this server has it. After a stale read from this server, it is the write that the server was missing.
+    /// The index of an entry to mark as a problem. There are three cases: the entry is corrupt; the entry is an acknowledged write that
+    /// this server has but the cluster has lost; or this server answered a read with a stale value, because it was missing this write.
     pub(crate) harmed: Option<u64>,
     /// What the leader knows about this log, unless this is the leader.
     pub(crate) progress: Option<FollowerProgress>,
@@ -101,8 +101,8 @@ pub(crate) struct Row {
     pub(crate) shown: u64,
     /// Whether the row is drawn for beginners, who haven't learned about terms yet.
     pub(crate) is_plain: bool,
-    /// Whether a cell that has no room for *term 1* shows *t1* instead. If all entries in a lesson are from term 1, such a cell omits the
-    /// term.
+    /// Whether a cell that is too narrow for *term 1* shows the short form *t1*. If false, such a cell omits the term. It is false in a
+    /// lesson whose entries are all from term 1.
     pub(crate) needs_terms: bool,
     /// Whether this row's server is selected.
     pub(crate) is_selected: bool,
@@ -137,24 +137,26 @@ pub(crate) struct Cell {
     pub(crate) changed: bool,
 }
 
-/// A lesson's logs aren't collapsed as long as they have at most this many entries, which still fit on a phone.
+/// In a lesson, a log of up to this many entries gets one column per entry, because that many columns still fit on a phone. In longer logs,
+/// several entries are collapsed into one column.
 pub(super) const MAX_UNFOLDED: u64 = 14;
 
-/// On a phone, tight columns (`Column::is_tight`) are only used if the table is at most this many narrow columns wide. Their labels may
-/// have at most `MAX_TIGHT_LETTERS` characters.
+/// Limits for the use of tight columns on a phone. A tight column is just wide enough to show a command (`Column::is_tight`). The whole
+/// table may be at most as wide as `MAX_TIGHT` narrow columns, and each label may have at most `MAX_TIGHT_LETTERS` characters.
 pub(super) const MAX_TIGHT: u64 = 12;
 pub(super) const MAX_TIGHT_LETTERS: usize = 5;
 
 /// The number of narrow columns that fit next to the cluster on a phone while the drawer with the tools is open.
 pub(super) const HALF_A_PHONE: u64 = 6;
 
-/// If at least this many narrow columns fit, free play shows up to `UNFOLDED_ON_A_LAPTOP` entries with their commands.
+/// The width of the table on a laptop, as a number of narrow columns. From this width on, free play shows the commands of up to
+/// `UNFOLDED_ON_A_LAPTOP` entries.
 const A_LAPTOP: u64 = 18;
 const UNFOLDED_ON_A_LAPTOP: u64 = 10;
 /// The table has at least this many columns, so that empty logs still look like logs.
 pub(super) const MIN_COLUMNS: u64 = 3;
 
-/// How many entries of a collapsed column get their own columns when one of them is selected.
+/// A collapsed column stands for several entries. When one of those entries is selected, this many of them get their own columns.
 const OPENED: u64 = 3;
 
 impl Table {
@@ -165,11 +167,12 @@ impl Table {
         let sight = cx.player.inspection.sight.as_deref();
         let named = if sight.is_some() { player::Named::default() } else { player.named() };
         let plan = cx.screen.plan_of_frame(player);
-        // Unless the tools are open, a lesson shows its step's annotations below the logs, instead of the counts and the deleted entries.
+        // In a lesson, the area below the logs shows the annotations of the current step. They replace the counts and the deleted entries
+        // that are otherwise shown there. This doesn't apply while the drawer with the tools is open.
         let has_marks = plan.is_some() && sight.is_none();
         let mut argument = if has_marks { player.argument() } else { Argument::default() };
-        // The reader's own actions can delete entries even if the lesson has reserved no space for rows of deleted entries. Drop the rows
-        // that don't fit.
+        // Deleted entries are shown in extra rows below the logs. The reader's own actions can delete entries even if the lesson has
+        // reserved no space for such rows, so drop the rows that don't fit.
         argument.ghosts.truncate(plan.map_or(0, |plan| plan.logs.mark_lines / GHOST_LINES));
         let code = counts::code().filter(|_| !has_marks);
         let counts = code.map(|code| (code.of)(&cx.view)).unwrap_or_default();
@@ -183,7 +186,7 @@ impl Table {
             Some(sight) => sight.cells.iter().map(|cell| cell.index.0).collect(),
             None => framed.iter().copied().chain(pointed()).collect(),
         };
-        // Lessons show matchIndex and nextIndex with labeled pointers instead of the small ticks in the cells.
+        // Lessons show matchIndex and nextIndex as labeled markers below the log, instead of as small ticks in the cells.
         let has_indexes = cx.screen.draws(Symbol::Indexes, player)
             && (has_tools || player.current_lesson().is_none() || player.practice().is_some());
         let progress = |host: &Host| match sight {
@@ -317,8 +320,8 @@ player::linked! {
 }
 
 impl Row {
-    /// Replaces the row's content with what the selected server last learned about that log. As usual, a solid cell means that the server
-    /// in this row knows that the entry is committed.
+    /// Replaces the row's content with what the selected server last learned about the log in this row. A solid cell keeps its usual
+    /// meaning: the server in this row (not the selected server) knows that the entry is committed.
     fn seen_through(mut self, sight: &Sight, columns: &[Column], player: &Player) -> Row {
         let known = KnownLog::of(self.server, sight);
         if let Some(peer) = sight.knowledge.peer(self.server) {
@@ -333,8 +336,8 @@ impl Row {
                 self.base = 0;
             }
             for (column, cell) in columns.iter().zip(&mut self.cells) {
-                // Only the index and the term of a mentioned entry are known. They identify the command only if the selected server has
-                // the same entry itself (§5.3).
+                // If a message only referred to an entry, the selected server knows just the entry's index and term. These two identify the
+                // command only if the selected server has the same entry in its own log (§5.3).
                 let quoted = |term| {
                     Cell::new(viewer, *column, player, false)
                         .filter(|own| own.terms == [term])
@@ -444,13 +447,14 @@ fn known(host: &Host, player: &Player) -> Option<u64> {
 fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &FeatureContext<State>) -> Wanted {
     let start = logs.iter().map(|log| log.base).min().unwrap_or(0) + 1;
     let ends = logs.iter().map(|log| log.host.log().last_index().0);
-    // In a scenario that defines its own names, don't add empty columns when the last server takes a snapshot.
+    // Normally at least `MIN_COLUMNS` columns follow the entries that all servers have compacted. A scenario that defines its own names
+    // (such as Ana for a client) is an exception, so that no empty columns appear when the last server takes a snapshot.
     let least = if cx.player.names().are_given() { start.max(MIN_COLUMNS) } else { start + MIN_COLUMNS - 1 };
     let longest = ends.fold(start, u64::max);
     let filled = longest.max(least);
     let last = filled.max(reach.unwrap_or(0));
-    // Empty columns are the last to be widened. While the logs show one server's knowledge, a column that only holds the nextIndex mark
-    // stays narrow.
+    // Empty columns are the last to be widened. While the table shows what the selected server knows, a column that exists only to show the
+    // nextIndex marker is never widened.
     let empty = longest + 1..=if cx.player.inspection.sight.is_some() { filled } else { last };
     let chosen = cx.player.inspection.cell.and_then(|cell| cell.index).map(|index| index.0);
     let newest = |count: u64| (start..=longest).rev().take(count as usize);
@@ -471,7 +475,8 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
         let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
         let usual = MAX_UNFOLDED - if has_values { 2 } else { 0 };
         let room = if cx.state.room < HALF_A_PHONE { HALF_A_PHONE } else { usual };
-        // If there are only a few short commands, give all of them tight columns, so that no cell shows only its term number.
+        // If there are only a few commands and all are short, make each column just wide enough for its command. Then no cell has to show
+        // only its term number.
         let count = last + 1 - start;
         let is_tight = start == 1
             && room == usual
@@ -591,7 +596,8 @@ fn shown_machine(host: &Host, argument: &Argument, player: &Player) -> String {
 /// The contents of a state machine as text. Omits the filler keys `i1`, `i2` and so on, which come from logs that a scenario sets up
 /// directly.
 pub(super) fn machine(host: &Host, names: Names<'_>) -> String {
-    // If the scenario has a name for its key's value, show only that name. The column is too narrow to add the key, or any other keys.
+    // If the scenario has a name for the key's current value (as in `name seat 1 …`), show only that name. The column is too narrow to also
+    // show the key, or any other keys.
     if let Some(name) = names.key().and_then(|key| names.value(key, host.key_value().get(key)?)) {
         return name;
     }

@@ -72,7 +72,7 @@ impl Feature for State {
 
     fn claim_draft(&mut self, lines: &mut Vec<String>) {
         let restored = std::mem::take(lines);
-        // The browser's *Back* must not replace a draft with an older one.
+        // Keep the current draft if there is one. The browser's *Back* button restores an older draft, which must not replace it.
         if self.draft.is_empty() {
             self.draft = restored;
         }

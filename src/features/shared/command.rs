@@ -12,17 +12,20 @@ use crate::features::shared::screen::Screen;
 /// The handler for a feature's commands, implemented by its `Command` enum. `S` is the feature's state.
 #[allow(unused_variables, reason = "most commands need none of this")]
 pub(crate) trait CommandHandler<S> {
-    /// Whether the command is enabled, disabled or hidden at the moment. The page checks the locks itself.
+    /// Whether the command is enabled, disabled or hidden at the moment. An implementation doesn't need to check whether the host page has
+    /// locked the command, because the page checks that separately.
     fn availability(&self, cx: &FeatureContext<S>) -> Availability {
         Availability::Enabled
     }
 
-    /// If the command requires another control besides its own, and that control is locked, returns the locked control's id.
+    /// A host page can lock (forbid) controls. If the command depends on a second control besides its own, and the second control is
+    /// locked, returns that control's id.
     fn missing(&self, cx: &FeatureContext<S>) -> Option<&'static str> {
         None
     }
 
-    /// The downloads that must finish before the command runs, besides the chunk that contains the command's own feature.
+    /// The lazily loaded code and lesson texts that must be downloaded before the command runs. The chunk that contains the command's own
+    /// feature doesn't need to be listed.
     fn needs(&self, cx: &FeatureContext<S>) -> Vec<Need> {
         Vec::new()
     }
@@ -89,7 +92,7 @@ macro_rules! commands {
         }
 
         impl Command {
-            /// The control of this command: its button, its keys and its id for locks.
+            /// The control of this command: its button, its keyboard shortcuts, and the id with which a host page can lock it.
             pub fn control(&self) -> &'static $crate::control::Control {
                 use $crate::features::shared::command::control_of;
                 match self {

@@ -31,7 +31,7 @@ pub(crate) struct StagePlan {
     pub(crate) has_shop: bool,
     /// The height of the log table's footer in pixels, when the servers are laid out in rows.
     pub(crate) below_logs_px: u32,
-    /// The largest number of rows that the facts panel has at any step.
+    /// The largest number of facts that any step lists below the cluster. A fact is a duration or an option, and takes one row.
     pub(crate) facts: usize,
 }
 
@@ -46,21 +46,23 @@ pub(crate) struct LogsPlan {
     pub(crate) commands: Vec<(u64, usize)>,
     /// The log indexes that at least one step mentions.
     pub(crate) named: Vec<u64>,
-    /// The servers that need a line below their log, for pointers to its entries.
+    /// The servers that need an extra line below their log, for markers such as commitIndex that point at an entry.
     pub(crate) pointed: ServerSet,
-    /// The number of lines below the logs. `foot_lines` is for a table that a scenario's `show` statement requests, and
-    /// `mark_lines` is for the marks.
+    /// The number of text lines to reserve below the logs. `foot_lines` is for a table that a scenario's `show` statement requests.
+    /// `mark_lines` is for a step's annotations, such as a row of deleted entries.
     pub(crate) foot_lines: usize,
     pub(crate) mark_lines: usize,
-    /// Whether some step has a ghost row, whose heading needs a wide first column.
+    /// Whether any step shows an extra row below the logs, with deleted entries or with the log that a server should end up with. The
+    /// heading of such a row needs a wide first column.
     pub(crate) has_ghost: bool,
     /// The number of characters in the longest text that shows a state machine's contents.
     pub(crate) state_letters: usize,
-    /// Whether any step uses values as its mark. If so, the state machines show only those values.
+    /// Whether any step shows the value of one key in each server's state machine. If so, the column of state machines shows only those
+    /// values.
     pub(crate) has_values: bool,
 }
 
-/// The kind of “desk”, the view in which the reader plays a server and makes its decisions.
+/// How much the “desk” shows. The desk is the view in which the reader takes the role of a server and makes that server's decisions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Desk {
     /// Only the term, the vote and the message.
@@ -73,7 +75,7 @@ pub(crate) enum Desk {
 pub(crate) struct TextPlan {
     /// The minimum height. With fewer lines, the reader would have to scroll to see a step, an answer, a verdict or a hint.
     pub(crate) needed: usize,
-    /// The preferred height, which also leaves room for the previous step.
+    /// The preferred height, which also leaves room for the text of the previous step.
     pub(crate) wanted: usize,
 }
 
@@ -100,7 +102,7 @@ impl StagePlan {
         }
     }
 
-    /// The height in pixels of the facts panel, when the servers are laid out in rows.
+    /// The height in pixels of the list of durations and options below the cluster, when the servers are laid out in rows.
     pub(crate) fn facts_px(&self) -> u32 {
         if self.facts == 0 { 0 } else { 19 * self.facts as u32 + 16 }
     }

@@ -69,8 +69,8 @@ pub(crate) fn lease(world: &World, host: &Host) -> Option<Remaining> {
 /// but it can animate a rotation. So the arc consists of two half circles, each clipped to its own side. Each half rotates until it
 /// has left that side and is hidden.
 pub(crate) fn arc(class: Classes, at: Vector, r: f64, left: Left, key: u8) -> Html {
-    // Each half circle starts slightly before its own side, so no gap shows between the halves. It ends slightly short of the other
-    // side, so nothing remains visible once it has rotated away.
+    // Each half circle is clipped to one side of the circle. It starts slightly outside that side, so that no gap shows between the halves.
+    // It ends slightly short of the side's edge, so that nothing remains visible once it has rotated away.
     let way = format!("M-.6 -{r}A{r} {r} 0 0 1 .6 {r}", r = px(r));
     let half = |degrees: f64, turned: [&'static str; 3]| {
         let movement = match left {

@@ -212,10 +212,11 @@ pub(super) fn wires(
             .receipts()
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
-        // In a figure (a static picture of a run) that shows a server's decision, the line to the server would look like a message. The
-        // client's status already names the server.
+        // In a figure (a static picture of a run) that shows a server's decision, omit the line from the waiting client to the server,
+        // because it would look like a message. The client's status already names the server.
         let is_aside = inputs.controls.sends_taps && inputs.decider().is_some();
-        // Several clients can share one portrait. If an answer's arrow already leads to that portrait, the line would cross the arrow.
+        // Several clients can share one portrait. If the arrow of another client's answer already leads to that portrait, omit this
+        // client's line to the server, because it would cross the arrow.
         let has_answer = labels.iter().any(|label| matches!(label.anchor, Anchor::Arrow { to: Endpoint::Client(to), .. } if to != client && figure_of(to) == figure_of(client)));
         if !waits
             || has_answer
@@ -245,7 +246,8 @@ pub(super) fn wires(
 fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (Outcome, String) {
     if let Some(write) = write_of_start_page(inputs) {
         return match status(Some(write), inputs.player.names(), has_room) {
-            // The server refused the write because it had just lost its leadership. The next write goes to the new leader.
+            // The server refused the write because it had just lost its leadership. Show *waiting* instead of the refusal, because the
+            // start page sends its next write to the new leader.
             (Outcome::Refused, _) => (Outcome::Waiting, tr!("waiting")),
             status => status,
         };
@@ -330,7 +332,8 @@ fn write_of_start_page(inputs: StageInputs<'_>) -> Option<&Asked> {
     inputs.run.operations().latest(World::START_PAGE).filter(|_| inputs.player.scene == Scene::Welcome)
 }
 
-/// Whether a request has written this client's name as its value, as happens when a scenario's setup acts on the client's behalf.
+/// Whether any request has written a value with the same name as this client, such as *Ana*. That happens when a scenario's setup acts on
+/// the client's behalf.
 fn was_stood_in_for(client: ClientId, inputs: StageInputs<'_>) -> bool {
     let names = inputs.player.names();
     inputs.run.chronicle().receipts().any(|receipt| names.written(receipt.operation) == names.client(client))
@@ -370,8 +373,8 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     let line = |class, words, room| fitted_line(class, words, 0.0, layout.font_size, room);
     let (name, result) = match (style, outcome) {
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
-        // The `shop` module draws the buyer's ticket. In a compact layout, the ticket takes the position of the status text, so the status
-        // is omitted.
+        // In the ticket shop lessons, the `shop` module draws the ticket that a client has bought. In a compact layout, the ticket takes
+        // the position of the client's status text, so the status is omitted.
         (ClientStyle::Shop(shop), _) if shop.is_tight && seller(client, inputs.run).is_some() => {
             (if outcome == Outcome::Refused { name + outcome.sign() } else { name }, Html::default())
         }
@@ -406,7 +409,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
 
 /// Draws a head and shoulders. The first two named clients have distinctive heads, so that they can be told apart.
 fn portrait(index: Option<usize>, radius: f64) -> Html {
-    /// The radius that the paths are drawn for.
+    /// The portrait radius that the coordinates in the SVG paths below assume.
     const RADIUS: f64 = 29.0;
     const SHOULDERS: &str = "M-14.5 17a14.5 12 0 0 1 29 0z";
     let (behind, front) = match index {
@@ -431,7 +434,7 @@ fn portrait(index: Option<usize>, radius: f64) -> Html {
 
 /// A ticket with a notch on either side.
 fn ticket(words: String, room: f64, layout: Layout) -> Html {
-    /// In em.
+    /// The height of the ticket, in em.
     const HEIGHT: f64 = 1.4;
     const NOTCH: f64 = 0.2;
     let em = layout.font_size;

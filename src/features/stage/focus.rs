@@ -40,7 +40,7 @@ pub(super) struct StageFocus {
     pub(super) messages: Vec<MessageId>,
     /// The labels to show, the most important first.
     pub(super) labels: Vec<Label>,
-    /// Whether the sentence is about which servers can reach each other. If so, the working links are emphasized.
+    /// Whether the sentence above the picture is about which servers can reach each other. If so, the working links are emphasized.
     pub(super) is_about_reach: bool,
     pub(super) reliance: Reliance,
 }
@@ -78,9 +78,9 @@ impl StageFocus {
     }
 }
 
-/// Whether the labels illustrate the generated summary of the run (`Account`) instead of a lesson's step. The summary is used in free play,
-/// and once the reader has changed a lesson's run. It isn't used if its terminology hasn't been taught yet, or if it could give away the
-/// answer to a question.
+/// Whether the labels in the picture illustrate the generated summary of the run (`Account`) instead of a lesson's step. They do in free
+/// play, and once the reader has changed a lesson's run. They don't if the reader hasn't learned the summary's terminology yet, or if the
+/// summary could give away the answer to a question.
 fn follows_account(inputs: StageInputs<'_>) -> bool {
     let player = inputs.player;
     let is_own_run = player.is_free() || player.has_changed_run() && !player.is_at_step();

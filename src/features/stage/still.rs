@@ -43,7 +43,8 @@ impl StillPlaces {
         self.height = self.height.max(height(player));
     }
 
-    /// Records the current partition, so that the servers of each side are drawn next to each other if earlier partitions allow that.
+    /// Records the current network partition for the layout. The servers on each side are then drawn next to each other, unless that
+    /// conflicts with a partition that was recorded earlier.
     pub(crate) fn include_split(&mut self, world: &World) {
         planned::include_split(&mut self.plan, world);
     }

@@ -63,8 +63,8 @@ fn up_next(cx: &ViewContext) -> Option<String> {
     Some(translated("Next: ").to_owned() + &Route::from(next).name())
 }
 
-/// The label and the destination of the button that continues after a lesson. Only readers on the playground's own site follow a learning
-/// path. Other readers go to the next lesson, except that the last lesson for beginners leads to the next unfinished lesson.
+/// The label and the destination of the button that continues after a lesson. On the playground's own site, the button follows the reader's
+/// learning path. Elsewhere, it opens the next lesson. After the last lesson for beginners, it opens the next unfinished lesson instead.
 fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Stop)> {
     let (player, progress) = (cx.player, &cx.player.progress);
     let is_on_path =

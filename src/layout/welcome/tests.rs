@@ -203,8 +203,8 @@ fn check_random_taps(seeds: std::ops::Range<u64>) {
                 captions.insert(caption);
                 pass(&mut page);
             }
-            // Test `is_true_caption` itself. Captions from other moments are often false here, so it must reject each kind of
-            // caption at some point.
+            // Test `is_true_caption` itself, by also giving it the captions from other moments. Those are often false at this moment, so
+            // the function must reject each kind of caption at least once.
             rejected
                 .extend(captions.iter().filter(|other| !is_true_caption(other, &page.player.run)).cloned());
             if dice.below(5) == 0 {

@@ -180,8 +180,8 @@ pub(super) fn take_effect(operation: Operation, value: Option<i64>) -> (Option<i
     }
 }
 
-/// Whether some of `commands`, in some order, can turn `value` into a value that satisfies `wanted`. Each candidate is the
-/// current value or a value that a command writes, plus any subset of the additions in `commands`.
+/// Whether some of `commands`, in some order, can turn `value` into a value that satisfies `wanted`. The search starts from `value`
+/// and from each value that a command writes. To each of these, it applies every subset of the `Add` commands.
 fn is_reachable(
     value: Option<i64>,
     commands: &[Operation],

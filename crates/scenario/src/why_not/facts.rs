@@ -12,7 +12,7 @@ use sim::{
 use super::Prediction;
 use crate::narrate::words::{list, millis};
 
-/// A part of a sentence, with what it predicts.
+/// A part of an explanation's sentence, together with any prediction that this part makes about the run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Clause {
     pub(super) text: String,
@@ -205,7 +205,8 @@ fn separated(
             let is_full =
                 world.host(to).is_some_and(|host| host.is_disk_full() && must_write(world, from, host, asks));
             let obstacle = obstacle.or(is_full.then_some(Obstacle::FullDisk));
-            // Only a cut stops messages that are already on their way.
+            // If a request or reply is already in flight, ignore the obstacle unless it is a cut link. Only a cut link stops a
+            // message that has already been sent.
             obstacle.filter(|obstacle| matches!(obstacle, Obstacle::Cut(_)) || !has_in_flight(to))
         }
     };
@@ -263,8 +264,8 @@ fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
     if voter.vote() == Some(candidate.id()) && candidate.term() < voter.term() {
         return false;
     }
-    // A candidate that has lost its term restarts in an earlier term. It may reach the lost term again just as an old vote from
-    // that term arrives, and that vote needs no new write.
+    // A candidate can lose its current term in a crash, and restart in an earlier term. It may then reach the lost term again just
+    // as an old vote for that term arrives. The voter needs no new disk write for that vote.
     let flying = world.flights().filter_map(|(_, flight)| {
         if let Packet::Raft(message) = &flight.packet { Some(message) } else { None }
     });

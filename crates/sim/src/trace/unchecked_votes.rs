@@ -43,7 +43,8 @@ impl Trace {
     }
 }
 
-/// Whether the reporting server accepts an AppendEntries that reaches `index` and lists the terms of its entries.
+/// Whether `letter` is an AppendEntries that the server in `report` accepts, that covers the log at least up to `index`, and that
+/// lists the terms of its entries.
 fn brings(letter: &Letter, report: &Report, index: LogIndex) -> bool {
     matches!(letter.says, Says::AppendEntries { entries: Sent::Terms(_), .. })
         && matches!(report.told, Told::Handle { grants: Some(true), .. })

@@ -59,9 +59,9 @@ impl World {
         let was_refused = std::mem::take(&mut self.client_mut(client).was_refused);
         let gives_up =
             !was_refused && self.setup.client_attempts.is_some_and(|max_attempts| max_attempts <= attempts);
-        // A client that gives up sends its next operation to the same server. With only one attempt per operation, the client would
-        // never leave that server. So treat the timeout as a redirect to the same server. The client then detects a redirect loop,
-        // and tries another server.
+        // A client that gives up sends its next operation to the same server. If it has only one attempt per operation, it would
+        // stay with an unresponsive server forever. To prevent that, treat the timeout as if the server had redirected the client
+        // to itself. The client then detects a redirect loop, and tries another server.
         if !gives_up || attempts == 1 && !self.follow(client, asks, asks) {
             let servers = self.hosts.len();
             self.client_mut(client).try_another(servers);
@@ -69,7 +69,7 @@ impl World {
         if gives_up { self.give_up(client, out) } else { self.ask(client, out) }
     }
 
-    /// Passes a redirect from `from` to the client. Returns whether the client follows it to `leader`.
+    /// Tells the client that the server `from` has redirected it to `leader`. Returns whether the client follows the redirect.
     fn follow(&mut self, client: ClientId, from: ServerId, leader: ServerId) -> bool {
         let longest = self.setup.config.election_timeout_max.as_micros();
         let (now, election) = (self.now, Duration::from_micros(3 * longest));
@@ -151,9 +151,9 @@ impl World {
         }
     }
 
-    /// Handles a `NotLeader` answer to a one-shot client. The client follows the first redirect. A second redirect, or an answer
-    /// that names no other server as the leader, ends the operation. But if the request was sent more than once, the client keeps
-    /// waiting, because another copy may still take effect.
+    /// Handles a `NotLeader` answer to a one-shot client (a client that never retries by itself). The client follows the first
+    /// redirect. The operation ends at a second redirect, or at an answer that names no other server as the leader. But if the
+    /// request was sent more than once, the client keeps waiting, because another copy may still take effect.
     fn on_one_shot_refusal(
         &mut self,
         from: ServerId,
@@ -175,7 +175,7 @@ impl World {
         }
     }
 
-    /// Sends the next automatic request, unless too many are waiting.
+    /// Sends the next of the automatic client requests, unless their client's queue is full.
     pub(super) fn load(&mut self, out: &mut Vec<Event>) {
         let keys = ["x", "y", "z"];
         let key = keys[self.load_dice.below(keys.len() as u64) as usize];

@@ -1,5 +1,5 @@
-//! Membership changes (§6, thesis 4.1). A change's episode begins when the leader appends the first configuration entry for it, and ends
-//! when its final configuration entry is committed.
+//! Tracks each membership change (§6, thesis 4.1) as an episode, which is a part of the run that is about one thing. The episode begins
+//! when the leader appends the first configuration entry for the change. It ends when the final configuration entry is committed.
 
 use experiment::ObservedStep;
 use raft::{Change, LogIndex, Membership, Reason, ServerId, Term};
@@ -16,7 +16,7 @@ pub struct MembershipChange {
     pub change: Change,
     /// The leader that appended the latest configuration entry of this change.
     pub leader: ServerId,
-    /// The configuration in the latest entry of this change.
+    /// The configuration in the latest log entry that was appended for this membership change.
     pub membership: Membership,
     /// Whether the final configuration entry is committed. The episode also ends, with this still false, if another entry is committed in
     /// its place.
@@ -70,8 +70,8 @@ impl Account {
         });
     }
 
-    /// Why a leader has left the cluster. A leader only leaves because of the latest membership change, so this is the cause of that
-    /// change.
+    /// Why a leader has left the cluster. A leader can only leave because of the latest membership change, so this returns the cause of
+    /// that membership change.
     pub(crate) fn cause_of_removal(&self) -> Cause {
         let change = self.episodes().rfind(|episode| matches!(episode.kind, Kind::Membership(_)));
         change.map_or(Cause::Timer, |episode| episode.cause.clone())

@@ -68,7 +68,8 @@ fn an_election_gives_only_the_time_without_a_leader() {
         When::Past(moment) => moment.at.as_micros() / 1_000,
         other => panic!("{other:?}"),
     };
-    // S3 loses its majority at the latest when it steps down, and at the earliest when the links heal.
+    // The reported time without a leader starts when S3 loses its majority. That happens between the healing of the links and S3's
+    // step-down.
     let told: u64 = numbers(&player, "won the election")[1][0]
         .strip_suffix(" ms without a leader")
         .unwrap()

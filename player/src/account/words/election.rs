@@ -50,7 +50,7 @@ impl Speaker<'_> {
         Words::new(headline, reason)
     }
 
-    /// The main reason why `leader` won. The text only credits the election timers if nothing else decided the election.
+    /// The main reason why `leader` won. The text names the election timers as the reason only if nothing else decided the election.
     fn why_won(
         &self,
         election: &Election,
@@ -97,8 +97,8 @@ impl Speaker<'_> {
         Some(joined([why_it_stood(candidate, motive), tr!("That made the leader {deposed} step down.")]))
     }
 
-    /// Whether the leader was deposed by a server that was removed or cut off. If so, that is a better explanation than the server's
-    /// outdated log.
+    /// Whether the leader was deposed by a server that had been removed from the cluster or cut off from it. If so, the text gives that as
+    /// the explanation, rather than the fact that the server's log is outdated.
     fn is_disrupted(&self) -> bool {
         let deposer = self.episode.election().and_then(|election| election.deposer);
         matches!(deposer, Some((_, Motive::Removed | Motive::CutOff)))
@@ -146,7 +146,8 @@ impl Speaker<'_> {
         (self.candidates_among(self.world.servers_where(&|host| !hindered.contains(host.id()))), hopeless)
     }
 
-    /// The latest round, if it is a split vote and at least two candidates that could win are still campaigning in its term.
+    /// The election's latest round (the campaigns of one term), if that round is an ongoing split vote. It is ongoing if at least two
+    /// candidates that could win are still campaigning in its term.
     pub(super) fn tie<'e>(&self, election: &'e Election) -> Option<&'e Round> {
         let ((candidates, term), _) = self.candidates();
         election.standing_tie().filter(|round| round.term == term && candidates.len() > 1)
@@ -230,7 +231,8 @@ impl Speaker<'_> {
             if let Some(step_down) = self.causing_step_down() {
                 return Words::new(step_down.headline, joined([step_down.detail, next]));
             }
-            // `Voice::Reader` is used for picture captions, which already begin with the crash. So don't mention the crashed servers again.
+            // `Voice::Reader` is used for the captions of pictures, and such a caption already begins by describing the crash. So don't
+            // mention the crashed servers again.
             let is_untold = |host: &Host| host.server().is_none() && self.voice != Voice::Reader;
             Words::new(self.no_leader(), have_crashed(self.world.servers_where(&is_untold)) + &next)
         }

@@ -1,4 +1,5 @@
-//! The extra details that the list of episodes shows for an episode: its cause, its statistics, and a sentence for each key moment.
+//! The extra details that the list of episodes shows for an episode (a part of the run, such as an election or a request). The details are
+//! the episode's cause, its statistics, and a sentence for each of its important steps (`KeyMoment`).
 
 use experiment::Experiment;
 use language::tr;
@@ -35,13 +36,15 @@ impl Episode {
 
     fn cause_in_words(&self, account: &Account, run: &Experiment) -> Option<String> {
         let cause = match (&self.cause, &self.kind) {
-            // Each of these episodes describes the action that caused it, so a separate cause would only repeat the headline.
+            // For these kinds of episode, the headline already describes the action that caused the episode. A separate line about the
+            // cause would only repeat it.
             (_, Kind::Action { .. } | Kind::Request(_) | Kind::Message(_) | Kind::Membership(_)) => {
                 return None;
             }
             (Cause::Start | Cause::Timer, _) => return None,
             (Cause::Action(deed), _) => Words::new(deeds::what_happened(&deed.action), String::new()),
-            // Don't quote the election's headline: it describes the election's outcome, which came after the step-down.
+            // The cause of this step-down is an election. Don't quote that election's headline, because it describes the election's
+            // outcome, which came after the step-down.
             (Cause::Episode { .. }, Kind::StepDown { .. }) => {
                 return Some(tr!("Cause: another server began an election."));
             }
@@ -84,7 +87,7 @@ impl Episode {
         (delay.as_millis() > 0).then(|| tr!("The leader sent the entry {} after appending it. By default, a leader waits for a follower's reply before sending it more.", duration(delay)))
     }
 
-    /// One sentence that describes a key moment of this episode.
+    /// One sentence that describes `key`, which is one of the important steps of this episode.
     pub fn key_moment_in_words(&self, key: &KeyMoment, run: &Experiment, voice: Voice) -> String {
         match key.milestone {
             Milestone::Acted(Action::Cluster(ClusterAction::Request {

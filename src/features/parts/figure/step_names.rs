@@ -2,7 +2,8 @@
 
 use scenario::Scenario;
 
-/// Steps are labeled with letters, as in a paper. Numbers are used if the captions already use letters for something else.
+/// How the steps of a figure are labeled. The default is letters, like the parts of a figure in a paper. Numbers are used if the captions
+/// already use letters for something else.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum StepNames {
     #[default]

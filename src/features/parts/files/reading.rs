@@ -1,5 +1,5 @@
-//! Reads the files that the visitor has chosen. Opening the files needs this lazily downloaded module anyway, so the code that reads them
-//! is here too, and stays out of the main bundle.
+//! Reads the files that the visitor has chosen. This code is in a lazy chunk to keep the main bundle small. Opening the files needs the
+//! same chunk anyway.
 
 use experiment::SessionError;
 use js_sys::Uint8Array;

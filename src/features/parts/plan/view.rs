@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::{labeled_button, line_to_copy};
 use crate::ui::drawn;
 
-/// The planner: its headline, the form and the report.
+/// Draws the *Plan a cluster* page: its headline, the form and the report.
 pub(crate) fn plan(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let state = cx.state;
     let percent = state.forecasts().map(Forecast::percent).min().unwrap_or(100);

@@ -57,7 +57,8 @@ pub(crate) fn copies(inputs: StageInputs<'_>) -> Option<Label> {
     let all = world.hosts().len() as u32;
     let latest = |host: &Host| Some((host.id(), plain::stored(host, inputs).pop()?));
     let values = || world.hosts().iter().filter_map(latest);
-    // A client that retries with a new leader leaves its first request in the old leader's log.
+    // A client that retries with a new leader leaves its first request in the old leader's log. In a scenario that defines its own names,
+    // that leftover entry gets no label if the retry is already on a majority.
     let is_safe_elsewhere = |text: &str| {
         names.are_given() && values().any(|(_, other)| other.safe == Some(true) && other.text == text)
     };
@@ -66,7 +67,7 @@ pub(crate) fn copies(inputs: StageInputs<'_>) -> Option<Label> {
     let (server, value) =
         unsafe_values.max_by_key(|(server, value)| (value.term, Some(*server) == world.leader()))?;
     let words = match names.key() {
-        // There is only one value, and it is already drawn next to the server, so the label doesn't repeat it.
+        // The scenario is about a single key, whose value is already drawn next to the server. So the label doesn't repeat the value.
         Some(_) => tr!("saved on {} of {all}", value.copies),
         None => tr!("{} on {} of {all}", value.text, value.copies),
     };

@@ -53,8 +53,8 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     }
 }
 
-/// Whether any link is cut between servers that no partition separates. If only the links between the sides of a partition are cut, the
-/// drawing of the partition already shows which servers can reach each other.
+/// Whether any link is cut, apart from the links between the sides of a partition. If not, the drawing of the partition already shows which
+/// servers can reach each other.
 fn has_single_cuts(world: &World) -> bool {
     let sides = player::servers::sides(world);
     player::servers::cut(world)

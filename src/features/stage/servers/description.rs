@@ -109,8 +109,9 @@ fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
     let world = inputs.run.world();
     let (id, membership, mut notes) = (host.id(), membership_for(host, world), Vec::new());
     match (membership.outgoing.contains(id), membership.voters.contains(id)) {
-        // A scenario that defines names labels the configuration entry with the same words (*old*, *new*). Omit the note there, because it
-        // would suggest that this server has that entry.
+        // In a scenario that defines its own names (such as Ana for a client), the configuration entry in the log is also labeled
+        // with the words *old* and *new*. Omit the server's note in such a scenario, because the same words would suggest that this server
+        // has that entry.
         _ if inputs.player.names().are_given() => {}
         (true, true) => notes.push(tr!("old + new")),
         (true, false) => notes.push(tr!("old")),

@@ -12,8 +12,8 @@ use crate::features::stage::geometry::{ClientStyle, Layout, Plate, Shape, Space}
 use crate::features::stage::inputs::{Contents, StageInputs};
 use crate::ui::point::{Vector, translate, vector};
 
-/// The label that a server keeps when its role changes. It shows the server's values for beginners, and otherwise what is unusual about the
-/// server.
+/// Draws the label that a server keeps when its role changes. For beginners, the label shows the values that the server has stored. For
+/// other readers, it shows what is unusual about the server.
 pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     match inputs.symbols.contents {
         Contents::Term => remarks(host, space, inputs),
@@ -24,7 +24,7 @@ pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -
     }
 }
 
-/// Whether the values are drawn on the ticket shop's disks.
+/// Whether each server's values are drawn on a picture of its disk. Only the layout for the ticket shop lessons has such pictures.
 pub(super) fn has_disks(layout: Layout) -> bool {
     matches!(layout.client_style, ClientStyle::Shop(shop) if shop.disk_unit > 0.0)
 }
@@ -88,7 +88,7 @@ pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html>
     Some(plate.label("role", at - space.layout.position(host.id())))
 }
 
-/// The evidence for a violated guarantee is numbered. Draws the numbers of the items that refer to this server.
+/// When a guarantee is violated, the page lists numbered items of evidence. Draws the numbers of the items that refer to this server.
 pub(super) fn evidence(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     let numbers = inputs.marked.highlight.numbers_of(host.id());
     if numbers.is_empty() {

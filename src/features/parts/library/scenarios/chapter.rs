@@ -110,7 +110,7 @@ pub(super) fn recaps(cx: &ViewContext) -> Html {
     }
 }
 
-/// The introduction to the paper.
+/// Draws the page that introduces the Raft paper.
 pub(super) fn paper(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div class="spread long-notes">
