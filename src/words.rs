@@ -36,7 +36,7 @@ pub(crate) fn unmarked(text: &str) -> Html {
 fn typeset(sentence: &str, is_wanted: &dyn Fn(&GlossaryWord) -> bool) -> Html {
     let (mut seen, mut follows_mark) = (Vec::new(), false);
     let mut piece = |(text, word): glossary::Piece<'_>| {
-        // Two underlines in a row would look like one.
+        // Don't underline a word directly after another underlined word, because the two underlines would look like one.
         let word = word.filter(|word| !follows_mark && !seen.contains(word) && is_wanted(word));
         follows_mark = word.is_some() || follows_mark && text == " ";
         seen.extend(word);
@@ -73,7 +73,8 @@ struct OpenWord {
     stays: bool,
 }
 
-/// Shows a popup that explains an underlined glossary word in its children. While the popup is open, the children aren't updated.
+/// Wraps text that has underlined glossary words, and shows a popup that explains the word that the visitor picks. While the popup is open,
+/// the wrapped text (`children`) isn't updated.
 #[component]
 pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
     let open = use_state_eq(|| None::<OpenWord>);
@@ -117,7 +118,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
     let onfocusin = move |event: FocusEvent| _ = focused(&event, true);
     let onfocusout = move |_: FocusEvent| lost.set(None);
     let onclick = move |event: MouseEvent| {
-        // The text may be part of an item that reacts to clicks, too.
+        // The glossary word may be inside another clickable element. A click on the word must not also activate that element.
         if clicked(&event, true) {
             event.stop_propagation();
         }

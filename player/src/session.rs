@@ -16,7 +16,7 @@ use crate::scene::Scene;
 use crate::selection::{LogCell, Selected};
 use crate::servers::all_servers;
 
-/// The maximum number of characters in the sender's note.
+/// The maximum number of characters in the note that a visitor can add to a shared link.
 pub const MAX_NOTE_LENGTH: usize = 200;
 
 /// The prefixes of the view state lines that store a scenario's comments (see `docs/sessions.md`).
@@ -24,7 +24,7 @@ const FOCUS_LINE: &str = "focus ";
 const SUMMARY_LINE: &str = "summary ";
 
 impl Player {
-    /// Serializes the session for a link, a file or a reload. `view` contains the lines of state that the player's views want to add;
+    /// Serializes the session for a link, a file or a reload. `view` contains additional lines of UI state that the caller wants to save;
     /// see [`PlayerEvent::Reopened`].
     ///
     /// # Errors
@@ -160,7 +160,7 @@ fn restores_scene(view: &[String], source: SessionSource) -> bool {
         || source != SessionSource::HostPage && view.iter().any(|line| line.starts_with("scene "))
 }
 
-/// Parses the current text of the lesson that a session restores, if any.
+/// Parses the lesson that a saved session restores, if any. Uses the lesson's text in this version of the playground.
 pub(crate) fn lesson_of(view: &[String], source: SessionSource) -> Option<Scenario> {
     let lesson = view.iter().find_map(|line| Player::lesson_in_session(line));
     Scenario::parse(lesson.filter(|_| restores_scene(view, source))?.loaded_text()?).ok()
@@ -175,7 +175,8 @@ fn line_of(question: Question) -> String {
     }
 }
 
-/// Parses the rest of a `why-not` line. Returns `None` unless the question is about a server or client that exists.
+/// Parses the text after the keyword of a saved session's `why-not` line. Returns `None` if the question is about a server or client that
+/// doesn't exist.
 fn question_in(words: &str, player: &Player) -> Option<Question> {
     let words: Vec<&str> = words.split(' ').collect();
     let server = player.server_numbered(words.get(1)?);

@@ -54,11 +54,11 @@ impl Page {
         page
     }
 
-    /// Opens the page for `route`, without overriding the other settings.
+    /// Opens the page for `route` at startup, without overriding the other settings in `options`.
     fn begin_at(&mut self, route: Route, options: &Options) {
         let is_free_play = matches!(route, Route::Playground | Route::Tool(_));
-        // The start page's cluster gets no automatic requests, and has a preset starting moment. So that cluster can't be used if the
-        // settings ask for requests or for a starting moment.
+        // The cluster on the start page gets no automatic client requests, and starts at a preset moment. So that cluster can't be used if
+        // `options` asks for automatic requests or for a starting moment.
         let has_own_run = options.load.is_some() || options.start.is_some() || options.pin.is_some();
         if !has_own_run {
             self.welcome();
@@ -80,7 +80,7 @@ impl Page {
     pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let command = command.into();
         let (notice_count, is_idle) = (self.player.notices.count(), is_idle(&command));
-        // Nothing is downloaded for a locked control.
+        // Don't download the lazily loaded code for a command whose control is locked.
         let is_locked = self.screen.allowed.missing(command.control()).is_some();
         let Some(command) =
             (if is_locked { Some(command) } else { self.hold_if_needed(command, Sender::Visitor) })
@@ -128,8 +128,8 @@ impl Page {
                 self.settle();
             }
         }
-        // Retry the waiting commands when a download ends. Also retry if nothing is missing any more: a chunk may have failed to download
-        // here, but another playground on the page may have loaded it since.
+        // Some commands wait for a lazily loaded chunk of code. Retry them when a download ends. Also retry them if no chunk is missing any
+        // more: a download may have failed here, but another playground on the page may have loaded the same chunk since.
         if has_ended || self.is_holding() && self.features.loading.missing.is_empty() {
             self.release(out);
         }
@@ -143,7 +143,8 @@ impl Page {
         out.append(&mut self.screen.effects);
     }
 
-    /// Changes the player directly and then runs the hooks. Use this for changes that have no command.
+    /// Applies `change` directly to the player, and then dispatches the resulting events as after a command. Use this method if no command
+    /// does what you need.
     pub fn change<T>(&mut self, change: impl FnOnce(&mut Player) -> T) -> T {
         let result = change(&mut self.player);
         self.settle();
@@ -165,7 +166,8 @@ impl Page {
         self.screen.redraw = match () {
             // During a jump, the moments pass too fast to read, and drawing each one would slow the jump down.
             () if self.player.is_under_way() => Redraw::Played(0),
-            // A jump or other work has just ended, and there may be no later frame to show the result, so redraw everything.
+            // A jump in time or a feature's background work has just ended. There may be no later animation frame to show the result, so
+            // redraw everything.
             () if was_under_way || wanted_frames && !self.wants_frames() => Redraw::All,
             () => Redraw::Played(elapsed_us),
         };
@@ -180,7 +182,8 @@ impl Page {
             let events = player.take_events();
             for event in &events {
                 screen.on_event(event, player);
-                // Keep an existing draft, so that the browser's *Back* button doesn't replace it with an older one.
+                // Restore the session's unfinished edits to a figure (a recorded run with captions) only if no such edits are pending.
+                // Otherwise the browser's *Back* button would replace newer edits with older ones.
                 if let PlayerEvent::Reopened(source, view) = event
                     && source.is_restore()
                     && unclaimed_draft.is_empty()
@@ -266,9 +269,9 @@ impl Page {
         (player.waits_for_answer() || is_task).then(|| player.sentence().unwrap_or_default())
     }
 
-    /// Where to move the focus when the focused element disappears. If the element was a message that has arrived, the focus moves
-    /// to the receiver. Otherwise it moves to the playground itself if the tools are open, or to the visitor's next action if they
-    /// aren't.
+    /// Where to move the focus when the focused element disappears. If the element was a message that has arrived, the focus moves to the
+    /// receiving server. Otherwise, if the tools are open, the focus moves to the playground's root element. If the tools are closed, it
+    /// moves to the open question or task, or else to the main button.
     pub fn focus_after_loss(&self) -> Focus {
         match self.features.message.focus_next {
             Some(server) => Focus::On(Selected::Server(server)),
@@ -294,7 +297,7 @@ impl Page {
         }
     }
 
-    /// A command, with the reason if it is not available.
+    /// Pairs `command` with the reason why it is unavailable, if there is one.
     pub(crate) fn checked(&self, command: Command) -> CheckedCommand {
         let refusal = match self.availability(&command) {
             Availability::Disabled(why) => Some(why),

@@ -1,4 +1,4 @@
-//! On a phone, *Details* has no room for the logs. Instead, the servers are drawn in a row, and each server shows the terms
+//! On a phone, the *Details* view has no room for the full logs. Instead, the servers are drawn in a row, and each server shows the terms
 //! of its last few entries.
 
 use raft::LogIndex;

@@ -141,7 +141,7 @@ impl Rect {
 
     /// The point in this rectangle that is nearest to `to`.
     pub(crate) fn nearest(self, to: Vector) -> Vector {
-        // Avoid `f64::clamp`, whose panic message would add the float formatting code to the download.
+        // Avoid `f64::clamp`, because its panic message would add the code for formatting floats to the wasm binary.
         let (min, max) = (self.min(), self.max());
         vector(to.x.min(max.x).max(min.x), to.y.min(max.y).max(min.y))
     }

@@ -7,8 +7,8 @@ use scenario::{Failure, Instruction, Scenario};
 use crate::{Experiment, Landmark};
 
 impl Experiment {
-    /// Builds the scenario that a task's `again` block asks for: a replay of the actions done in this experiment since the task
-    /// began. `whole` is the complete scenario including the task's solution, which the running scenario may lack.
+    /// Builds the scenario that a task's `again` block asks for. That scenario replays the actions done in this experiment since the task
+    /// began. `whole` is the complete scenario, including the task's solution. The running scenario may lack the solution.
     #[must_use]
     pub fn replay_of(&self, whole: &Scenario) -> Option<Scenario> {
         whole.replay(&[])?;
@@ -40,8 +40,9 @@ impl Experiment {
         Some(run)
     }
 
-    /// The scenario's side runs. There is one for each `if` block of the questions asked so far. If all goals are reached,
-    /// there is also one for the `again` block, which replays the task.
+    /// The scenario's side runs, each as a scenario of its own. The questions asked so far have one side run for each `if` block, which
+    /// shows what follows from a wrong answer. If all goals are reached, there is also a side run for the `again` block, which replays the
+    /// task.
     #[must_use]
     pub fn asides(&self) -> Vec<Scenario> {
         let (scenario, director) = (self.scenario(), self.director());

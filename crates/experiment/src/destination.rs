@@ -47,7 +47,7 @@ pub enum Arrival {
 pub(crate) enum Seek {
     /// A seek to a known destination. The value is the status to report when the seek finishes.
     Known(Arrival),
-    /// A search for the next landmark of this kind.
+    /// A search for the next moment of the given kind, such as the next election.
     Next(Waypoint, SeekSearch),
     /// A search for the step in which this message arrives or is lost.
     Arrives(MessageId, SeekSearch),

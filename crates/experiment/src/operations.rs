@@ -8,7 +8,8 @@ use sim::{Answer, Ask, Event, EventKind, Key, Moment, Operation, Packet};
 
 use crate::feed::moment_of;
 
-/// The most recent client operations. The list at a moment doesn't depend on how the cursor got there.
+/// The most recent client operations. At any given moment of a run, the list is the same no matter how that moment was reached, for example
+/// by playing or by seeking.
 #[derive(Clone, Default, Debug)]
 pub struct Operations {
     /// Finished operations, in the order in which they ended.

@@ -219,11 +219,12 @@ expect   violation durability
     assert_eq!(answers(text), ["A"]);
 }
 
-/// Inserts two questions after every other group of consecutive `say` lines. Questions after every group would exceed the
-/// number of events that a scenario may simulate to find its answers.
+/// Inserts two questions after every second group of consecutive `say` lines. A scenario may simulate only a limited number of events to
+/// find its answers, and questions after every group would exceed that limit.
 fn with_questions(text: &str, first_moment: usize) -> String {
     let mut asked = String::new();
-    // Add no questions after a task's buttons: the lines after them may be a replay, which can't have questions.
+    // Add no questions after the first `button` line, which belongs to a task. The remaining lines may describe a replay of the task, and a
+    // replay can't have questions.
     let mut is_task = false;
     let mut moments = 0;
     let mut lines = text.lines().filter(|line| !line.starts_with('#')).peekable();

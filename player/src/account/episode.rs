@@ -20,8 +20,8 @@ use message::HandledMessage;
 use repair::Repair;
 use request::Request;
 
-/// The most key moments that an episode keeps. A limit is needed because an election can go on forever. At the limit, the episode keeps its
-/// earliest and latest key moments, and drops those in the middle.
+/// The maximum number of important steps (`KeyMoment`) that an episode keeps. A limit is needed because an election can go on forever. At
+/// the limit, the episode keeps its earliest and latest steps, and drops those in the middle.
 const MAX_KEY_MOMENTS: usize = 12;
 
 /// A stretch of a run that is about one thing, such as an election or a client's request.
@@ -41,7 +41,7 @@ pub struct Episode {
     pub key_moments: Vec<KeyMoment>,
     /// What the episode is about, and its outcome.
     pub kind: Kind,
-    /// The leader's term at the start of the episode. `None` if no leader's heartbeats could reach a majority then.
+    /// The leader's term at the start of the episode. `None` if at that time there was no leader whose heartbeats could reach a majority.
     pub(super) term: Option<Term>,
     pub(super) sent_at_start: MessageCounts,
     pub(super) sent_at_end: Option<MessageCounts>,
@@ -73,8 +73,8 @@ pub enum Kind {
     Request(Request),
     /// A leader brings a follower's log up to date.
     Repair(Repair),
-    /// `leader`, which led `term`, becomes a follower because of `reason`. If the reason is a higher term, `message` is the kind of message
-    /// that carried that term, and `origin` is the server that started that term, with its motive.
+    /// `leader`, which led `term`, becomes a follower because of `reason`. `message` and `origin` apply if the reason is a higher term.
+    /// `message` is the kind of message that carried the higher term. `origin` says which server started that term, and why.
     StepDown {
         leader: ServerId,
         term: Term,
@@ -103,7 +103,7 @@ pub struct KeyMoment {
     pub milestone: Milestone,
 }
 
-/// What has happened in a key moment.
+/// What happened in one of an episode's important steps (a `KeyMoment`).
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Milestone {
@@ -111,7 +111,8 @@ pub enum Milestone {
     Acted(Action),
     /// A server has decided something.
     Decided { server: ServerId, reason: Reason },
-    /// The vote in `term` is split. If more votes or refusals follow in that term, the key moment is moved to the latest of them.
+    /// The vote in `term` is split. If more votes or refusals follow in that term, this milestone moves to the step of the latest vote or
+    /// refusal.
     Tie { term: Term },
     /// The episode has ended.
     Outcome,
@@ -231,7 +232,7 @@ impl Episode {
     }
 
     /// Ends the episode. A request's episode can be ended a second time, if a later step proves the request's answer wrong. The `Outcome`
-    /// key moment then moves to that step, but `end` stays the same, so the duration doesn't grow.
+    /// milestone then moves to that later step. `end` stays the same, so the episode's duration doesn't grow.
     pub(super) fn close(&mut self, now: Moment, sent: MessageCounts) {
         self.key_moments.retain(|key| key.milestone != Milestone::Outcome);
         self.mark(now, Milestone::Outcome);

@@ -13,8 +13,8 @@ impl Episode {
         matches!(self.kind, Kind::Violation { .. }) || self.request().is_some_and(super::Request::is_harmed)
     }
 
-    /// The moment of the episode's latest notable change. For a request that went wrong, this is when its status (`Receipt`) last changed,
-    /// because a write can go wrong while its episode is still open.
+    /// The moment of the episode's latest notable event. For a request that went wrong, this is the moment at which the request's status
+    /// (`Receipt`) last changed. The episode's start or end wouldn't do, because a write can go wrong while its episode is still open.
     fn latest_news(&self) -> Moment {
         match self.request() {
             Some(request) if request.is_harmed() => request.receipt.changed,
@@ -45,7 +45,7 @@ impl Account {
         let is_since_action = |moment: Moment| action.is_none_or(|action| action <= moment);
         let is_affected = |episode: &Episode| action.is_some() && episode.last_action == action;
         let told = || {
-            // The example write at the start of free play can be the subject only until the visitor's first action.
+            // The headline may describe the automatic example write at the start of free play only until the visitor's first action.
             let is_told =
                 |episode: &&Episode| !episode.is_side_effect() && (!episode.is_by_page() || action.is_none());
             self.episodes().map(Arc::as_ref).filter(is_told).filter(|episode| !episode.has_come_to_nothing())
@@ -55,7 +55,7 @@ impl Account {
         let harm = told()
             .filter(|episode| episode.is_harm() && is_since_action(episode.latest_news()))
             .max_by_key(|episode| (harm_rank(episode), episode.latest_news()));
-        // An unanswered write can't proceed until there is a leader, so the election takes priority.
+        // Prefer an open election to an unanswered write, because the write can't proceed until there is a leader.
         let open = || {
             told()
                 .filter(|episode| episode.is_open() && is_affected(episode) && !is_given_up(episode))
@@ -64,7 +64,7 @@ impl Account {
         let latest = || {
             let is_news = |episode: &&Episode| match episode.kind {
                 _ if is_affected(episode) => true,
-                // A candidate that is cut off starts one election after another, which isn't worth a headline.
+                // A candidate that is cut off starts one election after another. Those elections aren't worth a headline.
                 Kind::Election(_) if action.is_some() && episode.author() != Some(Author::Scenario) => {
                     episode.changes_leader() && (episode.is_open() || is_since_action(episode.latest()))
                 }
@@ -99,8 +99,8 @@ fn harm_rank(episode: &Episode) -> u8 {
     }
 }
 
-/// Whether the episode is a write that will get no answer. Such an episode can stay open forever, and must not hide the election that
-/// follows.
+/// Whether the episode is a write that will get no answer. Such an episode can stay open forever, and must not keep the headline from
+/// describing the election that follows.
 fn is_given_up(episode: &Episode) -> bool {
     episode.request().is_some_and(|request| request.receipt.fate == Fate::NoAnswer)
 }
@@ -111,8 +111,8 @@ fn latest_of(episode: &Episode) -> Moment {
     episode.latest().max(episode.last_action.unwrap_or(episode.start))
 }
 
-/// Whether the episode is something other than a plain action. This breaks ties within one step, because the effect of an action is more
-/// informative than the action itself.
+/// Whether the episode describes more than a plain action. If two episodes share a simulation step, the headline prefers such an episode,
+/// because the effect of an action is more informative than the action itself.
 fn is_outcome(episode: &Episode) -> bool {
     !matches!(episode.kind, Kind::Action { .. })
 }

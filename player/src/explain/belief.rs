@@ -27,7 +27,7 @@ pub enum Belief {
     Follows(ServerId),
     /// Like `Follows`, but the network is partitioned.
     FollowsInSplit(ServerId),
-    /// The server still follows this leader, although it no longer leads the server's current term.
+    /// The server still follows the given leader, although that leader no longer leads the server's current term.
     StillFollows(ServerId),
     /// The server is a follower that knows of no leader in this term.
     KnowsNoLeader(Term),
@@ -41,8 +41,8 @@ pub enum Grounds {
     /// No follower has acknowledged the leader's last entry, which has this index. The leader is waiting for each follower to reply to an
     /// earlier message before it sends that follower more entries.
     HoldsBack(LogIndex),
-    /// Only these followers have acknowledged the leader's last entry, which has this index. The entry is from the leader's own term and
-    /// isn't committed.
+    /// The leader's last entry is from the leader's own term and isn't committed. The fields are the entry's index and the followers that
+    /// have acknowledged the entry.
     Confirmed(LogIndex, ServerSet),
     /// The leader's last entry, which has this index, is from an earlier term and isn't committed.
     Inherited(LogIndex),

@@ -50,9 +50,9 @@ impl Player {
         if last == Some(run.moment()) || is_at_end { before } else { last }
     }
 
-    /// The recent events to point out in the picture. `run` is the player's run, or another branch of it. Pointing out events could give
-    /// away the answer to an open question. So during a question, this returns `None` unless the preceding sentence set up the question at
-    /// the same moment.
+    /// The recent events to point out in the picture. `run` is the player's run, or another branch of it. Returns `None` while a lesson's
+    /// question is unanswered, because the events could give away the answer. The exception is a question that follows a sentence at the
+    /// same moment, because the reader has then already seen the picture.
     pub fn marks<'a>(&self, run: &'a Experiment) -> Option<Marks<'a>> {
         let has_premise = || self.follows_sentence_here() && !self.is_question_the_step();
         if self.waits_for_answer() && !has_premise() || self.scene == Scene::Welcome {
@@ -69,7 +69,8 @@ impl Player {
         let votes = match step_before {
             _ if !is_told => Votes::None,
             Some(_) => Votes::New,
-            // The election before the first step matters only in a scenario about elections.
+            // Show the votes of the election before the first step only if the scenario is about elections, that is, if it has no log
+            // entries.
             None if self.expects_entries() => Votes::None,
             None => Votes::All,
         };
@@ -81,8 +82,8 @@ impl Marks<'_> {
     /// The events to point out in one picture of a figure (a recorded run with captions). `step_before` is the moment of the previous
     /// picture.
     pub fn since(run: &Experiment, step_before: Moment) -> Marks<'_> {
-        // Only show the votes of a finished election in the step in which it is won. In later steps, the votes would hide the message that
-        // another decision is about.
+        // Show the votes of a finished election only in the step in which the election is won. A later step is about another decision, and
+        // the votes would hide the message that led to that decision.
         let is_win = run.chronicle().elections().win.is_some_and(|(won, ..)| won == run.moment());
         let votes = if is_win { Votes::New } else { Votes::None };
         Marks { run, first_event: step_before.events + 1, is_told: true, votes }
@@ -186,10 +187,10 @@ impl Marks<'_> {
         .then_some(candidates)
     }
 
-    /// Whether a term is contested: it has a candidate and no leader, or it has several leaders. If a lesson or a caption describes the run
-    /// (`is_told`), a term with one leader also counts while it still has a candidate.
+    /// Whether a term is contested. A term is contested if it has a candidate and no leader, or if it has several leaders. If a lesson or a
+    /// caption describes the run (`is_told`), a term is also contested if it has one leader and a remaining candidate.
     fn is_contested(self, term: Term) -> bool {
-        // This excludes servers that only ask for pre-votes, because they haven't voted for themselves.
+        // The vote check excludes servers that only ask for pre-votes, because those servers haven't voted for themselves.
         let stands = |host: &Host| host.term() == term && host.vote() == Some(host.id());
         let count =
             |status| self.run.world().servers_where(&|host| stands(host) && host.status() == status).len();
@@ -246,7 +247,8 @@ impl Marks<'_> {
         [first, rest].concat()
     }
 
-    /// Whether, in a scenario, a server recently refused a client's request because it isn't the leader, and is still a follower.
+    /// Whether the server on `host` recently refused a client's request because it isn't the leader, and is still a follower. Always false
+    /// unless a lesson or a caption describes the run.
     pub fn has_redirected(self, host: &Host) -> bool {
         self.is_told_of(host, &|reason| matches!(reason, Reason::RefusedCommand { .. }))
     }
@@ -284,7 +286,8 @@ impl Marks<'_> {
             && self.run.recent().restarted(host.id()).is_some_and(|moment| self.is_news(moment))
     }
 
-    /// Whether a leader has become a follower in a scenario.
+    /// Whether the server on `host` recently stepped down from leader to follower. Always false unless a lesson or a caption describes the
+    /// run.
     pub fn has_stepped_down(self, host: &Host) -> bool {
         let step_down = self.run.chronicle().elections().step_down;
         let is_own_decision = |reason| {

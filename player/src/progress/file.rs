@@ -52,7 +52,7 @@ impl LearningProgress {
         merged.merge(file);
         if merged.left().is_none() {
             merged.take_left(file);
-            // Appending is enough, because the last `lesson` line in the preferences wins.
+            // Appending the learner's position to the preferences is enough, because the last `lesson` line overrides any earlier ones.
             let preferences = format!("{}\n{}", read(stored, Self::PREFERENCES), merged.left_line());
             changes.extend(merged.left().map(|_| (Self::PREFERENCES.to_owned(), preferences)));
         }
@@ -77,7 +77,7 @@ impl LearningProgress {
         Ok(news)
     }
 
-    /// A copy of this progress, merged with what other tabs have stored.
+    /// A copy of this learning progress, merged with the progress that other browser tabs have stored.
     fn with(&self, stored: &Stored) -> LearningProgress {
         let mut progress = self.clone();
         progress.follow(read(stored, Self::KEY));
@@ -98,12 +98,12 @@ impl LearningProgress {
     fn merge(&mut self, file: &str) {
         let mut other = LearningProgress::default();
         other.add(file);
-        // If a learner hasn't finished a lesson and still has the default path through the course, ignore that path, because it isn't a
-        // real choice.
+        // A learner can choose a path through the course. If the learner has finished no lesson and still has the default path, ignore
+        // that path, because it isn't a real choice.
         let has_path = |side: &&LearningProgress| side.has_any() || side.path != Path::default();
         let path = [&*self, &other].into_iter().filter(has_path).map(|side| side.path).max();
-        // Whatever is added last becomes current. So add this browser's progress again, to keep its current test scenarios and its most
-        // recently finished lesson.
+        // `add` lets the data that is added last determine the current test scenarios and the most recently finished lesson. So add this
+        // browser's own progress again after the file, to keep this browser's values.
         let own = self.text();
         self.add(file);
         self.add(&own);
@@ -139,7 +139,7 @@ fn has_meaning(line: &str) -> bool {
     let mut progress = LearningProgress::default();
     progress.add(line);
     progress.take_left(line);
-    // A line of code or homework is checked when it is read.
+    // Accept any line that holds *Write Raft* source code or homework. Such a line is validated later, when it is parsed.
     line.starts_with(code::PREFIX)
         || line.starts_with(homework::PREFIX)
         || progress.left.is_some()
@@ -152,7 +152,8 @@ fn damaged(line: usize) -> String {
     )
 }
 
-/// Merges the code in a progress file with the stored code. Returns the values to store, and the number of new versions of code.
+/// Merges the learner's *Write Raft* source code from a progress file with the source code in the browser's storage. Returns the key-value
+/// pairs to write to the storage, and how many versions of the source code the file has added.
 fn merged_code(file: &str, stored: &Stored) -> Result<(Stored, usize), String> {
     let (mut stores, mut new) = (BTreeMap::new(), 0);
     for (index, line) in file.lines().enumerate() {
@@ -179,8 +180,8 @@ fn merge_homework(file: &str, stored: &Stored, changes: &mut Stored) -> Result<h
     Ok(merged)
 }
 
-/// Builds the message that lists what a file has added. `before` and `after` are the progress texts, and `versions` is the number of
-/// new versions of code.
+/// Builds the message that lists what a progress file has added. `before` and `after` are the serialized progress before and after the
+/// merge. `versions` is how many versions of the learner's *Write Raft* source code were added.
 fn news(before: &str, after: &str, versions: usize, homework: &homework::Merged) -> String {
     let is_new = |line: &&str| !before.lines().any(|known| known == *line);
     let count = |prefix| after.lines().filter(|line| line.starts_with(prefix)).filter(is_new).count();

@@ -1,4 +1,5 @@
-//! Lessons as homework: a student's first answers, and their completion code.
+//! Lessons as homework: a student's first answer to each question, and the completion code that the student hands in as proof of the
+//! result.
 
 use std::cell::{Cell, OnceCell};
 
@@ -21,7 +22,8 @@ pub(crate) struct Attempt {
     /// The lesson's name in completion codes.
     pub(crate) lesson: String,
     saved: Cell<SavedAnswers>,
-    /// The first completion code, and what it says about the task.
+    /// The first completion code (the student's proof of the result) that was generated, and the outcome of the lesson's task that it
+    /// records.
     code: OnceCell<(String, Option<Task>)>,
 }
 
@@ -40,7 +42,8 @@ impl Attempt {
 }
 
 impl Player {
-    /// The reading state of the open lesson, even while the lesson is suspended for *Try it*.
+    /// The reading state of the open lesson. It is also available while the lesson is suspended for *Try it*, where the reader experiments
+    /// with a separate cluster.
     fn lesson_reading(&self) -> &Reading {
         if let Phase::Trying(trial) = &self.reading.phase { &trial.0.reading } else { &self.reading }
     }
@@ -51,7 +54,7 @@ impl Player {
         Some((opened, opened.attempt.as_ref()?))
     }
 
-    /// Whether the lesson is homework that has no completion code yet.
+    /// Whether the lesson is unfinished homework, which means that its completion code hasn't been generated yet.
     pub fn has_open_homework(&self) -> bool {
         self.homework().is_some_and(|(_, attempt)| attempt.code.get().is_none())
     }
@@ -74,8 +77,9 @@ impl Player {
         self.owes_answer() && self.shows.steps && !self.is_trying()
     }
 
-    /// How many of a student's first answers are right, and the number of questions. Like the lecturer's check, this uses the answer
-    /// key of the student's variant, even if the host page has changed the cluster so that the run gave a different answer.
+    /// Returns how many questions the student answered correctly at the first try, and the total number of questions. Like the lecturer's
+    /// check, this uses the answer key of the student's own variant of the lesson. The key applies even if the host page has changed the
+    /// cluster so that the run gave a different answer.
     pub fn first_answers(&self) -> (usize, usize) {
         self.homework().map_or((0, 0), |(opened, _)| {
             let answers = &self.lesson_reading().answers;
@@ -92,7 +96,7 @@ impl Player {
         Some((&attempt.student, code))
     }
 
-    /// What the completion code says about the lesson's task, if there is one.
+    /// The outcome of the lesson's task, as recorded in the student's completion code. `None` if there is no task or no completion code.
     pub fn completed_task(&self) -> Option<Task> {
         self.homework()?.1.code.get()?.1
     }
@@ -115,7 +119,7 @@ impl Player {
         }
     }
 
-    /// Records that a student sees the solution. A point that they have already earned stays.
+    /// Records that the student has seen the solution of the task. A student who has already earned the task's point keeps that point.
     pub(crate) fn give_up_task(&self) {
         if let Some((_, attempt)) = self.homework().filter(|_| self.has_open_homework()) {
             attempt.with_saved(|saved| saved.has_seen_solution = true);
@@ -144,7 +148,8 @@ impl Player {
         }
     }
 
-    /// The indexes of a question's choices in the order in which they are shown, if the lesson is a variant.
+    /// The display order of the choices for the question on `line`, as indexes of those choices. `None` unless the lesson is a student's
+    /// own variant, in which the choices are shuffled.
     pub fn choice_order(&self, line: u32) -> Option<&[u8]> {
         let orders = &self.reading.opened.as_ref()?.choice_orders;
         orders.iter().find(|(asked, _)| *asked == line).map(|(_, order)| &**order)

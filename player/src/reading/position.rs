@@ -18,9 +18,9 @@ const MIN_VISIBLE_US: u64 = 700_000;
 pub enum Prompt {
     /// The text of the current step.
     Step,
-    /// The current step is a question, so the sentence before the question also applies.
+    /// The current step is a question, so the picture also focuses on what the sentence before the question mentions.
     StepBefore,
-    /// No step applies, so the focus follows the events of the run.
+    /// No lesson step applies, so the picture focuses on the events of the run.
     Event,
 }
 
@@ -36,13 +36,14 @@ impl Player {
         self.run.scenario().lines.iter().filter(|line| line.statement.is_step())
     }
 
-    /// How many of the `stops` the run has reached so far.
+    /// How many stops (the lesson's steps and the answers to its questions) the run has reached so far.
     fn stops_passed(&self) -> usize {
         let under_way = self.run.director().line().map_or(0, |line| line.number);
         self.stops().take_while(|line| line.number <= under_way).count()
     }
 
-    /// How many of the `stops` are at the current moment. No event happens between them.
+    /// How many stops (the lesson's steps and the answers to its questions) are at the current moment. No event happens between these
+    /// stops.
     pub(crate) fn stops_here(&self) -> usize {
         let here = self.run.moment();
         let items = self.run.feed().latest(false).take_while(|item| item.moment() == here);
@@ -66,15 +67,17 @@ impl Player {
         Some(self.first_owed_stop().map_or(index, |owed| index.min(owed)))
     }
 
-    /// The index in `stops` of the first homework question that the student hasn't answered. The student stays at that question even if
-    /// the run has gone past it, which happens when the host page seeks or acts. Otherwise the student would lose the question's point.
+    /// The index in `stops` of the first homework question that the student hasn't answered. The student stays at that question even if the
+    /// host page has moved the run past it, by seeking or by acting on the cluster. Otherwise the student would lose the chance to score a
+    /// point for the question.
     fn first_owed_stop(&self) -> Option<usize> {
         let line =
             self.first_owed_line().filter(|_| self.must_answer_first() && self.reading.aside.is_none())?;
         self.stops().position(|stop| stop.number == line)
     }
 
-    /// Selects one of the [stops](Player::stops) that share the current moment. `index` counts from the scenario's first stop.
+    /// Goes to one of the [stops](Player::stops) (the lesson's steps and the answers to its questions) at the current moment. Several stops
+    /// can share a moment. `index` counts from the scenario's first stop.
     pub fn select_stop(&mut self, index: usize) {
         self.playback.waited_us = 0;
         self.reading.chosen = Some((self.run.moment(), index));
@@ -114,7 +117,8 @@ impl Player {
             self.is_playing() && self.playback.waited_us < MIN_VISIBLE_US && !self.is_at_decision();
         match self.asked_here() {
             _ if self.is_hands_on_task() && self.has_reached_goals() => Prompt::Event,
-            // Keep focusing on the step, because it states the rule of the task that the reader has broken.
+            // The reader has broken a rule of the task. Keep the picture focused on the current step, because the step's text states that
+            // rule.
             _ if self.is_hands_on_task() && self.has_diverged() => Prompt::Step,
             Some(asked) if asked == self.run.moment() || has_just_begun => Prompt::StepBefore,
             None if self.is_past_last_step() => Prompt::Event,
@@ -166,7 +170,7 @@ impl Player {
             && !self.has_changed_run()
     }
 
-    /// Whether there is another step at this moment.
+    /// Whether the lesson has a later step at the current moment of the run.
     pub(crate) fn has_more_to_read(&self) -> bool {
         self.current_stop() < self.last_stop()
     }
@@ -187,7 +191,7 @@ impl Player {
             || self.current_stop().is_some_and(|index| 0 < index)
     }
 
-    /// Whether auto-play shows a step that has not been read yet.
+    /// Whether auto-play is currently showing a lesson step that the reader hasn't had time to read yet.
     pub(crate) fn is_reading(&self) -> bool {
         self.reading.is_auto_playing()
             && self.is_playing()
@@ -269,7 +273,7 @@ impl Player {
         self.lesson_run().scenario().has_solution()
     }
 
-    /// The scenario including its solution, once the goals of its task are reached.
+    /// The whole scenario, including the solution of its task. `None` until the task's goals are reached.
     pub(crate) fn solved_task(&self) -> Option<&Scenario> {
         if self.has_reached_goals() && self.is_hands_on_task() { Some(self.whole_scenario()?) } else { None }
     }
@@ -309,8 +313,8 @@ impl Player {
     }
 
     fn lines_before_step(&self) -> impl Iterator<Item = &Line> {
-        // In a replay, include the lines up to the second step, so that the symbols for the added Raft rule are already visible while
-        // the reader's actions are replayed.
+        // A replay repeats the reader's actions with an additional Raft rule switched on. In a replay, include the scenario's lines up to
+        // the second step, so that the symbols for that rule are already visible while the actions are repeated.
         let is_replay =
             self.reading.aside.as_ref().is_some_and(|aside| matches!(aside.kind, AsideKind::Replay(_)));
         let first = self.stops().nth(is_replay.into()).map_or(u32::MAX, |line| line.number);
@@ -343,7 +347,7 @@ impl Player {
         self.is_over() && !self.has_reached_goals()
     }
 
-    /// Whether a line of the open scenario has failed after the visitor had changed the cluster.
+    /// Whether the visitor has changed the cluster, and a line of the open scenario has then failed.
     pub fn has_diverged(&self) -> bool {
         self.run.director().failure().is_some() && self.manual_actions().next().is_some()
     }

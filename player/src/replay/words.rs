@@ -1,5 +1,6 @@
-//! Explains the first decision that differs in a replay. The usual event descriptions assume that the reader knows all of Raft. These
-//! explanations only use words that the course has taught by the time it introduces the rule in question.
+//! After a task, the reader can replay the same actions with a missing Raft rule switched on. This module explains the first decision that
+//! differs in that replay. The usual event descriptions assume that the reader knows all of Raft. These explanations only use words that
+//! the course has taught by the time it introduces the rule.
 
 use language::{tr, translated};
 use raft::{ElectionCause, Flaw, Flaws, LogIndex, ReadProof, Reason, ServerId};
@@ -10,8 +11,8 @@ use super::TurningPoint;
 use crate::explain::decision::{Comparison, Decision, Held, Ruling};
 use crate::text;
 
-/// Builds the turning point for one `reason` of a decision that a server has just made. `world` is the world in which `flaws` are
-/// switched off.
+/// Builds the `TurningPoint` (the first decision that differs in a replay) for one `reason` of a decision that a server has just made.
+/// `world` is the replay's simulation, in which the deliberate bugs in `flaws` are switched off.
 pub(super) fn of_decision(
     decision: &Decision,
     reason: Reason,
@@ -35,8 +36,8 @@ pub(super) fn of_decision(
     })
 }
 
-/// Builds the `TurningPoint` for a rule that produces no `Reason`, such as a rule about disk writes. The server `s` follows the rule here,
-/// and one of `flaws` would break it.
+/// Builds the `TurningPoint` (the first decision that differs in a replay) for a Raft rule that produces no `Reason`, such as a rule about
+/// disk writes. At `moment`, the server `s` follows a rule that one of the deliberate bugs in `flaws` would break.
 pub(super) fn of_rules(moment: Moment, s: ServerId, flaws: Flaws) -> TurningPoint {
     let rule = |flaw| {
         tr!("The rule: {}. Without it, {}.", translated(rule_broken_by(flaw)), translated(flaw_does(flaw)))
@@ -146,8 +147,8 @@ fn refusal(s: ServerId, ruling: &Ruling) -> Option<(String, String)> {
                 "{leader} asked, “Do you have entry {index} from term {term}?” But {s}'s entry {index} is from term {own}, so it is a different entry."
             ),
         ),
-        // The text gives no number of copies. The picture shows all copies, but the leader only counts those that it has heard about,
-        // so the numbers could differ.
+        // The text doesn't say how many servers have the entry. The picture shows all copies, but the leader only counts the copies that it
+        // has heard about, so the two numbers could differ.
         (Reason::WithheldCommit { index, .. }, Comparison::EntryTerm { entry: entry_term, own: term }) => (
             tr!("{s} does not commit entry {index} yet"),
             tr!(
@@ -158,7 +159,7 @@ fn refusal(s: ServerId, ruling: &Ruling) -> Option<(String, String)> {
     })
 }
 
-/// A headline and an explanation for a decision that `refusal` doesn't cover.
+/// A headline and an explanation for a server's decision. Used if the function `refusal` has no text for the decision.
 fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)> {
     let s = host.id();
     Some(match reason {
@@ -212,7 +213,7 @@ fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)>
     })
 }
 
-/// Whether the request in the entry at `index` is also in an earlier entry. That the server skipped the entry doesn't prove this, because a
+/// Whether the client request in the entry at `index` is also in an earlier entry. A skipped entry isn't always such a repeat, because a
 /// server also skips a request that a later request has overtaken.
 fn is_repeat(host: &Host, index: LogIndex) -> bool {
     let command = host.log().entry(index).map(|entry| &entry.command);

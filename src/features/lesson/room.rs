@@ -23,7 +23,8 @@ pub(crate) fn text_plan(scenario: &Scenario, summary: &str, has_toolbar: bool) -
     let sentences = || scenario.statements().filter_map(Statement::prose).map(|text| lines(text, SENTENCE));
     let longest = sentences().max().unwrap_or(0);
     let questions = scenario.questions().map(|question| with_answers(&question).max(with_verdict(&question)));
-    // The page puts three words before the summary, and after a task it adds a sentence that says who solved the task.
+    // The page puts three words before the summary (the 16 characters below). After a task, the page also adds a sentence that says who
+    // solved the task (`credit`, in lines).
     let credit = if scenario.has_solution() { 2 } else { 0 };
     let ending = last_step(scenario) + credit + (language::width(summary) + 16).div_ceil(SUMMARY) + 1;
     let needed = questions.chain([longest, ending, of_task(scenario, has_toolbar)]).max().unwrap_or(0);
@@ -52,7 +53,7 @@ fn with_answers(question: &QuizQuestion) -> usize {
         AnswerKind::Servers => 2,
         _ => 1,
     };
-    // The gaps between the rows add up to a line.
+    // `rows.div_ceil(4)` covers the gaps between the rows of buttons: one line of text for every four rows.
     lines(&question.text, QUESTION) + BUTTONS * rows + rows.div_ceil(4)
 }
 

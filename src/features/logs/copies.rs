@@ -23,12 +23,13 @@ pub(crate) struct Copies {
     /// The servers that have the entry. `members` is the configuration whose majority can commit it.
     pub(super) holders: ServerSet,
     pub(super) members: raft::Membership,
-    /// The leader, and the number of copies that the leader knows of. This is only set if the leader knows that a majority has the entry,
-    /// but doesn't know of all copies.
+    /// The leader, and the number of copies that the leader knows of. This is set only if that number is at least a majority, but smaller
+    /// than the real number of copies.
     known: Option<(ServerId, u32)>,
     /// The number of counted servers that have the entry, and the total number of counted servers.
     pub(crate) share: (u32, u32),
-    /// In a joint configuration, the same two numbers as in `share`, separately for the old and the new voters.
+    /// In a joint configuration, two pairs: one for the old voters and one for the new voters. Each pair says how many of those voters have
+    /// the entry, and how many voters there are.
     halves: Option<[(u32, u32); 2]>,
     /// Whether the entry is committed. `None` until the lesson has explained commits.
     pub(crate) verdict: Option<Verdict>,
@@ -85,7 +86,8 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let term_in = |host: &Host| host.log().entry(index).map(|entry| entry.term);
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
     let term = term_in(holders.min_by_key(|host| (!named.contains(host.id()), host.leading().is_none()))?)?;
-    // If a server has just replaced its entry at this index, the step may mean the old entry, so a count could mislead.
+    // If a server has just replaced its entry at this index, the lesson's step may be about the old entry. A count of the new entry's
+    // copies could then mislead the reader.
     let has_lost_it =
         |host| Deletion::marked(host, player).is_some_and(|lost| lost.indexes.contains(&index.0));
     let is_unclear = player.lesson().is_some() && !plays && world.hosts().iter().any(has_lost_it);
@@ -122,8 +124,8 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     let members = membership(world);
     let leader =
         world.leader().and_then(|leader| world.host(leader)).filter(|leader| holders.contains(leader.id()));
-    // The number of copies only decides the verdict if all servers are voters, the configuration isn't joint, and no deliberate bug is
-    // switched on.
+    // The number of copies alone decides whether the entry is committed only in the simple case: all servers are voters, the configuration
+    // isn't joint, and no deliberate bug is switched on.
     let only_counts = members.voters == all_servers(world)
         && !members.is_joint()
         && world.setup().flaws().iter().next().is_none();
@@ -150,8 +152,8 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     {
         Verdict::OldTerm
     } else {
-        // Give no verdict, because it could contradict the lesson. A lesson calls an entry committed once no other log could replace it,
-        // even if no server has marked it as committed yet (§5.4.2).
+        // Don't say whether the entry is committed, because that could contradict the lesson. A lesson calls an entry committed once no
+        // other log could replace it, even if no server has marked it as committed yet (§5.4.2).
         Verdict::Unknown
     };
     let entries = || world.hosts().iter().filter_map(|host| host.log().entry(index));

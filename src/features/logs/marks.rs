@@ -12,15 +12,16 @@ use crate::ui::style;
 #[derive(Clone, Copy)]
 pub(super) struct Grid<'a> {
     pub(super) columns: &'a [Column],
-    /// The servers that have a row. `pointed` has the servers whose row is followed by a line of pointers (labels such as commitIndex).
+    /// The servers that have a row in the table. `pointed` has the servers with an extra line below their row, for labels such as
+    /// commitIndex that point at an entry.
     pub(super) servers: ServerSet,
     pub(super) pointed: ServerSet,
     /// Whether to show terms. This is false for beginners, who haven't learned about terms yet.
     pub(super) has_terms: bool,
 }
 
-/// The height of a ghost row (an extra row of entries below the logs), in lines of the table's footer. `COMPARISON_LINES` is the height of
-/// a comparison.
+/// The height of a ghost row (an extra row of entries below the logs), measured in lines of text. `COMPARISON_LINES` is the height of the
+/// row that compares two cells.
 pub(super) const GHOST_LINES: usize = 2;
 const COMPARISON_LINES: usize = 3;
 
@@ -108,7 +109,8 @@ fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
     })
 }
 
-/// An empty element with CSS custom properties. In a prerendered page, `xtask/site/places.mjs` supplies the properties.
+/// An empty element whose style sets the CSS custom properties in `properties`. In a prerendered page, the script `xtask/site/places.mjs`
+/// supplies those properties.
 fn styled(class: &'static str, properties: String) -> Html {
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| properties.clone());
     html! { <s {class} ~style={style(properties)} data-style={prerendered} /> }

@@ -15,18 +15,19 @@ use crate::platform::scroll;
 use crate::ui::keyed;
 use crate::ui::with_spoken_forms;
 
-/// The maximum number of key moments that the brief list shows for an expanded episode.
+/// The maximum number of important events (key moments) that the brief list shows for an expanded episode, such as an election.
 const MAX_BRIEF: usize = 4;
 
 pub(crate) struct EpisodeList<'a> {
     pub(crate) cx: &'a ViewContext<'a>,
-    /// Whether this is the brief list. The brief list shows only the latest key moments. It also omits the explanations, which the
-    /// headline already shows.
+    /// Whether this is the brief version of the list. The brief list shows only the latest important events (key moments) of an episode. It
+    /// also omits the explanations, because the headline already shows them.
     pub(crate) is_brief: bool,
-    /// `visit` builds the command that jumps to an episode, and `visit_key_moment` the command that jumps to one of its key moments.
+    /// `visit` builds the command that jumps to an episode, such as an election. `visit_key_moment` builds the command that jumps to one of
+    /// the episode's important events.
     pub(crate) visit: fn(u64, Moment) -> Command,
     pub(crate) visit_key_moment: fn(u64, Moment) -> Command,
-    /// Renders the content below the key moments of an expanded episode.
+    /// Renders the footer of an expanded episode, which appears below the list of the episode's important events.
     pub(crate) footer: &'a dyn Fn(&Episode, &Account) -> Html,
     pub(crate) on: &'a Callback<Command>,
 }
@@ -55,7 +56,7 @@ struct Row {
     is_later: bool,
     /// The command that jumps to the episode; `None` if the host page has locked moving through time.
     visit: Option<Command>,
-    /// The key moments and the footer; `None` unless the row is expanded.
+    /// The content of an expanded row: the episode's important events (key moments) and the footer. `None` if the row is collapsed.
     inside: Option<Html>,
     on: Callback<Command>,
 }
@@ -103,7 +104,8 @@ impl EpisodeList<'_> {
     fn inside(&self, row: &rows::Row, account: &Account) -> Html {
         let episode = row.episode;
         let run = &self.cx.player.run;
-        // The brief list shows only decisions and ties. An action already has its own row, and the outcome is this row's headline.
+        // The brief list shows only server decisions and split votes. It omits actions, because each action has its own row. It omits the
+        // episode's outcome, because the row's headline states it.
         let is_listed = |key: &&KeyMoment| {
             !self.is_brief || matches!(key.milestone, Milestone::Decided { .. } | Milestone::Tie { .. })
         };

@@ -14,10 +14,10 @@ pub enum Mode {
     Welcome,
     /// In free play, where the visitor acts on the cluster with four buttons.
     Playing,
-    /// Watching a run that has no steps or action buttons. The run may come from the visitor's own Raft code or from an opened log file, or
-    /// the host page may show only a few panels.
+    /// Watching a run that has no lesson steps and no action buttons. This applies to a run of the visitor's own Raft code, to an opened
+    /// log file, and to a host page that shows only a few panels.
     Watching,
-    /// Experimenting with the cluster from a lesson's question, while the lesson is paused.
+    /// Experimenting with a separate cluster to explore a lesson's question (*Try it*). The lesson is paused meanwhile.
     Trying,
     /// In a lesson, or in any other scenario with something to read.
     Lesson(Phase),
@@ -30,7 +30,7 @@ pub enum Phase {
     Reading,
     /// Playback is paused until the reader answers a question.
     Asked,
-    /// The run shows, or has shown, whether the answer is right.
+    /// The reader has answered a question. The run is showing, or has shown, whether the answer is right.
     Answered,
     /// The run is playing out the consequences of a wrong answer.
     Detour,
@@ -42,9 +42,9 @@ pub enum Phase {
     Task,
     /// The reader has broken a rule of the task.
     Failed,
-    /// The task is solved. The reader can turn on the missing Raft rule and replay the same moves.
+    /// The task is solved. The reader can turn on the missing Raft rule and replay the same actions.
     Solved,
-    /// The reader's moves are being replayed.
+    /// The actions with which the reader solved the task are being replayed.
     Replaying,
     /// There is nothing left to do.
     Finished,

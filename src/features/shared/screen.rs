@@ -39,7 +39,7 @@ pub struct Screen {
     pub(crate) motion: Motion,
     /// Whether full-screen mode has been requested. Browsers allow that request only after a key press or a click.
     pub(crate) has_tried_full_screen: bool,
-    /// Whether the browser is unpacking a link.
+    /// Whether the browser is unpacking the saved session that a shared link contains.
     pub(crate) is_unpacking: bool,
     /// Which events are listed.
     pub(crate) filter: Filter,
@@ -52,7 +52,7 @@ pub struct Screen {
     pub(crate) effects: Vec<SideEffect>,
     /// What must be redrawn after the latest command.
     pub(crate) redraw: Redraw,
-    /// The preferences that belong to no feature.
+    /// The visitor's preferences, except those that an individual feature stores itself.
     pub(crate) preferences: Preferences,
     /// The follow-up commands, which run after the current one.
     pub(in crate::features) next: VecDeque<Command>,
@@ -65,7 +65,8 @@ pub(crate) struct Motion {
     pub(crate) is_reduced: bool,
     /// Whether the `autoplay` setting was given explicitly. If so, that setting decides whether free play begins paused.
     pub(crate) has_autoplay: bool,
-    /// The pace of playback while it is steady, which lets the browser continue the animations by itself.
+    /// The mapping from virtual time to the browser's animation clock, while playback runs at a steady speed. It lets the browser continue
+    /// the animations by itself.
     pub(crate) pace: Option<SteadyPace>,
 }
 
@@ -94,14 +95,14 @@ pub enum Detail {
     Tools,
 }
 
-/// A saved session contains this line if the tools drawer was closed. Only `Scene::Frame` has a drawer; the other scenes
-/// write their own lines.
+/// A saved session contains this line if the tools drawer was closed. Only the main view (`Scene::Frame`) has a drawer. For the other
+/// scenes, the session has a different `scene` line.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
 /// A saved session can contain unfinished edits to a captioned figure. Each line of those edits starts with this prefix.
 pub(crate) const FIGURE_LINE: &str = "figure ";
 
-/// The visitor's preferences, apart from those that a feature keeps.
+/// The visitor's preferences, except those that an individual feature stores itself.
 #[derive(Default)]
 pub(crate) struct Preferences {
     /// Whether the visitor has switched single-character shortcuts off.
@@ -121,9 +122,9 @@ pub(crate) enum Redraw {
     All,
     /// Only the open panel.
     Panel,
-    /// Only what playback has changed in this many microseconds of wall-clock time.
+    /// Redraw only what playback has changed. The value is the elapsed wall-clock time in microseconds.
     Played(u64),
-    /// Nothing until the next animation frame.
+    /// Redraw nothing until the next animation frame.
     Nothing,
 }
 
@@ -140,7 +141,8 @@ impl Screen {
         }
     }
 
-    /// Queues a command, usually another feature's, to run after the current one. Locks don't apply to it.
+    /// Queues a command to run after the current command. The queued command usually belongs to another feature. It runs even if the host
+    /// page has locked its control.
     pub(crate) fn then(&mut self, command: impl Into<Command>) {
         self.next.push_back(command.into());
     }
@@ -159,7 +161,7 @@ impl Screen {
             }
             PlayerEvent::Reopened(source, view) => {
                 self.restore_view(view, source.is_restore(), player);
-                // If the host page has listed panels, show them even if the session was saved with the tools closed.
+                // If the host page has chosen which panels to show, show those panels even if the session was saved with the tools closed.
                 self.shows_tools |= player.shows.host_panels && !source.is_restore();
             }
             PlayerEvent::Answered(request, answer) => {
@@ -182,20 +184,21 @@ impl Screen {
         player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
     }
 
-    /// Whether *Details* is open and has at least one tool for its drawer. It has none if the host page shows only the logs or the
-    /// playback controls.
+    /// Whether the *Details* view is open and has at least one tool panel to put in its drawer. There is no such panel if the host page
+    /// shows only the logs or the playback controls.
     pub(crate) fn has_drawer(&self, player: &Player) -> bool {
         let is_shown_tool = |tab: &Tab| *tab != Tab::Logs && self.panels.shows(Panel::Tab(*tab));
         self.detail(player) == Detail::Tools && Tab::ALL.iter().any(is_shown_tool)
     }
 
-    /// Whether the *Details* sheet, which covers a narrow layout, shows the logs instead of a tool (see `has_sheet`).
+    /// Whether the *Details* sheet shows the logs instead of a tool panel. The sheet covers everything else in a narrow layout (see
+    /// `has_sheet`).
     pub(crate) fn has_logs_as_tool(&self, player: &Player) -> bool {
         self.tab == Tab::Logs && self.has_sheet(player)
     }
 
-    /// Whether, in a narrow layout, *Details* opens as a sheet that covers everything else. It doesn't if the host page has listed panels,
-    /// because those must stay visible.
+    /// Whether the *Details* view opens as a sheet that covers everything else when the layout is narrow. There is no sheet if the host
+    /// page has chosen which panels to show, because those panels must stay visible.
     pub(crate) fn has_sheet(&self, player: &Player) -> bool {
         self.detail(player) == Detail::Tools
             && !player.shows.host_panels
@@ -208,8 +211,8 @@ impl Screen {
         self.can_be_figure(player) && self.allowed.allows("make-figure")
     }
 
-    /// Whether the run can be turned into a figure. This isn't allowed in homework, because a figure would reveal the answers. It
-    /// isn't possible for other Raft implementations, because a figure can only replay the built-in servers.
+    /// Whether the run can be turned into a figure (a sequence of captioned pictures). This isn't allowed in homework, because a figure
+    /// would reveal the answers. It isn't possible for other Raft implementations, because a figure can only replay the built-in servers.
     pub(crate) fn can_be_figure(&self, player: &Player) -> bool {
         let is_test = player.student().is_some() || !player.shows.flaws;
         !is_test && !player.has_guests() && player.world().setup().trace.is_none()
@@ -302,12 +305,12 @@ impl Screen {
         self.location.site.as_deref().filter(|site| site.ends_with('/'))
     }
 
-    /// The open panel in the drawer; the logs if the host page shows no other.
+    /// The panel that is open in the tools drawer. Returns the logs panel only if the host page shows no other panel.
     pub fn open_panel(&self) -> Tab {
         if self.tab == Tab::Logs { self.panels.first_in_drawer() } else { self.tab }
     }
 
-    /// The downloads that are needed to draw a panel and the drawer around it.
+    /// The lazily loaded chunks of code that are needed to draw the panel `tab` and the drawer around it.
     pub(crate) fn needs_for(&self, tab: Tab) -> Vec<Need> {
         let is_catching = tab == Tab::Scenario && self.scenario_tab == ScenarioTab::Catch;
         let own = tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch)));
@@ -406,7 +409,8 @@ impl Screen {
         self.session_with(view, player)
     }
 
-    /// The lines of a saved session that describe the view: the drawer, the library page, the speed, and the regions of a planned cluster.
+    /// The lines of a saved session that describe the view: the tools drawer, the library page and the playback speed. If the run simulates
+    /// a planned deployment, the lines also give each server's region.
     pub(crate) fn view(&self, player: &Player) -> Vec<String> {
         let mut view = vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())];
         match self.route(player) {

@@ -52,7 +52,7 @@ pub(crate) struct Background {
     /// The clients, the notes on links, and the labels of a lesson step's annotations.
     notes: Html,
     /// The lines from clients to servers, and the arrows of links that are cut in one direction. In a lesson, this layer also has the
-    /// ticket shop and the panel of facts.
+    /// drawing of the ticket shop and the panel that lists durations and options.
     wires: Html,
     offers: Vec<Offer>,
     you: Option<clients::YouButton>,
@@ -81,8 +81,8 @@ pub(crate) struct PictureView {
 }
 
 impl PictureView {
-    /// Removes what only makes sense in an animation: the gray dots of unimportant messages, and the crosses of lost messages. The crosses
-    /// are kept if `is_told` is set, because a lesson may refer to them.
+    /// Removes what only makes sense in an animation: the gray dots that stand for unimportant messages, and the crosses that mark lost
+    /// messages. The crosses are kept if a lesson describes the picture (`is_told`), because the lesson may refer to them.
     pub(super) fn without_noise(mut self, is_told: bool) -> PictureView {
         self.messages.retain(|(message, _)| message.look != Look::Quiet);
         if !is_told {
@@ -95,7 +95,8 @@ impl PictureView {
 /// The size that is assumed until the picture is measured. At this size, text is readable on a phone.
 const UNMEASURED: (u32, u32) = (374, 300);
 
-/// The maximum number of gray dots at a lesson's step. More would hide what the step is about, so above this limit no gray dots are drawn.
+/// The maximum number of unimportant messages that are drawn as gray dots at a lesson's step. More dots would hide what the step is about,
+/// so if there are more such messages, none of them is drawn.
 const MAX_GRAY_DOTS: usize = 8;
 
 /// A leader's lease is drawn as an arc, this far inside the leader's rim.
@@ -116,7 +117,7 @@ pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
     fitted(inputs, pixels).seated_by(&sides)
 }
 
-/// The code that only a scenario needs.
+/// The lazily loaded layout and drawing functions that only a scenario needs.
 #[derive(Clone, Copy)]
 struct PlannedCode {
     layout: fn(&StagePlan, StageInputs<'_>, Vector) -> Layout,
@@ -127,7 +128,8 @@ struct PlannedCode {
 player::linked! {
     static PLANNED: PlannedCode = PlannedCode { layout: planned::layout, scenery: planned::scenery, marks: marks::draw };
     fn planned_code();
-    /// Registers the lazily loaded code that lays out a scenario, and draws its ticket shop, panel of facts and annotations.
+    /// Registers the lazily loaded functions for a scenario's picture. They compute the layout, and draw the ticket shop, the annotations
+    /// and the panel that lists durations and options.
     pub(super) fn link_planned();
 }
 
@@ -149,7 +151,8 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     background_in(layout(inputs), StageFocus::of(inputs), inputs)
 }
 
-/// Like `background`, but the caller chooses the layout, and the labels and messages to emphasize.
+/// Like `background`, but the caller supplies the `layout`. The caller also supplies `focus`, which says which labels and messages to
+/// emphasize.
 pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInputs<'_>) -> Rc<Background> {
     let sides = if inputs.viewpoint.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
@@ -172,8 +175,8 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
     let you = clients::YouButton::of(layout, inputs);
     offers.extend(you.as_ref().and_then(|you| clients::ask_again(you, &mut space, inputs.player)));
     let (cuts, faults) = links::labels(&links, &mut space, inputs);
-    // Keep all labels off a partition's zigzag line, including labels on arrows. Skip this if the sentence above the picture needs its
-    // labels.
+    // Keep all labels, including labels on arrows, off the zigzag line that marks a partition. If the sentence above the picture can't be
+    // understood without the labels, let the labels cover that line instead.
     for corner in partition.tears.into_iter().filter(|_| focus.reliance == Reliance::None) {
         space.reserve(Rect::new(corner, vector(1.0, 1.0)));
     }
@@ -264,7 +267,8 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     // Messages are drawn in separate layers, so that dots pass underneath all labels.
     let messages = |has_look: fn(&Look) -> bool| {
         let chosen = view.messages.iter().filter(|(message, _)| has_look(&message.look));
-        // Messages that come and go would disturb a screen reader's place in the page.
+        // While the picture is moving, hide the messages from screen readers. Elements that appear and disappear would make a screen reader
+        // lose its position in the page.
         html! { <g aria-hidden={view.is_moving.then_some("true")}>{ for chosen.map(message) }</g> }
     };
     html! {
@@ -296,8 +300,8 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     }
 }
 
-/// What an invisible probe element measures. The style sheet displays either the `Ring` probe or the `Rows` probe, and thereby chooses the
-/// layout.
+/// What an invisible probe element measures. The style sheet chooses the cluster's layout by displaying either the `Ring` probe or the
+/// `Rows` probe.
 #[derive(Clone, Copy, PartialEq)]
 enum Probe {
     Ring,
@@ -320,7 +324,8 @@ fn SizeProbe(props: &SizeProbeProps) -> Html {
         let command = match probe {
             Probe::Ring => super::Command::Resize(width, height),
             Probe::Rows => super::Command::ResizeRows(width, height),
-            // An element with a width of 0 isn't reported, so the probe is one pixel wider than the covered area.
+            // The size of an element with a width of 0 isn't reported. The style sheet therefore makes the probe element one pixel wider
+            // than the area that the inspector covers, so subtract that pixel.
             Probe::Cover => super::Command::Cover(width - 1),
         };
         on.emit(command.into());
@@ -371,7 +376,7 @@ fn servers((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     }
 }
 
-/// The parts above the messages: labels, clients and buttons.
+/// Draws the layers on top of the messages: labels, clients and buttons.
 fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     let layout = background.layout;
     html! {

@@ -49,9 +49,11 @@ pub(super) fn include_split(plan: &mut StagePlan, world: &World) {
     }
 }
 
-/// The layout for a picture of this many pixels, with room at the bottom for the panel of durations and options (the facts).
+/// The layout for a picture whose size is `pixels`. It leaves room at the bottom for the panel that lists durations and options (the
+/// "facts").
 pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) -> Layout {
-    /// The minimum height for the cluster. The panel of facts is omitted if it would leave less than this.
+    /// The minimum height for the cluster. The panel of durations and options is omitted if it would leave the cluster less height than
+    /// this.
     const MIN_CLUSTER_PX: f64 = 70.0;
     let needs = needs(inputs);
     let with_facts = |facts_px: f64, fit: &dyn Fn(Vector) -> Layout| {
@@ -90,8 +92,8 @@ fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
         for (index, group) in groups.iter().enumerate() {
             let mut parts: Vec<ServerSet> = sides.iter().map(|side| side.intersection(*group)).collect();
             parts.push(sides.iter().fold(*group, |rest, side| rest.difference(*side)));
-            // Reverse the parts of every second group. Then the last part of one group and the first part of the next group are on the same
-            // side of the partition.
+            // The partition splits each group of servers into parts, one for each side. Reverse the parts of every second group, so that
+            // the last part of one group and the first part of the next group are on the same side.
             if index % 2 == 1 {
                 parts.reverse();
             }
@@ -102,7 +104,8 @@ fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
     groups
 }
 
-/// Draws the ticket shop and the panel of facts, and reserves space so that labels cover neither these nor the logs.
+/// Draws the ticket shop and the panel that lists durations and options. Reserves space for both, and for the logs, so that no label covers
+/// them.
 pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     if let Some(logs) = inputs.room.rows.filter(|_| space.layout.shape == Shape::Column) {
         reserve_logs(logs, space, inputs);
@@ -124,7 +127,7 @@ fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     let has_desk = player.deciding_as().is_some();
     let argument = inputs.argument();
     let is_full = has_outgrown || argument.values.is_some();
-    // The column of values takes about a fifth of the table.
+    // The column that shows the state machines' values takes about a fifth of the log table's width.
     let share = if plan.has_values { 0.8 } else { 1.0 };
     for host in hosts {
         let filled = width_up_to(host.log().last_index().0) / width_up_to(u64::MAX).max(1.0);

@@ -120,8 +120,8 @@ fn ticket(name: String, at: Vector, seat: Rect, is_held: bool, shop: &Shop) -> H
     }
 }
 
-/// Draws a server's disk, with the value that results from the server's log. The value is dashed until the server knows that the entry is
-/// committed.
+/// Draws a server's disk, with the value that results from the server's log. The value is drawn in a dashed style until the server knows
+/// that the value's log entry is committed.
 fn disk(host: &Host, shop: &Shop, layout: Layout, inputs: StageInputs<'_>) -> Html {
     const LABEL: Rect = Rect::new(vector(0.0, 11.0), vector(92.0, 34.0));
     let area = shop.disk(host.id(), &layout);

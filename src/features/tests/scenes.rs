@@ -93,7 +93,7 @@ fn the_drawer_opens_and_closes_without_losing_the_place_in_a_lesson() {
 fn every_place_has_an_address_of_its_own_that_leads_there() {
     for place in Route::all().into_iter().filter(|place| *place != Route::Help) {
         assert_eq!(Route::parse(&place.path()), Some(place));
-        // This tool is open by default, so its route is the plain playground.
+        // The *Why* tab is open by default, so its route is the same as the route of the plain playground.
         let reached = if place == Route::Tool(Tab::Why) { Route::Playground } else { place };
         assert_eq!(route(&visit(&format!("at={}", place.path()))), reached);
         let mut page = first_visit();

@@ -106,7 +106,8 @@ fn show_me_how_plays_the_solution_at_once_and_takes_no_credit_for_the_reader() {
         }
         assert!(page.player.has_reached_goals() && !page.player.has_next_step(), "{}", lesson.name);
         assert!(!page.player.progress.has_done(lesson), "{}", lesson.name);
-        // After a reader's own moves, playback continues while the last step is shown. The task's outcome must stay available meanwhile.
+        // After a reader has solved the task, playback continues while the last step is shown. The task's outcome must stay available
+        // during that playback.
         if page.player.names().are_given() && page.player.replay_offer().is_none() {
             update(&mut page, time::Command::Play);
             for _ in 0..20 {

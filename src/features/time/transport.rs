@@ -94,7 +94,8 @@ pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
     }
 }
 
-/// Draws the menu for choosing the step size. The returned flag says whether the host page has explicitly listed a step size.
+/// Draws the menu for choosing the step size. The returned flag says whether the host page has explicitly listed a step size among the
+/// allowed controls.
 fn step_sizes(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
     let sizes = STEP_SIZES.iter().map(|(size, _)| time::Command::StepBy(*size));
     let mut sizes: Vec<Command> =
@@ -104,7 +105,8 @@ fn step_sizes(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(boo
         [_, time::Command::NextDecision] => time::Command::StepByDecision,
         _ => time::Command::StepBy(cx.state.step_by),
     };
-    // Omit the menu if the only available size is one lesson step, because a lesson has its own buttons for that.
+    // Stepping by lesson steps is always available. Omit the menu if that is the only step size, because a lesson has its own buttons for
+    // it.
     (1 < sizes.len()).then(|| {
         let is_named = sizes.iter().any(|size| cx.view.keeps_button(size.id()));
         let choices = ui::memo(draw_step_sizes, (sizes, chosen, on.clone()));
@@ -117,7 +119,8 @@ fn draw_step_sizes((sizes, chosen, on): &(Vec<Command>, time::Command, Callback<
     draw::menu("step-by", translatable("Step by"), items.collect(), chosen.clone(), on)
 }
 
-/// Draws the menu for choosing the playback speed. The returned flag says whether the host page has explicitly listed the speed control.
+/// Draws the menu for choosing the playback speed. The returned flag says whether the host page has explicitly listed the speed among the
+/// allowed controls.
 fn speeds(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<(bool, Html)> {
     cx.screen.allowed.allows("speed").then(|| {
         let choices = ui::memo(draw_speeds, (cx.player.speed(), on.clone()));

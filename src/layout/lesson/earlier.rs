@@ -22,8 +22,8 @@ pub(super) enum Current {
 
 /// The texts of the earlier steps, the latest first. A question is followed by its answer.
 pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
-    // Figures (captioned sequences of pictures) and presentations show no earlier steps, except for the step that sets up a question. A
-    // figure's captions make sense on their own, and a class needs only the context of the question.
+    // In a figure (a captioned sequence of pictures) or a presentation, the only earlier step to show is the step that sets up the current
+    // question. A figure's captions make sense on their own, and a presentation's audience needs only the context of the question.
     if player.is_figure() || player.shows.to_class {
         return Vec::from_iter(
             step::premise(player).filter(|_| current == Current::Question).map(lesson_line),
@@ -32,8 +32,8 @@ pub(super) fn texts(player: &Player, current: Current) -> Vec<String> {
     let Some((here, _)) = player.sentence().and_then(|index| player.sentences().nth(index)) else {
         return Vec::new();
     };
-    // In lessons for beginners, the verdict on an answer may still be visible below the next step's sentence. Don't repeat that verdict
-    // among the earlier steps.
+    // In lessons for beginners, the feedback on the reader's answer may still be visible below the next step's sentence. Don't repeat that
+    // feedback among the earlier steps.
     let shown_verdict = player.quiz().map(|quiz| quiz.question.decision.0);
     let text = |line: &Line| match &line.statement {
         Statement::Say(text) => Some(lesson_line(text.as_str())),

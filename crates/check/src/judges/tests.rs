@@ -417,7 +417,8 @@ fn a_command_that_is_executed_at_two_indexes_breaks_exactly_once() {
     Story::new().applies(S1, (1, 1, 0)).applies(S2, (2, 1, 0)).check(&[]);
 }
 
-/// A late copy of a command must not take effect in its client's next session either (thesis 6.3).
+/// A delayed duplicate of a command must not take effect again, even after the client's session has expired and a new one has begun
+/// (thesis 6.3).
 #[test]
 fn an_expired_session_does_not_excuse_a_second_execution() {
     let sessions = Config { sessions: true, ..Config::default() };

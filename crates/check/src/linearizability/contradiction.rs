@@ -37,7 +37,7 @@ pub fn contradiction(exchanges: &[Exchange], forgotten_until: Option<u64>) -> Op
     let history = ExchangeHistory { exchanges, turns: turns(exchanges), forgotten_until };
     let recent = by_end(exchanges);
     let mut kept = history.shortest_stretch(&recent)?;
-    // Try to leave out reads first, because a write explains a contradiction better than a read does.
+    // Try to remove reads from the set before writes, because a write explains a contradiction better than a read does.
     for reads in [true, false] {
         for &index in recent.iter().filter(|index| exchanges[**index].operation.is_read() == reads) {
             let was = std::mem::replace(&mut kept[index], false);
@@ -85,8 +85,8 @@ fn by_end(exchanges: &[Exchange]) -> Vec<usize> {
 #[derive(Clone, PartialEq, Eq)]
 struct PossibleState {
     value: KeyContent,
-    /// The unanswered operations that have already taken effect, as sorted indexes into `exchanges`. An operation is not listed if
-    /// the search ignores its answer.
+    /// The unanswered operations that have already taken effect, as sorted indexes into `exchanges`. The list omits operations whose
+    /// answers the search ignores.
     done: Vec<usize>,
 }
 
@@ -281,7 +281,8 @@ mod tests {
         check(&["C1 set x 1 @ 1-9 = no session", "C2 get x @ 2-3 = 1"], Some(&[0, 1]));
     }
 
-    /// The read is only impossible because the answers to both additions are known.
+    /// The read's answer is impossible only if the answers to both `add` operations are known, so the contradiction needs all three
+    /// operations.
     #[test]
     fn every_answer_in_a_contradiction_is_needed() {
         let lines = ["C1 add x 1 @ 1-6 = 1", "C2 add x 2 @ 2-7 = 3", "C3 get x @ 8-9 = 1"];
@@ -310,8 +311,8 @@ mod tests {
             self.try_all(&mut self.kept.to_vec(), 0, Some(None))
         }
 
-        /// Whether some order of the operations in `left`, starting at event `now`, explains their answers. `value` is `None` if
-        /// the key can have any value.
+        /// Whether the remaining operations (`left`) can take effect in an order that explains their answers. The order starts at event
+        /// `now`, when the key has `value`. `value` is `None` if the key can have any value.
         fn try_all(&self, left: &mut Vec<usize>, now: u64, value: Option<Option<i64>>) -> bool {
             let is_needed = |index: &usize| match self.exchanges[*index].answered {
                 Some((_, answer)) => answer != Answer::NoSession,

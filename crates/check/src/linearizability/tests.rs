@@ -43,8 +43,8 @@ impl Clients {
     }
 }
 
-/// An expected violation: the client, the event of the call, the event of the answer, and the event of the earlier answer that it
-/// contradicts.
+/// An expected violation. The fields are the client's number and three event numbers: the call, its answer, and the earlier answer that
+/// this answer contradicts.
 type Broken = (u32, u64, u64, Option<u64>);
 
 fn check(story: &[&str], expected: Option<Broken>) {
@@ -153,8 +153,8 @@ fn keys_are_checked_separately() {
     check(&[&both[..], &["C3 get x", "C3 = 1", "C4 get y", "C4 = 1"]].concat(), Some((4, 7, 8, Some(4))));
 }
 
-/// Asserts that after `calls` and `answer`, the key `x` is no longer checked for the reason `why`. Even an impossible answer must
-/// then cause no violation.
+/// Asserts that the checker gives up on the key `x` after `calls` and `answer`, and that its reason is `why`. Even an impossible answer
+/// must then cause no violation.
 fn check_given_up(calls: &[String], answer: &str, why: Unjudged) {
     let calls: Vec<&str> = calls.iter().map(String::as_str).collect();
     let mut clients = Clients::from_lines(&calls);

@@ -27,13 +27,13 @@ pub struct Opening {
     /// The number of events replayed so far. `all` is the total.
     done: u64,
     all: u64,
-    /// The behaviors of earlier versions that are still to be tried if the replay differs from the session. They are tried from
-    /// the end of the list.
+    /// If the replay differs from the saved session, an earlier version of the playground may have saved it. These are the behaviors of
+    /// earlier versions that haven't been tried yet. The last item is tried first.
     earlier: Vec<Rules>,
     /// Whether actions are replayed at their virtual times, instead of at their event counts.
     by_time: bool,
-    /// Maps saved actions to this replay. For each branch, it lists all actions up to the branch's end. Each action has its
-    /// event count from the saved session, and its moment in this replay.
+    /// Maps the actions of the saved session to moments in this replay. There is one list per branch, with all actions up to the branch's
+    /// end. Each item pairs an action's event count in the saved session with the action's moment in this replay.
     moved: Vec<Vec<(u64, Moment)>>,
     has_changed: bool,
     skipped: Vec<(Time, Instruction)>,
@@ -42,7 +42,8 @@ pub struct Opening {
 /// The ways in which an earlier version behaved differently from this version.
 #[derive(Clone, Copy, Default)]
 struct Rules {
-    /// A scenario line can take effect partially, instead of completely or not at all.
+    /// If the simulation refuses one action of a scenario line, the line's earlier actions stay in effect. Normally, a line takes effect
+    /// completely or not at all.
     in_parts: bool,
     /// The [safeguards](sim::Setup::safeguards) are turned off.
     unguarded: bool,
@@ -150,7 +151,7 @@ impl Opening {
 
     // ── Exact replay ──
 
-    /// Runs a task, and returns whether it is done. Fails if anything differs from the session.
+    /// Runs one step of restoring the session, and returns whether that step is done. Fails if anything differs from the saved session.
     fn run_task_exactly(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
         match task {
             OpeningTask::BeginSeek(index, moment) => self.begin_seek(*index, Target::Moment(*moment)),
@@ -212,8 +213,8 @@ impl Opening {
 
     // ── Replay by time ──
 
-    /// Restarts the replay after a mismatch. Each restart tries the behavior of another earlier version. When none is left, the
-    /// replay falls back to virtual times.
+    /// Restarts the replay after it has differed from the saved session. Each restart tries the behavior of another earlier version of the
+    /// playground. When no version is left, the actions are replayed at their virtual times instead of at their event counts.
     fn restart(&mut self) -> Result<bool, SessionError> {
         let rules = self.earlier.pop();
         self.by_time = rules.is_none();
@@ -227,7 +228,8 @@ impl Opening {
         Ok(true)
     }
 
-    /// Runs a task by virtual time, and returns whether it is done. Tolerates differences from the session.
+    /// Runs one step of restoring the session, and returns whether that step is done. Uses virtual times instead of event counts, and
+    /// tolerates differences from the saved session.
     fn run_task_by_time(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
         match task {
             OpeningTask::BeginSeek(index, moment) => self.begin_seek(*index, self.target(*index, *moment)),
@@ -264,7 +266,8 @@ impl Opening {
         next.map_or(Target::Time(just_before(moment.at)), Target::Moment)
     }
 
-    /// The list in `moved` for a branch. A new list starts with the actions that the parent branch had before the two branches split.
+    /// The list of replayed actions for the branch at `index` (see `moved`). If the list doesn't exist yet, it is created from the actions
+    /// that the parent branch had before the two branches split.
     fn moved_actions(&mut self, index: usize) -> &mut Vec<(u64, Moment)> {
         while self.moved.len() <= index {
             let SavedBranch { parent, actions, .. } = &self.session.branches[self.moved.len()];
@@ -276,8 +279,8 @@ impl Opening {
         &mut self.moved[index]
     }
 
-    /// Runs to the time of a saved moment. Several events can have that same time. If the number of earlier events is the same as
-    /// in the saved run, the run stops at the saved event count. Otherwise, the run takes all events at that time.
+    /// Runs to the time of a saved moment. Several events can share that time. If the replay reaches the saved event count at that time, it
+    /// stops there. Otherwise, it runs all events at that time.
     fn run_to(&mut self, moment: Moment, left: &mut u64) -> Result<bool, SessionError> {
         let before = self.experiment.world().events();
         let mut ran = self.experiment.run(just_before(moment.at), *left, |_| false);
@@ -337,7 +340,8 @@ fn just_before(time: Time) -> Time {
 }
 
 impl Session {
-    /// The behaviors of earlier versions that may have saved this session, the least likely first.
+    /// The session may have been saved by an earlier version of the playground. Returns the behaviors of those versions, the least likely
+    /// first.
     fn earlier_rules(&self) -> Vec<Rules> {
         let in_scenario = self.scenario.lines.iter().filter_map(|line| match &line.statement {
             Statement::Do(instruction) | Statement::Try(instruction) => Some(instruction),

@@ -31,12 +31,12 @@ struct ReasonText {
     detail: String,
 }
 
-/// Text about a server in a term.
+/// Builds the text for a decision that belongs to `term`.
 fn in_term(term: Term, headline: String, detail: impl Into<String>) -> ReasonText {
     ReasonText { term: Some(term), headline, detail: detail.into() }
 }
 
-/// Text that needs no term.
+/// Builds the text for a decision that isn't tied to a term.
 fn without_term(headline: String, detail: impl Into<String>) -> ReasonText {
     ReasonText { term: None, headline, detail: detail.into() }
 }

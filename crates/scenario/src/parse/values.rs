@@ -39,7 +39,7 @@ impl Words<'_> {
             .ok_or_else(|| self.error(tr!("expected {}, from {min} to {max}", translated(what))))
     }
 
-    /// A value of a key: a whole number, possibly negative.
+    /// Parses a value for the key-value store: a whole number, possibly negative.
     pub(super) fn value(&mut self) -> Parsed<i64> {
         self.take_if(value)
             .ok_or_else(|| self.error(translatable("expected a value: a whole number of at most 18 digits")))
@@ -96,7 +96,7 @@ impl Words<'_> {
         self.server_as(Expected::Server)
     }
 
-    /// A server that may not exist yet.
+    /// Parses a server's name. The server doesn't have to exist yet.
     pub(super) fn any_server(&mut self) -> Parsed<ServerId> {
         self.server_as(Expected::AnyServer)
     }
@@ -145,7 +145,7 @@ impl Words<'_> {
         found
     }
 
-    /// A client, if the next word is one.
+    /// Parses a client's name, if the next word is such a name.
     pub(super) fn take_client(&mut self) -> Option<ClientId> {
         let found = self.take_if(client);
         if found.is_none() {
@@ -154,7 +154,7 @@ impl Words<'_> {
         found
     }
 
-    /// Some servers by number or role.
+    /// Parses a set of servers, given by number or by role.
     pub(super) fn servers(&mut self) -> Parsed<Servers> {
         self.servers_of(Expected::Server)
     }
@@ -253,7 +253,7 @@ fn duration(text: &str) -> Result<Duration, String> {
     }
 }
 
-/// `12.5%` is 125 thousandths.
+/// Parses a percentage and returns it in thousandths. For example, `12.5%` gives 125.
 fn thousandths(text: &str) -> Option<u32> {
     u32::try_from(decimal(text.strip_suffix('%')?, 1)?).ok()
 }

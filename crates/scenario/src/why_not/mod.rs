@@ -21,7 +21,7 @@ pub use prediction::Prediction;
 
 use crate::narrate::{Sentence, Source, client_name, plain};
 
-/// A question about something that is not the case. `Display` writes it: *Why isn't S3 the leader?*
+/// A question about why something isn't the case. `Display` formats it as a sentence, such as *Why isn't S3 the leader?*
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Question {
     /// Why isn't a server the leader?
@@ -75,8 +75,8 @@ fn answer(world: &World, judges: Option<&Judges>, question: Question) -> Vec<Sen
     sentences
 }
 
-/// Adjusts an answer after a new cluster was started without a majority: drops the predictions that rely on Raft's guarantees,
-/// and adds a warning.
+/// Adjusts an answer for a run in which a server was forced to start a new cluster without a majority. Drops the predictions that rely on
+/// Raft's guarantees, and adds a warning.
 fn warn_of_two_clusters(sentences: &mut Vec<Sentence>) {
     use Prediction::*;
     sentences.truncate(MAX_SENTENCES - 1);
@@ -113,7 +113,7 @@ impl fmt::Display for Question {
     }
 }
 
-/// A sentence with the rule behind it.
+/// Builds a sentence that cites `rule` and its section as the source.
 fn because(rule: Rule, headline: impl Into<String>, detail: impl Into<String>) -> Sentence {
     let source = Source { section: rule.section(), rule: rule.name() };
     Sentence { source: Some(source), ..plain(headline, detail) }

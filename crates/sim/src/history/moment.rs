@@ -16,7 +16,7 @@ pub struct Moment {
 }
 
 impl Suspicion {
-    /// The moment right after the suspicious decision.
+    /// The moment right after the server made the decision that this `Suspicion` is about.
     #[must_use]
     pub fn moment(&self) -> Moment {
         Moment { events: self.events, at: self.at }
@@ -30,7 +30,8 @@ pub struct TimedAction {
     pub moment: Moment,
     /// The action.
     pub action: Action,
-    /// Whether the observer requested the action. In a replay, the observer requests the same action at the same moment.
+    /// Whether the history's observer, such as a running scenario, requested the action. In a replay, the observer requests the same action
+    /// at the same moment.
     pub was_wanted: bool,
 }
 

@@ -16,8 +16,8 @@ impl World {
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else {
             let ((Endpoint::Server(server), _) | (_, Endpoint::Server(server))) = (from, to) else { return };
             let latency = self.setup.client_latency_of(server).unwrap_or(usual);
-            // One-shot clients get a fixed latency, so that requests that the visitor sends in quick succession don't overtake each
-            // other.
+            // One-shot clients, which send their request only once, get a fixed latency. This keeps requests that the visitor sends
+            // in quick succession from overtaking each other.
             let is_fixed = packet.client().is_some_and(Client::is_one_shot);
             let arrives = now
                 + if is_fixed { latency.min } else { self.network.roll_client_latency(from, to, latency) };
@@ -90,7 +90,7 @@ impl World {
         }
     }
 
-    /// Handles a message at the end of its flight: it is delivered, lost, or waits for a paused server.
+    /// Handles a message at the end of its flight. The message is either delivered, lost, or held until its paused receiver resumes.
     pub(super) fn arrive(&mut self, id: MessageId, out: &mut Vec<Event>) {
         let flight = self.network.flight_mut(id).expect("void arrivals are skipped");
         let (from, to, doomed) = (flight.packet.from(), flight.packet.to(), flight.doomed);

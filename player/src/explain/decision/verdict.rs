@@ -20,7 +20,7 @@ pub enum Verdict {
 }
 
 impl Ruling {
-    /// The verdict for the reason that the server recorded, and a short phrase that states it from the server's point of view.
+    /// The result of the rule that the server applied, and a short phrase that states the result from the server's point of view.
     pub fn verdict(&self) -> (Verdict, String) {
         use Verdict::{Acts, No, NotYet, Yes};
         match self.reason {

@@ -38,11 +38,12 @@ commands! {
         Resize(usize);
         /// Answer the question with yes or no.
         Answer(bool);
-        /// With `None`, play a run that produces the logs. With `Some((index, keeps))`, play a run that continues from the logs. In that
-        /// run, the entries of `State::outlooks[index]` are committed if `keeps` is true, and lost otherwise.
+        /// With `None`, play a run that produces the logs that the visitor has drawn. With `Some((index, keeps))`, play a run that
+        /// continues from those logs and shows what can happen to the entries of `State::outlooks[index]`. The run commits those entries if
+        /// `keeps` is true, and loses them otherwise.
         Play(Option<(usize, bool)>) = one_of(&["run-text"]);
-        /// Continue in free play, starting from the logs in the editor. If a run that `Play` opened is being shown, start from that run's
-        /// current state instead.
+        /// Continue in free play, starting from the logs in the editor. If the page is showing a run that the `Play` command opened, start
+        /// from that run's current state instead.
         PlayOn = one_of(&["run-text"]);
         /// Copy a link to the logs.
         CopyLink = button("exam-link", "Copy link", "Copy a link to these logs").always();
@@ -150,7 +151,8 @@ impl CommandHandler<State> for Command {
                 if let Some(script) = state.script(&self) {
                     player.open_host_text(&script);
                     player.set_origin(player::Origin::DrawnLogs);
-                    // A script that continues from the logs has to set up those logs first, so skip ahead to its first lesson step.
+                    // A scenario that continues from the drawn logs begins by setting up those logs. Skip that setup, and go to the
+                    // scenario's first step.
                     if !player.is_at_step() {
                         screen.then(lesson::Command::Next);
                     }

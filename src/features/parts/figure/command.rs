@@ -23,9 +23,10 @@ pub(super) const MAX_CAPTION: usize = 2_000;
 pub enum Edit {
     /// Change the step's caption.
     Caption(String),
-    /// Switch the step's picture between the whole cluster and one server's view of it. That server is the one that just made a decision.
+    /// Switch the step's picture between two views: the whole cluster, and only what one server knows. That server is the one that has just
+    /// made a decision.
     ToggleKnown,
-    /// Ask the question with this key. If the step already asks that question, stop asking it.
+    /// Make the step ask the question that this key identifies. If the step already asks that question, remove the question.
     Ask(String),
     /// Ask no question.
     AskNothing,
@@ -139,7 +140,8 @@ impl CommandHandler<State> for Command {
                 screen.focus(Focus::Root);
             }
             Command::Reopen(session) => {
-                // The reopened session contains its own draft. Clearing the current draft loses nothing, because it is already stored.
+                // The reopened session contains its own edits to the figure. Clearing the current edits (`draft`) loses nothing, because
+                // they are already stored.
                 state.draft.clear();
                 screen.then(sessions::Command::OpenText(SessionSource::Reload, Ok(session)));
             }
@@ -281,8 +283,8 @@ impl Edit {
     }
 }
 
-/// Serializes the edits as lines for a saved session. On the playground's own site, also saves the figure and its run in the browser's
-/// storage. Otherwise, the figure's run would be lost when the visitor starts another run.
+/// Serializes the edits to a figure (a recorded run with captions) as lines for a saved session. On the playground's own site, also saves
+/// the figure and its run in the browser's storage, so that they aren't lost when the visitor starts another run.
 fn keep(editor: &mut Editor, player: &Player, screen: &mut Screen) -> Vec<String> {
     let mut lines = editor.draft.write(&editor.figure, &mut editor.recording);
     if screen.location.site.is_some()

@@ -1,5 +1,5 @@
-//! The ready-made questions that a step can ask. They are generated from the differences between the step and the next step. In the
-//! exported scenario, a `decide` line determines the answer.
+//! The ready-made questions that a step of a figure (a recorded run with captions) can ask. They are generated from the differences between
+//! the step and the next step. In the exported scenario, a `decide` line determines the answer.
 
 use experiment::{Fate, Receipt};
 use scenario::{Condition, Decision, Measure, Quantity, QuizQuestion, ServerFact, Traits, Who};
@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 /// A question about the next step.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Question {
-    /// A single word that identifies the question in a draft. It is the same in all languages.
+    /// A single word that identifies the question in the author's saved edits. The word is the same in all languages.
     pub(super) key: String,
     pub(super) text: String,
     pub(super) choices: Vec<(Condition, String)>,
@@ -63,8 +63,8 @@ pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
         .collect()
 }
 
-/// Generates a question about what becomes of a write. Each choice is checked against only one server: the server that accepted the write.
-/// So this returns `None` if that server's state doesn't reflect the write's real outcome.
+/// Generates a question about what becomes of a write. The choices are conditions on the state of a single server, the one that accepted
+/// the write. Returns `None` if that server's state doesn't reflect the write's real outcome.
 fn fate(receipt: &Receipt, before: &World, run: &Experiment) -> Option<Question> {
     let (&[entry], server) = (&receipt.entries[..], receipt.server) else { return None };
     let (host, index, term) = (run.world().host(server)?, entry.index, entry.term);
@@ -116,7 +116,8 @@ fn leaders(before: &World, after: &World) -> Option<Question> {
     } else {
         tr!("A server needs the votes of a majority to lead, and steps down when it hears of a newer term.")
     };
-    // Skip the question if a new leader hasn't joined the cluster yet at this step, because the reader couldn't choose that server.
+    // Skip the question if the next leader isn't in the cluster yet when the question is asked, because the reader couldn't choose that
+    // server.
     (old != new && new.iter().all(|server| before.host(server).is_some()))
         .then(|| Question::new("leader".to_owned(), text, decision, answer, reason))
 }

@@ -16,7 +16,7 @@ use crate::ui::style;
 const PICTURE_MS: usize = 2_000;
 const WORD_MS: usize = 250;
 
-/// The page format that a sheet is laid out for.
+/// The page format in which a figure's steps are exported or printed.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Fit {
     /// Pages that print on A4 and on Letter.
@@ -26,7 +26,7 @@ pub enum Fit {
     Slides,
     /// A single picture that is as tall as its steps require.
     Cropped,
-    /// A printed iframe, which is wider than it is tall.
+    /// The area of an iframe on a printed page. This area is wider than it is tall.
     Frame,
 }
 
@@ -38,7 +38,7 @@ pub(super) struct Step {
     pub(super) question: Vec<String>,
 }
 
-/// Everything that is needed to draw a sheet.
+/// Everything that is needed to draw a sheet, which shows the steps of a figure together for export or printing.
 pub(super) struct Sheet {
     pub(super) title: String,
     /// All steps of the figure, including the steps outside the `shown` range. Those steps are needed so that the logs have the same

@@ -19,7 +19,7 @@ pub(super) struct PartlyRead {
 /// Shows the logs on the incident page, or reports why they can't be read. Returns false, and does nothing, if the input may be another
 /// kind of file, such as a trace from a Raft implementation.
 fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
-    // The incident page asks for logs, so any text that is opened there is treated as a log.
+    // The incident page asks the visitor for a real cluster's log files, so any text that is opened on that page is treated as such a log.
     let is_meant = player.scene == Scene::Incident || !logs.groups().is_empty() || logs.advice().is_some();
     is_meant && show_any(logs, name, player, screen)
 }

@@ -6,8 +6,8 @@ use super::command::Command::{Join, Switch, Turn};
 use super::{Side, State};
 use crate::features::prelude::*;
 
-/// Whether the card shows its network controls. They are hidden during a lesson's question, because a cut link could give away the answer.
-/// They are also hidden during a lesson's task, because a task has its own buttons.
+/// Whether a server's card shows its network controls. The controls are hidden during a lesson's question, because cutting a link could
+/// give away the answer. They are also hidden during a lesson's task, because a task has its own buttons.
 pub(super) fn are_shown(cx: &ViewContext) -> bool {
     cx.player.world().hosts().len() > 1 && !cx.player.waits_for_answer() && cx.controls_of_task().is_none()
 }

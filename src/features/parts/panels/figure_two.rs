@@ -50,7 +50,7 @@ impl Feature for State {
     }
 }
 
-/// The rules under one heading of the figure.
+/// The rules under one heading of Figure 2 in the Raft paper.
 struct Section {
     name: &'static str,
     source: &'static str,
@@ -58,18 +58,18 @@ struct Section {
 }
 
 impl Section {
-    /// The most recent time at which any line in this section fired.
+    /// The most recent time at which the server applied any rule in this section.
     fn fired(&self) -> Option<Fired> {
         self.lines.iter().filter_map(|line| line.fired).max()
     }
 
-    /// Whether this section contains the line that the visitor chose, and that line has just fired.
+    /// Whether this section contains the rule that the visitor chose, and the server has just applied that rule.
     fn has_chosen_line(&self) -> bool {
         self.lines.iter().any(|line| line.is_chosen && line.fired.is_some_and(Fired::is_now))
     }
 }
 
-/// One line of the figure, with what is needed to draw it at the current moment.
+/// One line of the Raft paper's Figure 2, with the data that is needed to draw the line at the current moment.
 #[derive(PartialEq, Debug)]
 struct LineView {
     line: &'static RuleLine,
@@ -78,14 +78,14 @@ struct LineView {
     fired: Option<Fired>,
     /// The values that the server compared when it applied this rule in the latest step, and the result.
     numbers: Vec<String>,
-    /// The enabled flaws that break this line's rule.
+    /// The enabled flaws (deliberate bugs) that break this line's rule.
     flaws: Vec<Flaw>,
     /// Whether the visitor has chosen this line. A chosen line shows the original wording of its rule, and the *What happened* panel lists
     /// only the events for its rule.
     is_chosen: bool,
 }
 
-/// When a line last fired. A more recent firing compares as greater.
+/// When a line of Figure 2 last fired, that is, when the server last applied the line's rule. A more recent firing compares as greater.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Fired {
     Before(Time),
@@ -132,7 +132,7 @@ fn open_section(sections: &[Section], chosen: Option<&'static str>) -> &'static 
 
 #[derive(PartialEq, Properties)]
 struct RulesProps {
-    /// The number of the latest step. `None` during playback, when the list must not scroll.
+    /// The number of the latest simulation step. `None` during playback, when the list of rules must not scroll.
     step: Option<u64>,
     server: Option<ServerId>,
     rule: Option<Rule>,
@@ -164,7 +164,7 @@ fn server(cx: &ViewContext) -> ServerId {
     chosen.or_else(decider).or(world.leader()).unwrap_or(ServerId::new(1))
 }
 
-/// The inputs for drawing the lines of the figure.
+/// The inputs for drawing the lines of the Raft paper's Figure 2.
 struct FigureView<'a> {
     cx: &'a ViewContext<'a>,
     /// The server whose values are shown. `None` while a lesson's question is unanswered, because the values could give away the answer.
@@ -174,7 +174,7 @@ struct FigureView<'a> {
     /// During playback, a rule's line is highlighted if the rule has fired since this time. A highlight that lasted for only one step would
     /// be too brief to see.
     since: Option<Time>,
-    /// Whether the visitor may click a line to go to the moment when it last fired. False if `Command::ChooseRule` is locked.
+    /// Whether the visitor may click a rule to go to the moment when that rule was last applied. False if `Command::ChooseRule` is locked.
     can_choose: bool,
     has_why: bool,
 }
@@ -198,7 +198,7 @@ impl<'a> FigureView<'a> {
         }
     }
 
-    /// The server's variables. While a lesson's question is unanswered, they have names but no values.
+    /// The server's variables. While a lesson's question is unanswered, only the names of the variables are returned, without their values.
     fn values(&self) -> state::Groups {
         let id = server(self.cx);
         self.cx.player.world().host(id).map_or_else(Default::default, |host| match self.server {
@@ -363,7 +363,8 @@ impl<'a> FigureView<'a> {
     }
 }
 
-/// The rules that `server` followed in the latest step, in order. Each rule comes with the texts for `LineView::numbers`.
+/// The rules that `server` followed in the latest step, in order. Each rule comes with texts that show the values that the server compared
+/// and the result (see `LineView::numbers`).
 fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
     let decision = Decision::latest(&player.run).filter(|decision| decision.server == server);
     let mut rules: Vec<(Rule, Vec<String>)> = Vec::new();
@@ -382,7 +383,7 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
     rules
 }
 
-/// When a line last fired, for a screen reader.
+/// The text that tells a screen reader's user when a rule of Figure 2 was last applied.
 fn screen_reader_text(fired: Fired) -> String {
     match fired {
         Fired::InStep(number) => tr!("Number {number} in this step."),

@@ -15,11 +15,11 @@ use crate::features::stage::servers::{news, timers};
 /// The condition under which a label is shown. It depends on the keywords in the step's `# focus` comment.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Shown {
-    /// The label is shown whatever keywords the step has.
+    /// The label is always shown, regardless of the keywords in the step's `# focus` comment.
     Always,
-    /// The label is shown if the step has this keyword, or has no `# focus` comment.
+    /// The label is shown if the step has no `# focus` comment, or if that comment contains this keyword.
     Usually(Keyword),
-    /// The label is shown only if the step has this keyword.
+    /// The label is shown only if the step's `# focus` comment contains this keyword.
     OnlyIf(Keyword),
 }
 
@@ -64,7 +64,8 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     if clients::announces_request(named, inputs.player) {
         add(Shown::Always, messages::upcoming_request(inputs));
     }
-    // A picture has only one row of counting dots, so copies are only counted if no votes are.
+    // A picture has only one row of dots for counting, and votes take priority. So an entry's copies are counted only if no candidate's
+    // votes are being counted.
     let counts_copies = inputs.symbols.contents == Contents::Cells
         && inputs.symbols.has_counts
         && inputs.viewpoint.alone.is_none()
@@ -81,8 +82,8 @@ fn news_at_step(inputs: StageInputs<'_>) -> Option<Marks<'_>> {
     inputs.marks().filter(|_| is_at_step(inputs))
 }
 
-/// When to show a label for a recent event. Events before the first step only set up the scenario, so they are only labeled if the first
-/// step's `# focus` comment has the keyword.
+/// The condition for showing the label of a recent event. Events before the first step only set up the scenario, so they get a label only
+/// if the first step's `# focus` comment contains `keyword`.
 fn if_news(keyword: Keyword, inputs: StageInputs<'_>) -> Shown {
     let has_step_before = inputs.step_before.or(inputs.player.step_before(inputs.run)).is_some();
     if has_step_before { Shown::Usually(keyword) } else { Shown::OnlyIf(keyword) }
@@ -102,7 +103,7 @@ fn happened(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
         add(Usually(Keyword::Candidate), replies::unsent_requests(world));
     }
     let Some(marks) = news_at_step(inputs) else { return all };
-    // A client with a name has its answer drawn next to its portrait, so that answer needs no arrow.
+    // If the lesson gives the clients names, each answer is drawn next to the client's portrait, so the answer needs no arrow.
     let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
         !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
     });

@@ -21,9 +21,10 @@ pub(crate) enum Shape {
     Ring,
     /// A ring of smaller servers.
     TightRing,
-    /// From left to right, all of one size. Messages travel on arcs above them.
+    /// The servers are in a row from left to right, and all have the same size. Messages travel on arcs above the servers.
     Row,
-    /// From top to bottom, each to the left of its own log. Messages travel on arcs at the left.
+    /// The servers are in a column from top to bottom, and each server is to the left of its own log. Messages travel on arcs to the left
+    /// of the servers.
     Column,
 }
 
@@ -82,7 +83,7 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// Whether there is room for longer words.
+    /// Whether the picture is large enough for longer texts, such as the long form of a client's status.
     pub(crate) fn is_large(&self) -> bool {
         const MAX_FONT_SIZE: f64 = 15.5;
         self.font_size < MAX_FONT_SIZE
@@ -139,7 +140,8 @@ impl Layout {
     /// The outward direction at a server, which leads away from the area where messages travel.
     pub(crate) fn away(&self, server: ServerId) -> Vector {
         match self.shape {
-            // The small offset makes this point up for a single server at the origin.
+            // A single server sits at the origin, where it has no outward direction. The small offset makes the direction point up in that
+            // case.
             Shape::Ring | Shape::TightRing => (self.position(server) - vector(0.0, 1.0)).unit(),
             Shape::Row => vector(0.0, 1.0),
             Shape::Column => vector(1.0, 0.0),
@@ -208,7 +210,7 @@ impl Layout {
 
     /// The path from the rim of one server to the rim of another.
     pub(crate) fn link(&self, from: ServerId, to: ServerId) -> Trajectory {
-        /// The fraction of the space above a row that even the shortest arc uses.
+        /// In the row layout, even the shortest arc between two servers uses this fraction of the height above the servers.
         const MIN_RISE: f64 = 0.5;
         /// The maximum height of an arc, as a fraction of its width.
         const MAX_STEEPNESS: f64 = 0.45;
@@ -217,7 +219,7 @@ impl Layout {
             return Trajectory::between(from, to, BODY);
         }
         if self.shape == Shape::Column {
-            // The arc between the first server and the last takes all the room at the left.
+            // The arc between the first and the last server is the widest. It takes all the room to the left of the servers.
             let room = -self.view.min().x - BODY - 3.0 * GAP;
             let longest = self.centers[0].distance(self.positions()[self.positions().len() - 1]).max(1.0);
             let bulge = room * (0.35 + 0.65 * from.distance(to) / longest);
@@ -257,7 +259,8 @@ impl Layout {
         let own_words = place.words.inflated(-GAP);
         Trajectory::around(start, end, |at| {
             let inside = self.view.size.y / 2.0 - (at.y - self.view.center.y).abs();
-            // Leaving the picture or crossing the client's own text is worse than passing behind a server.
+            // A path that leaves the picture or crosses the client's own text gets the lowest score, because that is worse than passing
+            // behind a server.
             if inside < 0.0 || own_words.distance(at) <= 0.0 {
                 return f64::MIN;
             }

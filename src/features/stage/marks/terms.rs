@@ -7,12 +7,13 @@ use crate::features::shared::classes::term_class;
 use crate::features::stage::geometry::{BASELINE, Plate, Shape, Space, Trajectory};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// In em: the width of the comparison operator, and the distances from the link that are tried.
+/// `SIGN` is the width of the comparison operator. `DISTANCES` are the distances from the link at which the comparison may be placed. Both
+/// are in em.
 const SIGN: f64 = 1.9;
 const DISTANCES: [f64; 3] = [1.5, 3.0, 4.5];
 
-/// Returns two layers: the lines to the servers, and the two terms with the operator between them. Returns `None` if the comparison is
-/// between log entries, or doesn't fit.
+/// Draws a comparison of two servers' terms as two layers. The first layer has the lines to the servers. The second layer has the two terms
+/// with the operator between them. Returns `None` if the comparison is between log entries, or doesn't fit.
 pub(super) fn draw(comparison: &Comparison, space: &mut Space) -> Option<(Html, Html)> {
     let layout = space.layout;
     let em = layout.font_size;
@@ -42,7 +43,7 @@ pub(super) fn draw(comparison: &Comparison, space: &mut Space) -> Option<(Html, 
         html! { <g {class} transform={translate(centers[index])}>{ plates[index].draw() }</g> }
     };
     let sign = centers[0] + vector((plates[0].size.x + SIGN * em) / 2.0, 1.6 * BASELINE * em);
-    // In a column, the lines would cross the logs. The server names on the plates are enough to identify the servers.
+    // In the column layout, omit the lines to the servers, because they would cross the logs. Each term's label names its server anyway.
     let lines = if layout.shape == Shape::Column { 0..0 } else { 0..2 };
     let drawing = html! {
         <g>

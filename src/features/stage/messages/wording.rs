@@ -1,4 +1,5 @@
-//! The text of each message, in everyday words. The message's card shows its name and fields from the Raft paper.
+//! The label of each message in the picture, in everyday words. The message's name and fields from the Raft paper appear on its detail card
+//! instead.
 
 use player::names::{Names, is_refused};
 use raft::{AppendEntries, AppendOutcome, Body, Command, Entry, InstallOutcome, Message, Term, VotePurpose};
@@ -135,8 +136,8 @@ pub(crate) fn asked(operation: Operation) -> String {
     }
 }
 
-/// The text and the term for drawing an AppendEntries request as a log cell. If the request has several entries, the text says how many.
-/// Beginners see the last entry instead.
+/// The text and the term for drawing an AppendEntries request as a log cell. If the request has several entries, the text gives their
+/// number. For beginners (`is_plain`), the text describes the last entry instead.
 fn cell(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> Option<(String, Term)> {
     let Entry { index, term, command } = request.entries.last()?;
     let label = match command {
@@ -158,7 +159,7 @@ fn entries(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> String 
     {
         tr!("Store {}", names.entry(&entry.command).unwrap_or_else(|| text::entry_label(&entry.command)))
     } else if is_plain {
-        // Beginners don't know entries yet.
+        // Avoid the word "entry", because beginners haven't learned about log entries yet.
         tr!("Store this")
     } else if let Some(entry) = only {
         tr!("Store entry {}", entry.index)
@@ -167,8 +168,9 @@ fn entries(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> String 
     }
 }
 
-/// Whether a reply acknowledges entries that the leader has actually sent, rather than a heartbeat. A higher match index alone doesn't
-/// prove that: a new leader also learns from a heartbeat's reply that a follower has older entries.
+/// Whether `reply` acknowledges entries that the leader has actually sent, as opposed to answering a heartbeat. A higher match index isn't
+/// enough to tell the two apart. The reply to a new leader's heartbeat can raise the match index too, if the follower already has older
+/// entries.
 fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
     let Some((host, (_, leader))) = world.host(reply.to).and_then(|host| Some((host, host.leading()?)))
     else {

@@ -27,7 +27,7 @@ impl Tear {
             while TOOTH <= at.distance(*next) {
                 let heading = (*next - at).unit();
                 let mut corner = at + heading.turned() * if corners.len() % 2 == 0 { SWING } else { -SWING };
-                // In a flat ring, the line can graze a server.
+                // If the ring of servers is flattened, the zigzag can graze a server. Move such a corner away from the server.
                 if let Some(&server) =
                     layout.positions().iter().find(|server| server.distance(corner) < clearance)
                 {
@@ -44,7 +44,7 @@ impl Tear {
         Tear { group, corners }
     }
 
-    /// A straight zigzag across the links of a single server.
+    /// A straight zigzag line that crosses the links of `server`, to show that this server is cut off from the others.
     fn before(server: ServerId, all: &[ServerId], layout: Layout) -> Tear {
         /// How far the zigzag extends beyond the outermost links.
         const OVERSHOOT: f64 = 42.0;
@@ -116,13 +116,14 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
     // because it isn't perpendicular if the ring is flattened.
     let outward = |one: Vector, other: Vector| (one - other).turned();
     let middle = if before == after { (position(first) - before).unit() } else { outward(before, after) };
-    // How far the background shapes (islands) of the two sides extend toward the center.
+    // Each side of the partition has a background shape (an island). Compute how far the two shapes extend toward the center of the ring.
     let shore = layout.shape.shore();
     let own = layout.band(position(first), position(last), group);
     let others = layout.servers.difference(group);
     let theirs = if before == after { shore } else { layout.band(before, after, others) };
     let (inner, outer) = (before.dot(middle) + theirs, position(first).dot(middle) - own);
-    // The line leaves the ring through the gaps at both ends of the group.
+    // The zigzag line leaves the ring in two places. At each end of the group, it passes between the group's outermost server and that
+    // server's neighbor.
     let gap = |one: Vector, other: Vector| {
         let between = one.towards(other, 0.5);
         (between, between + outward(one, other) * (OVERSHOOT * one.distance(other)))
@@ -140,8 +141,8 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
     Some(Tear::along(&line, group, layout))
 }
 
-/// A *Heal* button for each group. The button goes on the group's zigzag line, as near the middle as possible, or else beyond one of its
-/// ends.
+/// Places a *Heal* button for each side of a partition that has a zigzag line. The button goes on that line, as near the middle as
+/// possible. If there is no room on the line, the button goes beyond one of the line's ends.
 pub(super) fn buttons(tears: &[Tear], space: &mut Space) -> Vec<Offer> {
     let (mut buttons, mut served) = (Vec::new(), ServerSet::EMPTY);
     for Tear { group, corners, .. } in tears {

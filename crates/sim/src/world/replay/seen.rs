@@ -1,4 +1,5 @@
-//! Merges a state that the trace reports with the state of the built-in server.
+//! When a trace (the event log of another Raft implementation) is replayed, a built-in server runs alongside each logged server. This
+//! module merges the state that the trace reports with the state of the built-in server.
 
 use raft::{
     Body, Command, Entries, Entry, Log, LogIndex, Observed, ObservedRole, Reason, Role, Server, ServerId,
@@ -18,7 +19,8 @@ pub(super) struct BeforeEvent {
     pub(super) leads: bool,
     pub(super) follows: bool,
     pub(super) last_index: LogIndex,
-    /// The end of the log that the event may remove: the index after which that part begins, and the terms of its entries.
+    /// A copy of the log's last entries, which the event may delete. The first field is the index just before those entries, and the second
+    /// field has their terms.
     tail: (LogIndex, Vec<Term>),
 }
 
@@ -54,7 +56,8 @@ impl BeforeEvent {
     }
 }
 
-/// The state that a report describes. Fields that the report lacks are taken from the built-in server.
+/// The server state that a report in the trace describes. Fields that the report lacks are taken from `raft`, the built-in server that
+/// replays the trace.
 pub(super) fn observed(
     replay: &TraceReplay,
     before: &BeforeEvent,
@@ -67,13 +70,13 @@ pub(super) fn observed(
     let known_vote = state.voted_for().filter(|_| term == state.current_term());
     let (keeps, entries) = seen_log(replay, before, state.log(), decided, seen, term);
     let role = match (seen.role, raft.role()) {
-        // The trace may show a won election slightly later than the built-in server wins it.
+        // The built-in server may win an election slightly before the trace shows the win. Keep treating the server as the leader.
         (Some(SeenRole::Candidate), Role::Leader(_)) if term == state.current_term() => voters(raft),
         (Some(SeenRole::Leader), _) | (None, Role::Leader(_)) => voters(raft),
         (Some(SeenRole::Candidate), _) | (None, Role::Candidate(_)) => ObservedRole::Candidate,
         (Some(SeenRole::Follower), _) | (None, Role::Follower(_)) => ObservedRole::Follower,
     };
-    // The logged server may advance its commit index later than the built-in server, so keep the higher index.
+    // The server in the trace may advance its commit index later than the built-in server that replays the trace, so keep the higher index.
     let commit_index = seen.commit.map_or(state.commit_index(), |index| index.max(state.commit_index()));
     Observed { role, term, voted_for: seen.voted_for.unwrap_or(known_vote), keeps, entries, commit_index }
 }
@@ -105,7 +108,7 @@ fn seen_log(
         && index.0 == request.prev_log_index.0 + request.entries.len() as u64
         && request.prev_log_index <= last
     {
-        // The logged server accepted the entries that the built-in server refused.
+        // The server in the trace accepted these entries, although the built-in server that replays the trace refused them.
         return (request.prev_log_index, request.entries.clone());
     }
     match &seen.log {

@@ -15,8 +15,8 @@ impl World {
         self.replay.as_ref().map_or(&[], |replay| &replay.suspicions)
     }
 
-    /// Records a `Suspicion` for the first suspicious item in `mistakes`, which are all unproven. Skips a mistake if a suspicion of
-    /// the same kind is already recorded.
+    /// Records a `Suspicion` for the first suspicious item in `mistakes`. These are possible mistakes that the trace doesn't prove. Skips a
+    /// mistake if a suspicion of the same kind is already recorded.
     pub(super) fn suspect(&mut self, report: &Report, mistakes: &[Mistake]) {
         let Some(replay) = &mut self.replay else { return };
         let (at, events, server, line) = (self.now, self.events, report.server, report.line);
@@ -30,8 +30,8 @@ impl World {
         replay.suspicions.extend(suspicion);
     }
 
-    /// Records a suspicion if `report` is the restart that [`Trace::with_short_restart()`](crate::Trace::with_short_restart) marked,
-    /// and the server had more entries before it.
+    /// Records the suspicion that a server lost entries in a restart. This applies only if `report` is the restart that
+    /// [`Trace::with_short_restart()`](crate::Trace::with_short_restart) marked, and the server had more entries before that restart.
     pub(super) fn suspect_short_restart(&mut self, before: &BeforeEvent, report: &Report) {
         if let Some(replay) = &mut self.replay
             && let Some((position, kept)) = replay.trace.short_restart

@@ -23,8 +23,9 @@ const NOTE_HEIGHT: f64 = 18.0;
 const MAX_ROWS: usize = 13;
 
 impl Diagram {
-    /// Splits the diagram into pieces that fit on a slide, and draws each piece as a `<figure>`. `caption` is called for each piece with
-    /// two arguments: the step's index among the chosen steps, and whether the piece is the step's first.
+    /// Splits the diagram into pieces that fit on a slide, and draws each piece as a `<figure>`. Each piece belongs to one step. `caption`
+    /// is called for each piece. Its arguments are the index of that step among the chosen steps, and whether this is the step's first
+    /// piece.
     pub(in super::super) fn draw(&self, caption: &dyn Fn(usize, bool) -> Html) -> Html {
         let mut pieces = Vec::new();
         for (step, stretch) in self.stretches.iter().enumerate() {

@@ -1,4 +1,5 @@
-//! Tests that the proposed steps show the main events of a run and explain why they happen.
+//! Tests the steps that the editor proposes for a figure (a recorded run with captions). They must show the run's main events and explain
+//! why those events happen.
 
 use super::*;
 use crate::prerender::render;

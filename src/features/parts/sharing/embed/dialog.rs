@@ -63,8 +63,8 @@ fn start(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         ("Beginning", StartChoice::Beginning),
         ("Another moment or line", StartChoice::At(other.to_owned())),
     ];
-    // When an exported figure is embedded, don't offer to start at the current moment. That moment belongs to the visitor's run, and the
-    // figure is a separate scenario.
+    // When the visitor embeds a figure (a recorded run with captions), don't offer to start at the current moment. That moment belongs to
+    // the visitor's run, but the figure is a separate scenario.
     let starts =
         starts.into_iter().filter(|(_, start)| cx.state.figure.is_none() || *start != StartChoice::Here);
     let starts = starts.map(|(name, start)| (name, EmbedSettings { start, ..settings.clone() }));
@@ -232,7 +232,7 @@ fn Typed(TypedProps { id, value, on }: &TypedProps) -> Html {
 
 // ── Result ──
 
-/// A preview: the element that the snippet creates.
+/// Draws a live preview of the `<raft-playground>` element that `snippet` creates.
 fn preview(snippet: &Snippet) -> Html {
     let mut element = yew::virtual_dom::VTag::new("raft-playground");
     for (name, value) in snippet.attributes() {
@@ -291,7 +291,7 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
     }
 }
 
-/// Draws the snippets that need no download because they point to this site: an iframe, a link and a Markdown link.
+/// Draws the snippets that point to this site: an iframe, a link and a Markdown link. An author can use them without downloading any files.
 fn addresses(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let forms = [
         (Form::Frame, "An iframe, for pages that don't allow scripts:"),

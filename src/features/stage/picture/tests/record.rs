@@ -17,8 +17,8 @@ fn stage_of(cx: &ViewContext) -> String {
     render(picture(&(super::super::view(background(inputs), inputs), false, Callback::noop())))
 }
 
-/// A one-line summary of a step's picture: its labels, the facts below the cluster, what is emphasized in the logs, and the step's
-/// annotations.
+/// A one-line summary of a step's picture. It lists the labels, the durations and options below the cluster, the emphasized parts of the
+/// logs, and the step's annotations.
 pub(super) fn drawn(cx: &ViewContext) -> String {
     let inputs = StageInputs::of(&cx.for_feature());
     let shown = stage_of(cx).replace("&#39;", "'");
@@ -36,8 +36,8 @@ pub(super) fn drawn(cx: &ViewContext) -> String {
     labels.chain(facts).chain(logs::emphasized(cx)).chain(marks).collect::<Vec<_>>().join(" | ")
 }
 
-/// Calls `visit` with the text of each step of a scenario, at laptop size. This includes the steps of the scenario's solution, detours and
-/// replay.
+/// Plays a scenario in a picture of laptop size, and calls `visit` with the text of each step. This includes the steps of the task's
+/// solution, of the task's replay, and of the side runs for wrong answers.
 pub(super) fn rehearse(text: &str, mut visit: impl FnMut(String, &ViewContext)) {
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     update(&mut page, Command::Stage(stage::Command::Resize(860, 380)));
@@ -59,7 +59,7 @@ pub(super) fn rehearse(text: &str, mut visit: impl FnMut(String, &ViewContext)) 
 #[test]
 #[ignore = "slow"]
 fn each_step_of_each_lesson_draws_what_is_recorded() {
-    /// The beginning of a step is enough to find it.
+    /// How much of a step's text the snapshot records. The beginning of the text is enough to find the step in its lesson.
     const MAX_LETTERS: usize = 60;
     let mut record = String::new();
     for lesson in lessons::LESSONS {
@@ -125,7 +125,8 @@ fn assert_that_words_choose_no_picture(lessons: impl Iterator<Item = &'static le
             });
             pictures
         };
-        // Append a line, so that the English text isn't recognized as a built-in lesson. The reworded text isn't recognized either.
+        // Append a comment line, so that the player doesn't recognize the English text as a built-in lesson. The player doesn't recognize
+        // the reworded text either, so both texts are treated alike.
         let (english, nonsense) =
             (pictures(&format!("{}\n# A copy\n", lesson.text())), pictures(&reworded(lesson.text())));
         assert_eq!(english.len(), nonsense.len(), "{}", lesson.name);
