@@ -71,9 +71,9 @@ impl Player {
         }
     }
 
-    /// Returns the leader if the visitor's next request should be sent directly to it. That is the case if no server has answered the
-    /// visitor's client yet, or if the server that the client would ask is crashed or paused. A real client would wait for its timeout
-    /// (§8), and the visitor would see nothing happen in the meantime.
+    /// Returns the leader if the visitor's next request should go directly to the leader. That is the case if no server has answered the
+    /// visitor's client yet, or if the server that the client would ask is crashed or paused. Without this shortcut, the client would wait
+    /// for its timeout as a real client does (§8), and the visitor would see nothing happen in the meantime.
     pub(crate) fn leader_for_request(&self) -> Option<ServerId> {
         let world = self.world();
         let client = world.clients().iter().find(|client| client.id() == self.request.client);
@@ -144,8 +144,8 @@ fn is_crash_or_cut(action: &sim::Action) -> bool {
     )
 }
 
-/// Returns `refusal`, unless its message gives advice that can't work. In that case, returns a more helpful refusal. For example, without a
-/// majority no leader can be elected and nothing can be committed, so it would be useless to wait for either.
+/// Replaces `refusal` with a more helpful one if its message gives advice that can't work. For example, the advice to wait for a leader or
+/// a commit is useless if no majority of the servers is available.
 fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &World) -> Unavailable {
     let (sides, is_split) = (sides(world), has_quorum(world, all_servers(world)));
     let has_quorum =

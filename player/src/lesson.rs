@@ -27,7 +27,7 @@ use crate::reading::Attempt;
 
 pub use open::parse_lesson_or_text;
 
-/// The reader's state that outlives a lesson.
+/// The state that is kept when the reader goes from one lesson to another.
 #[derive(Default)]
 pub(crate) struct Learner {
     free_play: free_play::FreePlay,
@@ -37,14 +37,15 @@ pub(crate) struct Learner {
     round: Vec<ReviewItem>,
     /// The student number, if lessons are done as homework.
     student: Option<Number>,
-    /// The student's first answers before the lesson was interrupted.
+    /// The saved answers from an interrupted homework lesson: the student's first answer to each question.
     earlier: Option<String>,
     /// The student's attempts, one for each lesson that they have opened.
     attempts: Vec<Rc<Attempt>>,
 }
 
 impl Player {
-    /// Makes all further lessons the homework of `student`. The next lesson that opens starts with the saved answers in `earlier`.
+    /// Treats every lesson that is opened from now on as the homework of `student`. `earlier` holds the saved answers from an interrupted
+    /// lesson, which are restored in the next lesson that opens.
     pub fn enroll(&mut self, student: Option<Number>, earlier: Option<String>) {
         (self.lesson.student, self.lesson.earlier) = (student, earlier);
         self.lesson.attempts.clear();

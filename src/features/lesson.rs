@@ -27,7 +27,7 @@ pub struct State {
     is_asked: bool,
     /// How many times a presenter or a student has pressed *Next* after the last step.
     pub(crate) gone_on: u64,
-    /// The value of `Player::runs` when the visitor arrived on the page.
+    /// Identifies the run that was open when the visitor arrived on the page, by the value of `Player::runs` at that time.
     first_run: Option<u64>,
 }
 
@@ -37,7 +37,7 @@ struct Votes {
     /// The scenario line of the question that the votes are for.
     line: u32,
     typed: String,
-    /// Each answer with its votes, if numbers were typed.
+    /// Each possible answer with its number of votes from the class. Empty unless the presenter typed numbers.
     counted: Vec<(String, u32)>,
 }
 
@@ -61,7 +61,7 @@ impl Feature for State {
     }
 }
 
-/// Remembers the open lesson for *Continue*.
+/// Remembers the open lesson, so that the *Continue* button can return to it.
 fn record_lesson(player: &mut Player, screen: &mut Screen) {
     // Don't remember a lesson that is embedded in another site or done as homework, because the visitor isn't following our course there.
     if let Some(lesson) =

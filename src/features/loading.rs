@@ -27,7 +27,8 @@ pub struct State {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Sender {
     Visitor,
-    /// The host page, or another command. Locks don't apply to either.
+    /// The host page sent the command, or another command triggered it. Either way, the command runs even if the host page has locked its
+    /// control.
     Host,
 }
 
@@ -44,7 +45,7 @@ commands! {
     "look", "View" {
         /// Try the download again.
         Retry = button("retry-download", "Try again", "Try the download again").always();
-        /// Reload the page with the new version, and continue the run there.
+        /// Reload the page to get the latest version of the app, and continue the current run after the reload.
         Reload = button("reload", "Reload", "Reload the page and keep this run").always();
         /// Discard the commands that are waiting for a download.
         Cancel = button("cancel-download", "Cancel", "Stop waiting").always();
@@ -98,8 +99,8 @@ impl State {
         !self.held.is_empty() || self.missing.iter().any(|need| matches!(need, Need::Views(_)))
     }
 
-    /// Whether a waiting command carries a session or a file. If the command were discarded, the visitor would have to open that data
-    /// again.
+    /// Whether a command that is waiting for a download carries a saved run (session) or a file. If that command were discarded, the
+    /// visitor would have to open the session or file again.
     pub(super) fn holds_data(&self) -> bool {
         self.held.iter().any(|(command, _)| matches!(command, AnyCommand::Sessions(_) | AnyCommand::Files(_)))
     }

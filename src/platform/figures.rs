@@ -12,8 +12,8 @@ use super::preferences;
 use crate::effect::SideEffect;
 
 const KEY: &str = "raft-playground figure ";
-/// The size limit for all figures together, which leaves room in the storage for learning progress and a learner's code. A typical
-/// figure has 2,000 bytes.
+/// The size limit for all stored figures together. It leaves room in the browser's storage for the learning progress and for the programs
+/// that the visitor writes in *Write Raft*. A typical figure takes 2,000 bytes.
 const MAX_BYTES: usize = 1_000_000;
 const NOT_STORED: &str = translatable("This browser can't store your figure. To keep it, copy its link");
 

@@ -35,7 +35,7 @@ fn focus_without_scroll(element: &HtmlElement) {
     let how = Object::new();
     let is_set = Reflect::set(&how, &"preventScroll".into(), &true.into());
     let focus = Reflect::get(element, &"focus".into()).and_then(JsCast::dyn_into::<Function>);
-    // None of this fails for an element.
+    // These calls can't fail on an HTML element.
     let _ = is_set.and(focus).and_then(|focus| focus.call1(element, &how));
 }
 
@@ -71,8 +71,8 @@ fn focused(root: &HtmlElement) -> Option<HtmlElement> {
     if root.matches(":focus").unwrap_or(false) { Some(root.clone()) } else { find(root, ":focus") }
 }
 
-/// The button that has the keyboard focus, followed by its ancestors, innermost first. They are recorded before each
-/// rendering, which may remove the button.
+/// The button that has the keyboard focus, followed by its ancestors, innermost first. These elements are recorded before each render, so
+/// that the focus can move to a nearby control if the render removes the button.
 #[derive(Default)]
 pub(crate) struct Surroundings(Vec<Element>);
 
@@ -82,8 +82,8 @@ impl Surroundings {
         Surroundings(std::iter::successors(button, |inner| inner.parent_element()).collect())
     }
 
-    /// Moves the focus after the button was removed. The button's `data-heir` attribute, if present, is a selector for the element that
-    /// gets the focus. Without that attribute, the nearest control gets the focus, provided that the focus has fallen back to the root.
+    /// Moves the focus after a render has removed the focused button. If the button has a `data-heir` attribute, the element that matches
+    /// this selector gets the focus. Otherwise, if the focus has fallen back to the playground's root, the nearest control gets the focus.
     pub(crate) fn take_focus(&self, root: &HtmlElement) {
         const CONTROL: &str = ":is(button, a[href], [tabindex='0']):not([inert] *)";
         if let Some(heir) = self.0.first().and_then(|button| button.get_attribute("data-heir")) {
@@ -114,7 +114,8 @@ pub(crate) struct FocusHistory {
 impl FocusHistory {
     /// Calls `go` to move the focus, and remembers which element had the focus before.
     pub(crate) fn track(&mut self, root: &HtmlElement, go: impl FnOnce()) {
-        // The click that caused this move may still be in progress, so the clicked element may not have released the focus yet.
+        // After a click, the focus normally returns to the playground's root. The click that caused this call may still be in progress, so
+        // return the focus now.
         self.left = release(root);
         let before = focused(root);
         go();
@@ -167,7 +168,7 @@ fn name_of_closed_menu(item: &HtmlElement) -> Option<HtmlElement> {
     item.closest(".menu:not([open])").ok()??.first_element_child()?.dyn_into().ok()
 }
 
-/// Gives the focus back to `left`, the element that lost it to the root, so that the Tab key continues from there.
+/// If the playground's root has the focus, gives the focus back to `left`, which had it before. The Tab key then continues from `left`.
 pub(crate) fn resume(root: &HtmlElement, left: &HtmlElement) {
     if root.matches(":focus").unwrap_or(false) {
         focus_without_scroll(left);
@@ -203,7 +204,7 @@ const SEARCH: &str = ".panel [type='search']";
 /// Focuses the input that matches `selector`, and puts the caret at the offset `caret`.
 pub(crate) fn put_caret(root: &HtmlElement, selector: &str, caret: u32) {
     if let Some(field) = find::<HtmlInputElement>(root, selector) {
-        // Both only fail for elements without text.
+        // These two calls only fail for elements that can't hold text.
         let _ = field.focus();
         let _ = field.set_selection_range(caret, caret);
     }
@@ -222,7 +223,7 @@ pub(crate) fn show_dialog(root: &HtmlElement) {
 /// Selects a part of the scenario text and scrolls to its line.
 pub(crate) fn put_into_text(root: &HtmlElement, line: u32, from: u32, until: u32) {
     if let Some(text) = find::<HtmlTextAreaElement>(root, ".editor textarea") {
-        // Both only fail for elements without text.
+        // These two calls only fail for elements that can't hold text.
         let _ = text.focus();
         let _ = text.set_selection_range(from, until);
         scroll_to_line(&text, line);

@@ -10,7 +10,8 @@ pub(crate) struct GlossaryWord {
     /// Other forms in which the word appears in sentences, such as its plural. Translations of the name and of these forms also match.
     forms: &'static [&'static str],
     pub(crate) meaning: &'static str,
-    /// The lesson that explains the word. On a learning path, the word first appears in that lesson or in a recap's list of terms.
+    /// The lesson that explains the word. A reader who takes the lessons in order first sees the word in that lesson, or in the list of
+    /// terms on a chapter's recap page.
     pub(crate) lesson: Option<&'static str>,
 }
 
@@ -392,7 +393,7 @@ mod tests {
 
     #[test]
     fn explanations_are_short_and_use_only_ordinary_words_and_earlier_ones() {
-        /// The words that count as ordinary, in addition to all words in the lessons for beginners.
+        /// The everyday words that a glossary explanation may use, in addition to all words that appear in the lessons for beginners.
         const ORDINARY: &str = "added adds agree also an any at began behaves between by carry change \
             clocks confirmed effect getting per right safe \
             changes command committing confirm copy created current decision differs earlier example final \
@@ -500,7 +501,7 @@ mod tests {
                         format!("{}: “{}” is too early in: {text}", lesson.name, word.name)
                     }));
             }
-            // A lesson for beginners needn't contain the word, because it explains the concept in ordinary words.
+            // A lesson for beginners can count as a word's explanation without containing the word, because it uses everyday language.
             let has_it = |lesson: &Lesson| lesson.is_basic() || texts(lesson).any(|(text, _)| uses(text));
             let explains = |name| LESSONS.iter().any(|lesson| lesson.name == name && has_it(lesson));
             wrong.extend(

@@ -81,9 +81,9 @@ impl Unreachable {
         let impossible = groups.iter().filter_map(|group| {
             let (term, before) = (group.term, &group.log[..group.first.1]);
             let could_vote = |host: &Host, log: &[Term]| {
-                // A server whose log is too up-to-date may still have voted, and received its newer entries only after the election.
-                // The leader of this term or of a later term may have sent them. If a term has no entries, its leader's log is
-                // unknown, so assume that this leader could have sent the entries.
+                // A server whose log is too up-to-date to vote for this leader may have voted before it received its newer entries. Those
+                // entries could come from the leader of this term or of a later term. If no log has entries from one of those terms, the
+                // log of that term's leader is unknown, so assume that it contained the newer entries.
                 let mut later = (term.0..=host.term().0).map(Term);
                 let is_from_later = |other: Term| match groups.iter().find(|group| group.term == other) {
                     Some(group) => group.log.starts_with(log),

@@ -1,17 +1,17 @@
-//! Drives a scenario's director, which executes the lines of the scenario.
+//! Drives the director, which is the interpreter that executes the lines of a scenario.
 //!
-//! The experiment asks the director for its next action after every event. If the director is waiting for a certain time, the
-//! experiment also asks at that time. At the end of a branch, that action is added to the history. A replay uses the recorded
-//! actions instead (`TimedAction::was_wanted`). Saved sessions omit the director's actions, because running the scenario
-//! produces them again.
+//! After every event, the experiment asks the director for its next action. If the director is waiting for a certain time, the experiment
+//! also asks at that time. If the run is at the end of its branch, the director's action is added to the history. A replay uses the
+//! recorded actions instead (`TimedAction::was_wanted`). Saved sessions omit the director's actions, because running the scenario produces
+//! them again.
 
 use check::Judges;
 use raft::Time;
 use scenario::{Director, Line, Next};
 use sim::{Action, Event, World};
 
-/// A scenario's interpreter (`Director`), together with its next request. The request is computed after each event, so that a
-/// replay gets the same result.
+/// A scenario's interpreter (`Director`), together with what it wants to do next (`wanted`). `wanted` is computed after each event, so that
+/// a replay gets the same result.
 #[derive(Clone, Debug)]
 pub(crate) struct Driver {
     director: Director,
@@ -27,7 +27,7 @@ impl Driver {
         &self.director
     }
 
-    /// Records that an action was done. Returns true if the director requested the action, and false if it was the visitor's.
+    /// Records that `action` was executed. Returns true if the action came from the scenario, and false if it came from the visitor.
     pub(crate) fn acted(&mut self, action: &Action) -> bool {
         let is_wanted = self.wants() == Some(action);
         if is_wanted {
@@ -42,12 +42,12 @@ impl Driver {
         }
     }
 
-    /// Asks the director what to do next. Returns the scenario lines that start as a result.
+    /// Asks the scenario's interpreter (`Director`) what to do next. Returns the scenario lines that start as a result.
     pub(crate) fn advance(&mut self, world: &World, judges: &Judges) -> Vec<Line> {
         let mut begun = Vec::new();
         while !self.director.has_ended() {
-            // If the world refuses the action now, report that at once. Waiting wouldn't help, because only the visitor's
-            // actions can change the world before this action is executed.
+            // If the world would refuse the scenario's action, tell the director at once. Waiting wouldn't help: no event happens before
+            // the action is executed, so only the visitor could change the world in the meantime.
             if let Next::Act(action) = &self.wanted {
                 match world.check(action) {
                     Ok(()) => return begun,

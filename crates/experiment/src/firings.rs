@@ -54,7 +54,8 @@ mod tests {
 
     const S1: ServerId = ServerId::new(1);
 
-    /// When `server` last applied `rule` according to the feed, and the item's number. In a short run, the feed keeps every item.
+    /// Searches the event log (`Feed`) for the last time that `server` applied `rule`. Returns the moment and the number of the feed item.
+    /// The test runs are short, so the feed hasn't discarded any items.
     fn last_in_feed(experiment: &Experiment, server: ServerId, rule: Rule) -> Option<(Moment, u64)> {
         let fires = |item: &&crate::Item| {
             matches!(experiment.feed().staleness(item), None | Some(scenario::Staleness::OldTerm))

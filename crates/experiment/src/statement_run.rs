@@ -1,4 +1,5 @@
-//! Runs a single line of the scenario language that the visitor has entered. The line starts at the cursor.
+//! Runs a single line of the scenario language that the visitor has entered. The line starts at the cursor, which is the current moment in
+//! the run's history.
 
 use scenario::{Condition, Director, Failure, Next, Scenario, Statement};
 use sim::{Action, Event, EventKind, Refused};
@@ -53,13 +54,13 @@ impl Experiment {
         self.begin_statement(statement)
     }
 
-    /// Whether a condition holds at the cursor. The condition can refer to the same earlier events as a line started with
-    /// `begin_statement`.
+    /// Whether a condition holds at the current moment. As in `begin_statement`, the condition can refer to earlier answers to clients, and
+    /// to the servers' decisions since the last action.
     #[must_use]
     pub fn holds(&self, condition: &Condition) -> bool {
         let mut director = self.director_of(Vec::new());
-        // Only pass the earlier events to the director if the condition needs them. Passing them is slow, and the conditions
-        // that are checked repeatedly rarely need them.
+        // Pass the earlier events to the interpreter (`director`) only if the condition needs them. Passing them is slow, and the
+        // conditions that are checked repeatedly rarely need them.
         if condition.asks_what_was_said() {
             director.saw(self.world(), self.judges(), &self.events_so_far());
         }
@@ -70,10 +71,11 @@ impl Experiment {
         Director::new(Scenario::new(None, self.history().setup().clone(), statements))
     }
 
-    /// Continues a command by at most `max_steps` steps. Calls `before` just before each action. Returns `None` if the command is
-    /// still running.
+    /// Runs at most `max_steps` further steps of `statement_run`. Calls `before` just before each action. Returns `None` if the statement
+    /// is still running.
     ///
-    /// If the cursor is before the end of its branch, the history is replayed until the command's first action, which creates a new branch.
+    /// If the run has been rewound, its recorded history is replayed until the statement performs its first action. That action creates a
+    /// new branch.
     pub fn carry_out(
         &mut self,
         statement_run: &mut StatementRun,
@@ -97,7 +99,8 @@ impl Experiment {
                     statement_run.director.saw(self.world(), self.judges(), self.happened());
                 }
                 Next::Rest(until) if !self.has_next_by(until) => self.history.rest_until(until),
-                // The replay may reach a scenario line or a recorded action before the target time.
+                // `Rest` asks to wait until a given time. Advance only one step, because a scenario line or a recorded action may be due
+                // before that time.
                 Next::Step | Next::Rest(_) => {
                     self.advance();
                     statement_run.director.saw(self.world(), self.judges(), self.happened());
@@ -109,7 +112,8 @@ impl Experiment {
         None
     }
 
-    /// The events in the feed up to the cursor, oldest first. `Explained` events from before the last action are omitted.
+    /// The events in the event log (`Feed`) up to the current moment, oldest first. The servers' decisions (`Explained` events) from before
+    /// the last action are omitted.
     fn events_so_far(&self) -> Vec<Event> {
         let mut events: Vec<Event> = Vec::new();
         for item in self.feed().since(0, true) {

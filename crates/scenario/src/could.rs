@@ -73,7 +73,7 @@ impl Lookahead {
         let Some(host) = world.host(server).filter(|host| !host.is_paused()) else {
             return Ok(false);
         };
-        // For a leader, the question is whether it could win again. Restart it, so that it has to start again as a follower.
+        // If `server` is already a leader, the question is whether it could win again. Restart it, so that it becomes a follower.
         if host.leading().is_some() {
             for action in [ServerAction::CrashSynced, ServerAction::Restart] {
                 let _ = world.act(Action::Server(server, action), &mut record);
@@ -90,7 +90,8 @@ impl Lookahead {
             // This fails if there are too many intercept rules already. That is harmless: rival candidates only delay the result.
             let _ = world.act(Action::Cluster(drop), &mut record);
         }
-        // A candidate ignores entries from earlier terms, so let the messages in flight arrive before the election starts.
+        // Let the messages in flight arrive before the election starts. Once `server` is a candidate in a new term, it would reject the
+        // entries that they carry.
         let arrived = world.flights().map(|(_, flight)| flight.arrives).max();
         while world.next_event_at().is_some_and(|due| Some(due) <= arrived) {
             self.step(&mut world, &mut record)?;
@@ -104,8 +105,8 @@ impl Lookahead {
             if running.is_leader() {
                 return Ok(true);
             }
-            // If a rival has voted for itself in this term, start the next election at once instead of waiting for both to time
-            // out.
+            // If a rival has voted for itself in this term, start the next election at once, instead of waiting for the election timers of
+            // `server` and the rival.
             let term = running.state().current_term();
             let is_split = || {
                 let rivals =

@@ -23,8 +23,8 @@ pub fn scenario_of(setup: &Setup, actions: &[(u64, Time, Action)], end: (u64, Ti
     Scenario::new(None, setup.clone(), statements)
 }
 
-/// The statement that repeats an action. Requests that a server may have refused become `try` lines, so that the scenario
-/// continues if the server refuses again.
+/// The statement that repeats an action. A server may have refused a membership change or a leadership transfer. So these two actions
+/// become `try` lines, which let the scenario continue if the server refuses again.
 fn statement_of(action: &Action) -> Statement {
     let instruction = Instruction::from(action);
     match instruction {

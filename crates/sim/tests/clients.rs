@@ -94,7 +94,7 @@ fn in_every_partition_with_a_majority_every_client_gets_its_answer() {
     }
 }
 
-/// The leader is always among the servers that fail.
+/// In this test, the servers that crash or pause always include the leader.
 #[test]
 fn if_a_minority_crashes_or_pauses_every_client_gets_its_answer() {
     for seed in 0..70 {
@@ -153,7 +153,8 @@ fn a_client_with_few_attempts_finds_the_leader_with_a_later_operation() {
     }
 }
 
-/// A client's detection of redirect loops must not change how a stored run replays, unless that run has such a loop.
+/// Clients detect redirect loops. In a run without such a loop, this detection must have no effect, so that saved runs still replay the
+/// same way.
 #[test]
 fn without_a_circle_a_client_follows_each_redirect_or_tries_the_next_server() {
     let mut circles = 0;

@@ -25,23 +25,23 @@ use sim::{Event, EventKind, World};
 use super::{Episode, Hindrance, Kind, Motive, Obstacle, Outlook, Remedy, StaleLog};
 pub(crate) use present::headline;
 
-/// The text that describes an episode.
+/// The text that describes an episode (one item in a run's summary, such as an election or a request).
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Words {
     /// One sentence that fits on one line on a laptop, and on two lines on a phone.
     pub headline: String,
-    /// The main reason for the outcome. For an unfinished episode, what it is waiting for.
+    /// The main reason for the outcome. If the episode is unfinished, this text says what the episode is waiting for.
     pub detail: String,
-    /// The progress of an open episode. This text keeps changing, so screen readers don't announce it.
+    /// The progress of an unfinished episode. This text keeps changing, so screen readers don't announce it.
     pub progress: String,
 }
 
 /// The audience that a text is written for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Voice {
-    /// The visitor, who has sent the requests and can take advice.
+    /// The visitor who controls the cluster. The text addresses them as the sender of the requests, and may suggest what to do next.
     Visitor,
-    /// A visitor who doesn't know terms and logs yet.
+    /// A visitor who hasn't learned about Raft's terms and logs yet.
     Beginner,
     /// The reader of a figure (a captioned sequence of pictures), who hasn't performed any of the actions.
     Reader,
@@ -83,7 +83,7 @@ impl Episode {
     }
 }
 
-/// An episode, with the context that is needed to describe it.
+/// An episode (such as an election or a request), with the context that is needed to describe it.
 struct Speaker<'a> {
     episode: &'a Episode,
     run: &'a Experiment,
@@ -120,7 +120,7 @@ impl<'a> Speaker<'a> {
         crate::text::duration(self.episode.duration(self.world.now()))
     }
 
-    /// What keeps a request, a repair or a change of members from finishing. Empty if nothing does.
+    /// Describes what blocks a client request, the repair of a follower's log, or a membership change. Empty if nothing blocks it.
     fn obstacle(&self) -> String {
         let advice = |advice: String| if self.voice == Voice::Reader { String::new() } else { advice };
         match (self.outlook.hindrances.first(), self.outlook.remedy) {

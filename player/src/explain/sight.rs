@@ -18,7 +18,7 @@ use crate::account::words::Voice;
 use crate::account::{Episode, Kind};
 use crate::names::entry_name;
 
-/// One server's view of the cluster. The picture emphasizes what is in this view, and tones down everything else.
+/// The cluster from one server's point of view. The picture emphasizes what that server knows, and tones down everything else.
 #[derive(PartialEq, Debug)]
 pub struct Sight {
     /// What the server knows of the others.
@@ -31,7 +31,7 @@ pub struct Sight {
     pub detail: String,
     /// What a screen reader hears after the headline.
     pub spoken: String,
-    /// For a leader, how many replicas of an entry it knows of.
+    /// If the server is a leader: how many voters have an entry, as far as the leader knows.
     pub count: Option<Count>,
     /// The message that triggered the displayed decision.
     pub message: Option<Message>,
@@ -43,14 +43,14 @@ pub struct Sight {
     pub changes: Vec<Change>,
 }
 
-/// A cell of the logs that a server has compared or counted.
+/// A cell in the table of logs, whose entry a server compared or counted to make a decision.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ComparedCell {
     /// The server whose log has the cell.
     pub server: ServerId,
     /// The log index of the cell.
     pub index: LogIndex,
-    /// The label that the server's card uses for the cell, such as *my last*. May be empty.
+    /// The label for this cell on the server's details card, such as *my last*. May be empty.
     pub label: String,
 }
 
@@ -68,7 +68,8 @@ pub struct Count {
 }
 
 impl Sight {
-    /// The view of the server on `host`: what it compared for `decision` or, without a decision, what it currently knows.
+    /// Describes the cluster from the point of view of the server that runs on `host`. If there is a `decision`, the result shows what the
+    /// server compared to make that decision. Otherwise, it shows what the server currently knows.
     pub fn of(host: &Host, decision: Option<&Decision>, opened: Moment, player: &Player) -> Sight {
         let mut knowledge = Knowledge::of(host, &player.run);
         let Some(decision) = decision else {
@@ -89,7 +90,8 @@ impl Sight {
             };
         };
         let message = decision.received.as_ref().and_then(|received| received.message());
-        // The server has just heard from the sender, so show the sender as known even if the message is from another term.
+        // The server has just received this message, so list the sender among the servers that it has heard from, even if the message is
+        // from another term.
         if let Some(message) = message.filter(|message| knowledge.peer(message.from).is_none()) {
             let Heard { term, role, .. } = Heard::of(message, Time::ZERO);
             knowledge.heard.push(Peer { id: message.from, term, role });
@@ -109,8 +111,8 @@ impl Sight {
         }
     }
 
-    /// The view for the current step of a figure (a recorded run with captions), if its author chose a server's point of view. Computing a
-    /// view requires a replay, so `earlier` is reused if it is for the same moment and server.
+    /// The `Sight` for the current step of a figure (a recorded run with captions), if the figure's author chose a server's point of view.
+    /// Computing a `Sight` requires a replay, so `earlier` is reused if it is for the same moment and server.
     pub fn of_figure(player: &Player, earlier: Option<Rc<Sight>>) -> Option<Rc<Sight>> {
         let host = player.world().host(player.viewpoint()?)?;
         let now = player.run.moment();
@@ -122,8 +124,8 @@ impl Sight {
     }
 }
 
-/// If this step delivered a message that the visitor handled manually, returns the headline and the detail of that message's episode. This
-/// makes the *Step* button show the same text as the *Play* button.
+/// If `decision` is about a message that the visitor manipulated, for example by delaying it, returns the headline and the detail line that
+/// the run's summary has for that message. This way, the *Step* button shows the same text as the *Play* button.
 fn handled_message(decision: &Decision, player: &Player) -> Option<(String, String)> {
     let is_it = |episode: &&Arc<Episode>| {
         matches!(episode.kind, Kind::Message(_)) && episode.end == Some(decision.moment)

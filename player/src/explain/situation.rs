@@ -17,7 +17,7 @@ pub enum Situation {
     NoMajoritySide,
     /// An old leader hasn't heard about a newer leader. The fields are the old leader, the new leader and the new leader's term.
     TwoLeaders(ServerId, ServerId, Term),
-    /// These candidates can reach a majority, and no leader of a later term exists.
+    /// These candidates can reach a majority, and their terms are later than the term of any leader.
     Election(ServerSet),
     /// The leader is paused.
     PausedLeader(ServerId),
@@ -29,11 +29,12 @@ pub enum Situation {
     Unheard(ServerId),
     /// There is no leader. The field is the set of crashed servers.
     NoLeader(ServerSet),
-    /// This server leads this term. If the network is partitioned, the leader's side has a majority.
+    /// The cluster has a working leader. The fields are the leader, its term, and a further remark. If the network is partitioned, the
+    /// leader's side has a majority.
     Led(ServerId, Term, Remark),
 }
 
-/// What else there is to say about a cluster that works.
+/// An additional fact about a cluster that has a working leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Remark {
     /// This follower can hear the leader, and its entry at this index conflicts with the leader's entry (§5.3).
@@ -202,7 +203,8 @@ fn crashes(world: &World) -> String {
     have_crashed(world.servers_where(&|host| host.status() == Status::Crashed))
 }
 
-/// A sentence that names the crashed servers, followed by a gap so that more text can be appended. Empty if `servers` is empty.
+/// A sentence that names the crashed servers. It ends with the language's sentence separator (a space in English), so that more text can be
+/// appended. Empty if `servers` is empty.
 pub(crate) fn have_crashed(servers: ServerSet) -> String {
     match (servers.len(), text::servers(servers)) {
         (0, _) => String::new(),
@@ -407,8 +409,8 @@ mod tests {
         }
     }
 
-    /// The property test of the headline. It also checks that the oracle rejects a deliberate error: the claim that an outnumbered leader
-    /// has a majority.
+    /// Checks the `Situation` of random runs against an independent oracle (`is_true`). To test the oracle itself, also checks that it
+    /// rejects the false claim that a leader on the minority side of a partition has a majority.
     #[test]
     fn each_situation_under_random_faults_is_true_and_a_false_comfort_is_noticed() {
         let (mut kinds, mut noticed) = (Vec::new(), 0);

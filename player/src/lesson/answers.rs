@@ -62,8 +62,8 @@ impl Player {
         self.reading.answers.hints += usize::from(self.has_hint_left());
     }
 
-    /// Goes back to the moment of the question, so that the reader can experiment. Acting there creates a branch. Beginners get a
-    /// separate cluster instead.
+    /// Goes back to the moment of the question, so that the reader can experiment. An action at that moment creates a new branch of the
+    /// run. In a lesson for beginners, this method opens a separate copy of the cluster instead.
     pub fn try_question(&mut self) {
         let Some(quiz) = self.quiz().filter(|quiz| quiz.stage != QuizStage::Open) else {
             return;

@@ -9,8 +9,8 @@ use crate::reading::SuspendedLesson;
 use crate::run::{fresh, with_value};
 use crate::{NextRequest, Player, Speed};
 
-/// The suspended runs. Each is stored with the number (`Player::runs`) of the run that replaced it, so that it becomes invalid as soon
-/// as yet another run begins.
+/// The suspended runs that the visitor can return to. Each is stored with the number (`Player::runs`) of the run that replaced it. When a
+/// further run begins, the number no longer matches, and the suspended run can't be resumed.
 #[derive(Default)]
 pub(crate) struct FreePlay {
     previous: Option<(u64, Box<SuspendedLesson>)>,
@@ -36,7 +36,8 @@ impl Player {
         Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));
         let previous = self.suspend_for(fresh(setup));
         self.start = self.run.history().begins_at();
-        // At the *auto* speed, the wait for the first timer is short enough to watch, so start at the very beginning.
+        // Normally, a new run skips the wait for the first election timeout. At the *auto* speed, that wait is short enough to watch, so
+        // start at the very beginning.
         if was_playing && self.speed().is_auto() {
             self.run.seek(self.start);
         }
@@ -78,8 +79,8 @@ impl Player {
         {
             self.deselect();
             self.resume(own.suspended);
-            // Starting and ending the demonstration each incremented `runs`. Adjust the stored number so that the previous run stays
-            // valid.
+            // The run from before *Start again* can only be restored while its stored number equals `runs`. Starting and ending the
+            // demonstration each incremented `runs`, so add 2 to the stored number.
             self.lesson.free_play.previous.iter_mut().for_each(|(run, _)| *run += 2);
             self.request = own.request;
             self.set_speed(own.speed);

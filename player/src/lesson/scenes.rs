@@ -20,7 +20,8 @@ impl Player {
     pub fn show_scene(&mut self, scene: Scene) {
         self.end_trial();
         if scene == Scene::Welcome {
-            // Use mostly default settings, because the visitor's own setup may never elect a leader.
+            // Use mostly default settings for the start page's cluster, because a cluster with the visitor's settings may never elect a
+            // leader.
             let Setup { seed, compact_after, .. } = *self.free_setup.as_ref().unwrap_or(self.world().setup());
             self.free_setup = None;
             self.welcome(&Setup { seed, compact_after, ..Setup::default() });
@@ -37,7 +38,7 @@ impl Player {
         if self.has_scenario() || self.world().setup().trace.is_some() {
             self.show_scene(Scene::Welcome);
         }
-        // Move the start back, so that the timeline includes the first election.
+        // Move `start` back to the beginning of the history, so that the timeline includes the first election.
         (self.scene, self.start) = (Scene::Frame, self.run.history().begins_at());
         self.set_playing(true);
     }

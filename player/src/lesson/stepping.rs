@@ -46,8 +46,8 @@ impl Player {
         {
             return self.go(Destination::Moment(moment));
         }
-        // The first step of a detour or replay represents the moment at which the lesson was suspended, so going back to that step
-        // resumes the lesson.
+        // A side run (the consequences of a wrong answer, or the replay of a task) suspends the lesson. The side run's first step stands
+        // for the moment of that suspension, so going back to the first step resumes the lesson.
         if self.end_trial() || self.current_stop() <= Some(1) && self.end_aside() {
             return;
         }
@@ -130,7 +130,7 @@ impl Player {
     /// Ends auto-play and pauses. If the scenario has ended with a task, playback usually continues instead, so that the visitor can
     /// experiment with the cluster.
     fn stop_at_end_or_sentence(&mut self) {
-        // A host page that chooses its own panels has its own way to resume playback.
+        // Stay paused if the host page has chosen which panels to show, because such a page has its own way to resume playback.
         self.set_playing(self.is_hands_on_task() && !self.shows.host_panels && self.replay_offer().is_none());
         if self.reading.is_auto_playing() {
             self.reading.phase = Phase::Manual;
@@ -143,8 +143,8 @@ impl Player {
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
-    /// The line number of the next step, if that step is too far in the future for a normal search, which gives up after
-    /// `Experiment::LOOK_AHEAD`. An `at` line can cause such a long pause, typically in a recorded run.
+    /// The line number of the next step, if that step is more than `Experiment::LOOK_AHEAD` in the future. The usual search for the next
+    /// step would give up before reaching it. An `at` line can cause such a long pause, typically in a recorded run.
     fn distant_step(&self) -> Option<u32> {
         let next = self.stops().nth(self.last_stop().map_or(0, |index| index + 1))?.number;
         let horizon = self.world().now() + Experiment::LOOK_AHEAD;

@@ -1,5 +1,5 @@
-//! The *Try it* button for beginners, which lets them play with a copy of the cluster as it was at the question. The lesson is
-//! suspended in the meantime, so nothing that they do can spoil it.
+//! The *Try it* button for beginners. It opens a copy of the cluster as it was when the lesson asked its question. The lesson is suspended
+//! in the meantime, so nothing that the reader does to the copy can spoil the lesson.
 
 use experiment::Experiment;
 
@@ -8,7 +8,8 @@ use crate::reading::{Phase, Quiz, Reading, SuspendedLesson};
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 
 impl Player {
-    /// Replays the lesson up to the question in a new run, which omits all later lines. The new run starts paused.
+    /// Starts *Try it*: suspends the lesson, and replays it in a new run up to the question in `quiz`. The new run starts paused, and
+    /// doesn't contain the rest of the lesson.
     pub(crate) fn begin_trial(&mut self, quiz: Quiz) {
         let mut scenario = self.run.scenario().clone();
         scenario.lines.retain(|line| line.number < quiz.question.line);

@@ -26,14 +26,14 @@ pub(crate) enum Motion {
     Jumping(Box<Jump>),
     /// A jump is in progress to a time or scenario line that the host page has requested.
     Seeking,
-    /// A statement is running.
+    /// A statement of the scenario language is running, such as a line that the visitor typed in the console.
     Running(Box<Running>),
-    /// The visitor's actions are being replayed without the flaws. The function continues the replay. It is stored as a pointer so that
-    /// its code stays out of the main bundle.
+    /// The visitor's actions are being replayed with the flaws (deliberate bugs) switched off. The second field is the function that
+    /// continues the replay. Calling it through a function pointer keeps its code out of the main bundle.
     Repeating(Repetition, fn(&mut Player, Repetition)),
 }
 
-/// A replay of the visitor's actions without the flaws, and what to do when it has finished.
+/// A replay of the visitor's actions with the flaws (deliberate bugs) switched off, and what to do when the replay has finished.
 pub(crate) struct Repetition {
     pub(crate) redo: Redo,
     /// Whether to show a notice that summarizes the result.
@@ -51,11 +51,11 @@ pub(crate) struct Jump {
     pub(crate) dragged_to: Option<Time>,
     /// Whether playback continues afterwards.
     pub(crate) keeps_playing: bool,
-    /// The world before the jump, if its changes are to be highlighted.
+    /// The state of the world before the jump. It is set only if the page should highlight what the jump has changed.
     pub(crate) before: Option<World>,
     /// Whether to run one more event after the jump, and highlight that event's changes.
     pub(crate) ends_with_step: bool,
-    /// Whether the destination is a decision whose card should open on arrival.
+    /// Whether to open the card that explains a server's decision when the jump reaches that decision.
     pub(crate) opens_decision: bool,
 }
 
@@ -84,7 +84,7 @@ pub(crate) struct Running {
     pub(super) from: BranchMoment,
     pub(super) feed_count: u64,
     pub(super) before: World,
-    /// The motion to restore afterwards, if the statement takes no virtual time.
+    /// The `Motion` (such as playing or paused) to restore after the statement, if the statement takes no virtual time.
     pub(super) next_motion: Motion,
 }
 
@@ -93,8 +93,8 @@ pub(crate) struct Running {
 pub(crate) enum Recipient {
     /// The console, where the visitor typed the statement.
     Console,
-    /// The current request of the host page.
+    /// The host page, which sent the statement in the request that is being processed.
     HostRequest,
-    /// A button of a task. The result is only shown if the statement is refused.
+    /// The reader, who pressed one of a task's buttons. The result is shown only if the statement is refused.
     Button,
 }

@@ -50,19 +50,20 @@ impl Player {
             director.nevers().iter().filter(|(line, _)| self.dead_end_in(*line).is_none())
         {
             let is_broken = director.failure().is_some_and(|failure| failure.line == *line);
-            // Add the prefix, because the condition alone would say the opposite of the rule.
+            // Add the prefix "never", because the condition describes what must not happen.
             add(*line, "never ", condition, if is_broken { TaskState::Broken } else { TaskState::Kept });
         }
         lines
     }
 
-    /// The translated explanation of the dead end that the reader has reached, if any. A dead end is a `never` with a text that says
-    /// what happened.
+    /// The translated explanation of the dead end that the reader has reached, if any. A dead end is a broken `never` rule of the task, for
+    /// which the lesson provides a text that says what happened.
     pub fn dead_end(&self) -> Option<String> {
         self.dead_end_in(self.run.director().failure()?.line)
     }
 
-    /// The translated last sentence of the solution, if the `expect` lines after that sentence also hold in the reader's own run.
+    /// Describes what the reader achieved in a task, using the translated last sentence of the lesson's solution. Returns `None` unless the
+    /// `expect` lines after that sentence also hold in the reader's own run.
     pub fn outcome_of_task(&self) -> Option<String> {
         let mut is_proven = false;
         for line in self.solution().iter().rev() {

@@ -31,7 +31,7 @@ impl State {
             self.gone_on += 1;
             let next = player.current_lesson().and_then(lessons::Lesson::next);
             let open = next.map(|lesson| Command::Lesson(lesson::Command::Open(lesson.name)));
-            // If the host page has locked opening lessons, the host page opens the next lesson itself.
+            // A host page can lock the control that opens lessons. In that case, leave it to the host page to open the next lesson.
             if let Some(open) = open.filter(|open| screen.allowed.missing(open.control()).is_none()) {
                 screen.then(open);
             }
@@ -42,7 +42,8 @@ impl State {
     pub(super) fn take_votes(&mut self, typed: String, player: &Player) {
         let Some(Quiz { question, .. }) = player.quiz() else { return };
         let numbers = typed.split([' ', ',']).filter(|word| !word.is_empty()).map(|word| word.parse().ok());
-        // Votes are counted per answer button. Answers that are typed, or made by selecting several servers, have no button.
+        // The class's votes are counted per answer button. A question that is answered by typing, or by selecting several servers, has no
+        // such buttons.
         let labels = question::labels(player, &question);
         let answers = if 1 < labels.len() { labels } else { Vec::new() };
         let numbers = numbers.collect::<Option<Vec<u32>>>().filter(|numbers| numbers.len() <= answers.len());

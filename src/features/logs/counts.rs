@@ -1,6 +1,7 @@
-//! The information below the logs: the number of copies of an entry, the lists of members, and the deleted entries. This information
-//! appears in three cases: in free play, while the tools are open, and while the logs show only what one server knows. Lessons use the
-//! `marks` module instead, so this code is only downloaded with free play or with a server's card.
+//! The information below the table of logs: how many servers have an entry, the lists of members, and the deleted entries.
+//!
+//! This information appears in free play, while the tools are open, and while the table shows only what one server knows. Lessons use the
+//! `marks` module instead. So this module is loaded lazily, together with free play or with a server's details card.
 
 use player::sight::Count;
 
@@ -13,17 +14,17 @@ use crate::features::prelude::*;
 /// The data shown below the logs at one moment.
 #[derive(PartialEq, Eq, Default, Debug)]
 pub(crate) struct Counts {
-    /// The copies of the highlighted entry. `rival` has the copies of a different entry at the same index.
+    /// The servers that have a copy of the highlighted entry. `rival` is the same for a different entry at the same index.
     pub(crate) copies: Option<Copies>,
     pub(crate) rival: Option<Copies>,
     /// The lists of voters, if the membership changes in this run.
     pub(crate) roster: Option<Roster>,
-    /// The number of copies as the selected leader knows it. It is shown instead of the other counts.
+    /// How many servers have an entry, as far as the selected leader knows. If this is set, it is shown instead of the other counts.
     pub(crate) of_leader: Option<Count>,
     pub(crate) deleted: Vec<Deletion>,
 }
 
-/// The rendered rows of deleted entries, and the rendered line with the number of copies.
+/// The rendered HTML below the logs: `deleted` has the rows of deleted entries, and `count` says how many servers have an entry.
 pub(super) struct DrawnCounts {
     pub(super) deleted: Html,
     pub(super) count: Html,
@@ -39,17 +40,17 @@ pub(super) struct Code {
 player::linked! {
     static CODE: &'static Code = &Code { of: Counts::of, draw: Counts::draw, foot_lines: foot::lines, deleted_rows };
     pub(super) fn code();
-    /// Registers this module's code, so that the log table can show the number of copies.
+    /// Registers this module's functions once they have been downloaded, so that the table of logs can show how many servers have an entry.
     pub(crate) fn link_counts();
 }
 
-/// The height that the logs need in addition to their rows, in lines of text. A lesson takes this number from its precomputed layout
-/// instead.
+/// The height that the table of logs needs in addition to its rows (one per server), measured in lines of text. A lesson normally takes
+/// this number from its precomputed layout instead.
 pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
     code().map_or(0, |code| (code.foot_lines)(cx))
 }
 
-/// How many rows of deleted entries there are.
+/// The number of table rows that show deleted entries.
 pub(crate) fn deleted_lines(player: &Player) -> usize {
     code().map_or(0, |code| (code.deleted_rows)(player).len())
 }

@@ -25,7 +25,7 @@ impl Page {
         !self.features.loading.held.is_empty()
     }
 
-    /// Whether the views for the current screen are still being downloaded.
+    /// Whether the lazily loaded code that draws the current screen is still being downloaded.
     pub(crate) fn awaits_views(&self) -> bool {
         self.is_loading() && !self.shown_views().into_iter().all(Views::have_arrived)
     }
@@ -33,8 +33,9 @@ impl Page {
     /// Returns the downloads to start now. The caller must report the end of each one with
     /// [`loading::Command::Ended`](crate::features::loading::Command::Ended).
     pub fn start_downloads(&mut self) -> Vec<Need> {
-        // Prefetch the code for explanations. A reader who is at a question will soon need the explanation of the answer, and a
-        // reader who is working on a task will need the explanation of the replay. No command waits for this download yet.
+        // Prefetch the lazy chunk that computes explanations, although no command is waiting for it yet. A reader who is at a question will
+        // soon need the explanation of the answer. A reader who is working on a task will need the explanation in the replay that follows
+        // the task.
         let soon = match self.player.waits_for_answer() {
             true => self.reason_need(),
             false => (self.player.can_undo() && self.player.tells_replay()).then_some(Need::REASONS),
@@ -43,8 +44,8 @@ impl Page {
         // for the server's card.
         let is_playing = self.player.can_undo() && self.screen.plays_by_hand(&self.player);
         let card = is_playing.then_some(Need::Part(Part::Inside));
-        // Printing can't wait for a download, so prefetch the code for figures. For a lesson, the custom element starts this
-        // download when the page is idle.
+        // The browser doesn't wait for downloads when it prints. So if a figure is open, prefetch the lazy chunk that draws figures. If a
+        // lesson is open, the custom element prefetches that chunk when the page is idle.
         let print = self.player.is_figure().then_some(Need::Part(Part::Figure));
         let loading = &mut self.features.loading;
         let mut early: Vec<Need> = [soon, card, print].into_iter().flatten().collect();
@@ -61,7 +62,8 @@ impl Page {
         new
     }
 
-    /// The downloads that the visitor is likely to need next, most likely first. The playground's own page prefetches them when it is idle.
+    /// The lazy chunks and lesson texts that the visitor is likely to need next, most likely first. The playground's own site prefetches
+    /// them when the browser is idle.
     pub fn likely_needs(&self) -> impl Iterator<Item = Need> {
         let progress = &self.player.progress;
         let lesson =
@@ -69,7 +71,7 @@ impl Page {
                 Some(Stop::Lesson(next)) => Some(next),
                 _ => progress.next(),
             };
-        // Prefetch the log readers, because the visitor may go offline before dropping confidential log files onto the page.
+        // Prefetch the code that parses log files, because the visitor may go offline before dropping confidential logs onto the page.
         let readers: &[Part] = if self.player.scene == Scene::Incident {
             &[Part::Files, Part::Traces, Part::Texts]
         } else {
@@ -118,7 +120,8 @@ impl Page {
             return Some(command);
         }
         if sender == Sender::Visitor {
-            // An open dialog would hide the loading status. Every command that needs a download would close the dialog anyway.
+            // Close any open dialog, because it would hide the loading status. The queued command would close the dialog anyway when it
+            // runs.
             self.screen.close_dialog(&mut self.player);
         }
         // Don't queue the same command twice in a row, or an impatient second click would close what the first click opens.
@@ -140,7 +143,8 @@ impl Page {
         self.features.loading.failure = failure.filter(|_| self.is_loading());
     }
 
-    /// Creates the state of each lazy feature whose code has loaded, even if another playground on the page downloaded that code.
+    /// Creates the state of each lazily loaded feature whose wasm chunk is available. This includes chunks that another playground on the
+    /// same page has downloaded.
     pub(super) fn instantiate_parts(&mut self) {
         let Page { player, screen, features, .. } = self;
         for (feature, slot) in
@@ -154,8 +158,11 @@ impl Page {
         }
     }
 
-    /// The download that is needed to explain an answer, if the explanation will be used. Beginners don't see the explanation, but
-    /// auto-play still uses it to decide how long to pause.
+    /// The lazy chunk that computes why the answer to a lesson's question is right. `None` if the lesson has its own explanation, or if the
+    /// explanation wouldn't be used.
+    ///
+    /// Beginners never see the explanation. They still need the chunk during auto-play, which uses the explanation to decide how long to
+    /// pause.
     fn reason_need(&self) -> Option<Need> {
         let is_read = self.screen.detail(&self.player) != Detail::Values;
         let matters = self.player.shows.steps && (is_read || self.player.reading().is_auto_playing());
@@ -163,7 +170,7 @@ impl Page {
         (matters && !is_given).then_some(Need::REASONS)
     }
 
-    /// The groups of views that the current screen needs.
+    /// The lazily loaded groups of drawing code (`Views`) that the current screen needs.
     fn shown_views(&self) -> Vec<Views> {
         if LazyFeature::of_scene(self.player.scene).is_some() {
             return Vec::new();
@@ -202,8 +209,8 @@ impl Page {
         let mut needs: Vec<Need> =
             self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
         needs.extend(self.shown_views().into_iter().map(Need::Views));
-        // Once the reader has changed the run, the narrator describes what happens. The narrator's code is downloaded
-        // with `Views::Playing`.
+        // Once the reader has acted on the cluster, the page describes the events in generated text. The code that generates this text is
+        // downloaded with `Views::Playing`.
         needs.extend(
             (self.player.has_changed_run() && !self.player.names().are_given())
                 .then_some(Need::Views(Views::Playing)),

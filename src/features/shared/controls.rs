@@ -11,11 +11,11 @@ pub(crate) struct Group {
     pub(crate) name: &'static str,
     /// The group's title in the help.
     pub(crate) title: &'static str,
-    /// The controls, each with its command. The command is `None` if it takes a value, such as a server or a line.
+    /// The controls, each with the command that it sends. The command is `None` if it needs an argument, such as a server or a line.
     pub(crate) commands: Vec<(Option<Command>, &'static Control)>,
 }
 
-// One of these methods is called for every command, so inlining would duplicate their code a few hundred times.
+// These methods are `#[inline(never)]` because there is a call for every command. Inlining would duplicate their code a few hundred times.
 impl Group {
     #[inline(never)]
     pub(in crate::features) fn add(&mut self, command: Command) {

@@ -8,7 +8,7 @@ use sim::Moment;
 /// A filter for the list of events.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Filter {
-    /// Whether the list shows individual events instead of episodes.
+    /// Whether the list shows individual events, instead of grouping them into episodes such as elections and requests.
     pub lists_events: bool,
     /// Only events between these two moments, inclusive.
     pub span: Option<(Moment, Moment)>,

@@ -25,7 +25,8 @@ pub struct Options {
     pub route: Option<Route>,
     /// The number of the student who does lessons as homework.
     pub student: Option<Number>,
-    /// The student's first answer to each question so far in this lesson, in the format of the `answer` event.
+    /// The saved answers of a student who resumes an interrupted lesson: the first answer to each question, in the format that the `answer`
+    /// event sends to the host page.
     pub answers: Option<String>,
     /// The text of a scenario to open instead of a lesson. Only the host page can set it; it never comes from a query string.
     pub text: Option<String>,
@@ -37,7 +38,8 @@ pub struct Options {
     pub link: Option<String>,
     /// The starting moment.
     pub start: Option<Place>,
-    /// A fingerprint of the starting moment, taken when the host page was written. It reveals whether an update has changed the run.
+    /// A fingerprint of the starting moment, recorded when the author embedded the playground. It reveals whether a newer version of the
+    /// playground simulates the run differently.
     pub pin: Option<Pin>,
     /// Whether playback starts automatically. By default, it does so only if no scenario is open.
     pub autoplay: Option<bool>,
@@ -110,7 +112,7 @@ pub struct Attribute {
     pub default: &'static str,
     /// The valid values.
     pub allowed: &'static str,
-    /// A one-line description for the reference.
+    /// A one-line description for the table of settings in `docs/embedding.md`.
     pub help: &'static str,
     set: fn(&mut Options, &str) -> Result<(), ValueError>,
 }
@@ -137,7 +139,7 @@ impl Attribute {
 /// Why a value is invalid; `None` for the general message, which lists the valid values.
 type ValueError = Option<String>;
 
-/// All settings, in the order of the reference.
+/// All settings, in the order in which `docs/embedding.md` lists them.
 pub const ATTRIBUTES: [Attribute; 21] = [
     attribute("scenario", "name", "free play")
         .allowed("the name of a lesson")
@@ -167,7 +169,8 @@ pub const ATTRIBUTES: [Attribute; 21] = [
     attribute("write", "text", "none")
         .allowed("the number of an exercise, all, all-python, store, or empty for the next one")
         .describe("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
-        // www/element/controller.js reads this attribute to choose the kind of run, so there is nothing to store here.
+        // www/element/controller.js reads this attribute to choose between *Write Raft* and a playground, so there is nothing to store
+        // here.
         .read(|_, _| Ok(())),
     attribute("plan", "text", "none")
         .allowed("a plan from Copy link, or empty for the example")
@@ -253,8 +256,8 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .allowed("en or zh")
         .describe("The interface language: English or Simplified Chinese. The tools for operators are always in English.")
         .read(|_, value| {
-            // The custom element reads this attribute to choose the program instance for that language (www/language/languages.js), so the
-            // value is only validated here.
+            // Only validate the value. The custom element reads this attribute itself, and starts the instance of the app for that language
+            // (www/language/languages.js).
             let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();
             if matches!(&*language, "en" | "zh") { Ok(()) } else { Err(None) }
         }),
@@ -267,8 +270,8 @@ const MAX_NOTICES: usize = 5;
 const MIN_LOAD_MS: u64 = 100;
 const MAX_LOAD_MS: u64 = 60_000;
 
-/// The threshold at which the logs are compacted, together with the data that the checkers keep. Without compaction, memory would keep
-/// growing if a page stayed open overnight.
+/// The number of entries after which the servers compact their logs. The data that the safety checks keep is compacted at the same time.
+/// Without compaction, memory use would keep growing if a page stayed open overnight.
 const COMPACT_AFTER: Option<u32> = Some(250);
 
 impl Options {
@@ -309,7 +312,7 @@ impl Options {
         }
         errors.into_iter().for_each(|notice| player.warn(notice));
         let start = StartPosition { place: self.start, pin: self.pin, plays: self.autoplay == Some(true) };
-        // The session in a link hasn't been unpacked yet, so the start position must apply to that session once it opens.
+        // The saved run (session) in a link is unpacked later. So store the start position, and apply it when that run opens.
         if self.link.is_some() {
             player.start_session_at(start)
         } else {
@@ -351,8 +354,8 @@ impl Options {
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some(setting) = ATTRIBUTES.iter().find(|setting| setting.name == name) else {
-            // `origin` is read by www/embed/frame.js. Report typos in that name too, because if `origin` isn't set, any page can send
-            // messages to the playground.
+            // `origin` isn't in `ATTRIBUTES`, because www/embed/frame.js reads it. Report typos in that name too: without `origin`, any
+            // page can send messages to the playground.
             let names = [&Options::names()[..], &["origin"]].concat();
             let is_ours = names.iter().any(|known| is_typo(name, known));
             return if is_ours { Err(unknown(name, "not a setting", &names, "")) } else { Ok(()) };

@@ -6,13 +6,13 @@
 
 use player::{Player, Speed};
 
-/// The longest sleep. It is short enough to keep the clock and the timeline moving. Also, the player would treat a much longer
-/// frame as a stall.
+/// The longest that the app sleeps between two updates during playback. It is short enough to keep the clock and the timeline moving. Also,
+/// the player would treat a much longer gap between frames as a stall.
 const MAX_REST_US: u64 = 200_000;
 /// Events that are closer together than this, in virtual time, are handled in the same animation frame. The resulting delay isn't visible,
-/// because a message's label rests for longer than this at both ends of its path.
+/// because an animated message stands still for longer than this at both ends of its path.
 const SHARED_US: u64 = 3_500;
-/// The shortest sleep.
+/// The shortest time that the app sleeps between two updates during playback.
 const MIN_REST_US: u64 = 25_000;
 
 /// Steady playback: a linear map from virtual time to the document timeline, the clock of the browser's animations.
@@ -29,15 +29,15 @@ impl SteadyPace {
         self.zero_ms + self.speed.wall_us(virtual_us) as f64 / 1_000.0
     }
 
-    /// Returns the pace if playback is steady. `now_ms` is the time of the current state on the document timeline, or `None` if no
-    /// animation frames are running.
+    /// Returns the mapping from virtual time to the browser's animation clock (the document timeline), if playback is steady. `now_ms` is
+    /// the time on that clock that corresponds to the current state. It is `None` if no animation frames are running.
     pub(crate) fn of(
         player: &Player,
         now_ms: Option<f64>,
         previous: Option<SteadyPace>,
     ) -> Option<SteadyPace> {
-        /// A change of `zero_ms` below this is a rounding error, and is ignored. Applying it would be invisible, but would restart
-        /// all animations.
+        /// If `zero_ms` changes by less than this, the change is a rounding error and is ignored. Applying it would make no visible
+        /// difference, but would restart all animations.
         const TOLERANCE_MS: f64 = 2.0;
         let speed = player.current_speed();
         let now_ms = now_ms.filter(|_| player.is_steady() && player.time_passes() == Some(true));
@@ -52,7 +52,7 @@ impl SteadyPace {
     /// How long the program can sleep until the next event, in wall-clock time. `None` if it can't sleep, because the next frame
     /// may look different.
     pub(crate) fn rest_us(player: &Player, pace: Option<SteadyPace>) -> Option<u64> {
-        // The browser can't animate anything until the pace is known, so don't sleep before then if time is passing.
+        // While virtual time passes, sleeping is only possible if `pace` is known, because the browser needs it to run the animations.
         let is_known = |passes: &bool| pace.is_some() || !passes;
         let passes = player.time_passes().filter(is_known).filter(|_| player.is_steady())?;
         let next = player.run.next_at().filter(|_| passes);

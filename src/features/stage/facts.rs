@@ -7,7 +7,7 @@ use super::geometry::{BASELINE, Layout, rectangle, usual_width};
 use crate::features::prelude::*;
 use crate::ui::point::{Rect, px, vector};
 
-/// In em: the height of a row, the room around the rows, and the width of the longest bar.
+/// `ROW` is the height of a row, `PADDING` is the space around the rows, and `MAX_BAR` is the width of the longest bar. All are in em.
 const ROW: f64 = 1.55;
 const PADDING: f64 = 0.5;
 const MAX_BAR: f64 = 22.0;

@@ -1,7 +1,8 @@
-//! Tests that homework points depend only on the student's first answers and own solutions.
+//! Tests that homework points depend only on the student's first answer to each question, and on the tasks that they solved themselves.
 //!
-//! A simulated student answers, clicks, undoes and reloads at random. The test records what the student did, and compares that
-//! record with the page, the `complete` event and the completion code. `docs/homework.md` defines the rules.
+//! A simulated student answers, clicks, undoes and reloads at random. The test records what the student did. It compares that record with
+//! the page, with the `complete` event that the host page receives, and with the completion code that the student hands in.
+//! `docs/homework.md` defines the rules.
 
 use std::collections::BTreeMap;
 
@@ -52,7 +53,7 @@ struct Student {
     host: HostSnapshot,
     /// What the host page has saved from the latest `answer` event.
     saved: String,
-    /// The details of the `complete` events.
+    /// The payload of each `complete` event that was sent to the host page.
     completions: Vec<Value>,
     /// The student's first answer to each question, by the question's line number; `None` for *Show answer*.
     first_answers: BTreeMap<u32, Option<QuizAnswer>>,
@@ -144,7 +145,7 @@ impl Student {
         }
     }
 
-    /// Performs the solution's moves as the student's own, starting from the task's current state.
+    /// Performs the actions of the lesson's solution as if the student had found them, starting from the task's current state.
     fn follow_solution(&mut self) {
         let lines = self.page.player.solution().iter().map(|line| line.statement.clone());
         let moves: Vec<Statement> = lines
@@ -358,7 +359,8 @@ fn show_me_how_is_saved_on_the_click() {
 #[test]
 fn answers_without_a_mark_reopen_the_variant_of_earlier_releases() {
     let lesson = Lesson::named("election-missing-entry").expect("a lesson");
-    // In earlier releases, `S1 S4` was the right answer for each of these students.
+    // Each student gets their own variant of the lesson. In the variants that earlier releases gave to these student numbers, the right
+    // answer was `S1 S4`.
     for number in ["31", "4711", "4712", "9080706"] {
         let mut page = open(lesson, number, "S1 S4", false);
         while page.player.has_next_step() {

@@ -1,5 +1,5 @@
-//! Tests replaying the visitor's moves with the missing Raft rule turned on, in lessons and in free play. The replay must name the
-//! moves, and stop at the point where the rule changes a decision.
+//! Tests the replay that follows a run in which a Raft rule was switched off, both in lessons and in free play. The replay repeats the
+//! visitor's actions with the rule switched on. It must name each action, and stop where the rule changes a server's decision.
 
 use lessons::Lesson;
 use raft::{Duration, Flaw};
@@ -17,8 +17,8 @@ fn with_replay() -> impl Iterator<Item = &'static Lesson> {
     path().filter(|lesson| lesson.text().contains("\nagain "))
 }
 
-/// Returns the text shown at the turning point, where the rule changes a decision. Also checks that the picture highlights the
-/// server, and the entry if the text mentions one.
+/// Returns the text shown at a replay's turning point, which is where the restored Raft rule changes a server's decision. Also checks that
+/// the picture highlights that server, and any entry that the text mentions.
 fn turning_words(page: &Page, name: &str) -> String {
     let (sentence, named) = (&page.player.turning_point().expect(name).sentence, page.player.named());
     let words = format!("{}. {}", sentence.headline, sentence.detail);
@@ -28,8 +28,8 @@ fn turning_words(page: &Page, name: &str) -> String {
     words
 }
 
-/// Checks that the replay stops where the rule takes effect, whether the reader plays, skips ahead or steps back. Also checks that
-/// the replay names each move by its button's label.
+/// Checks that the replay of a task stops where the restored Raft rule takes effect, whether the reader plays, skips ahead or steps back.
+/// Also checks that the replay names each of the reader's actions by the label of its button.
 fn check_replay(page: &mut Page) {
     let name = page.player.lesson().expect("it is open");
     assert!(!page.player.is_playing(), "{name}: success pauses: {}", shown(page));

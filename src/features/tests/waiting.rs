@@ -29,7 +29,7 @@ fn end(page: &mut Page, part: Part, result: Result<(), DownloadFailure>) {
     update(page, loading::Command::Ended(Need::Part(part), result));
 }
 
-/// Ends all downloads with `result`, including any further downloads that they trigger. Returns the parts that were requested.
+/// Ends all downloads with `result`, including any further downloads that they trigger. Returns the lazy chunks that were requested.
 fn download(page: &mut Page, result: Result<(), DownloadFailure>) -> Vec<Part> {
     let mut parts = Vec::new();
     while let needs @ [_, ..] = &page.start_downloads()[..] {
@@ -57,7 +57,7 @@ fn no_lesson_needs_a_part_for_its_first_step() {
     }
 }
 
-/// A page that has only its main bundle and these views.
+/// Creates a page on which only the main bundle and the group of views `own` have loaded.
 fn with_views(own: Views, query: &str) -> Page {
     for views in [Views::Lesson, Views::Playing, Views::Details, Views::Drawer] {
         views.set_arrived(views == own);

@@ -39,7 +39,7 @@ pub(crate) fn cursor(player: &Player, timeline: &TimelineView, window: Option<[T
 
     let window = window.map(|window| {
         let [from, until] = window.map(|at| timeline.scale.percent(at).min(100.0));
-        // Round the width separately. As the difference of two rounded positions, it would change in every frame.
+        // Compute the width before rounding. If it were the difference of two rounded positions, it would change in every frame.
         [from, until - from].map(rounded)
     });
     CursorView { now, end, window }
@@ -102,8 +102,8 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
     }
     let here = held.get();
     let CursorView { now, end, window } = *cursor;
-    // An overlay covers the timeline to the right of the cursor. Once the cursor is at the end of the run, that overlay would be hidden
-    // anyway, so move it out of view.
+    // The `ahead` overlay dims the timeline to the right of the cursor. If the cursor is at the end of the run, the `blank` overlay already
+    // covers that area, so move `ahead` out of view.
     let ahead = if now < end { now } else { 100.0 };
     html! {
         <div class="tape" role="group" aria-label={translated("Timeline")}>
@@ -179,7 +179,7 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
     let shown = &timeline.rows[0];
     html! {
         <>
-            // The bands needn't be clipped, because an overlay hides everything after the end of the run.
+            // The leaders' bars (bands) needn't be clipped, because the `blank` overlay hides everything after the end of the run.
             { bands(timeline, shown, *width, String::new()) }
             for (span, [from, until], has_name) in spans::arrange(&timeline.spans, timeline.scale, shown.end, *width) {
                 <b class={classes!("episode", span.look.clone())} ~style={spanning(from, until)}>{ has_name.then(|| span.name.clone()) }</b>
@@ -194,7 +194,8 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
     }
 }
 
-/// Draws a line chart of how likely an outcome was at earlier moments, from 0% at the lower edge to 100% at the upper edge.
+/// Draws a line chart over the timeline. For each earlier moment, the chart shows the probability of the outcome that the visitor is
+/// investigating. The lower edge is 0%, and the upper edge is 100%.
 fn chances(timeline: &TimelineView) -> Html {
     let point = |(at, permille): &(Time, u64)| {
         format!("{},{} ", thousandths(timeline.scale.percent(*at) * 10.0), 1_000 - permille)

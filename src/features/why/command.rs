@@ -12,13 +12,14 @@ commands! {
         Routine = button("routine", "heartbeats", "Heartbeats").help("Show heartbeats and other routine events");
         /// Go to this moment, and show the episode (such as an election or a request) with this number.
         Visit(u64, Moment) = NAVIGATION;
-        /// Go to a key moment of the episode with this number, and show the decision that a server made there.
+        /// Go to an important step of an episode (such as an election or a request), and show the decision that a server made there. The
+        /// fields are the episode's number and the moment of the step.
         VisitKeyMoment(u64, Moment) = NAVIGATION;
         /// Go back to the end of the run, and resume playback if it was playing before.
         Return = NAVIGATION;
         /// Filter the list.
         Filter(Filter);
-        /// Close the causes and effects.
+        /// Close the view that shows an event's causes and effects.
         CloseCauses = button("end-story", "", "Close the causes").icon(icon::CLOSE).always();
     }
 }

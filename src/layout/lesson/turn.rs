@@ -47,8 +47,8 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
     group(player, has_turn, told, rest)
 }
 
-/// Wraps the contents of the reader's turn. Screen readers announce `told`, but not `rest`. The group gets an accessible name only if it is
-/// the reader's turn (`has_turn`), because a screen reader reads the name even if the group is empty.
+/// Wraps the area in which the reader answers a question or works on a task. Screen readers announce `told`, but not `rest`. The area gets
+/// an accessible name only if the reader is expected to act (`has_turn`), because a screen reader reads the name even if the area is empty.
 pub(super) fn group(player: &Player, has_turn: bool, told: Html, rest: Html) -> Html {
     let on_turn = |value: &'static str| has_turn.then_some(value);
     html! {
@@ -65,8 +65,8 @@ fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let explanation = match quiz.stage {
         QuizStage::Open | QuizStage::Answered => question::pending(cx.player, &quiz),
         QuizStage::Decided if cx.player.is_at_question() => reason(cx, &quiz, on),
-        // In lessons for beginners, the verdict on an answer may appear together with the next step's sentence. The caption shows that
-        // sentence, so the verdict goes here.
+        // In lessons for beginners, the next step may already be showing when the reader learns whether their answer was right. The caption
+        // is then taken by that step's text, so show the verdict here.
         QuizStage::Decided => html! { <>{ question::verdict(cx.player, &quiz) }{ reason(cx, &quiz, on) }</> },
     };
     html! { <>{ class::votes(&cx.for_feature()) }{ explanation }</> }
@@ -146,7 +146,7 @@ fn state(cx: &ViewContext) -> String {
     }
 }
 
-/// Explains why no election starts automatically, in a task whose scenario has `button` lines.
+/// Explains why no election starts automatically. This text is for tasks that define their own buttons with `button` lines.
 fn about_timers(player: &Player) -> String {
     let times_out =
         |action: &Statement| matches!(action, Statement::Do(Instruction::Servers(ServerAction::TimeOut, _)));
@@ -161,7 +161,7 @@ fn about_timers(player: &Player) -> String {
     }
 }
 
-/// Appends a note about very long election timers to the `advice` on how to begin a task.
+/// Appends a note that some election timers are very long. `advice` is the sentence that tells the reader how to begin a task.
 fn with_timers(advice: &'static str) -> String {
     [translated(advice), language::gap(), translated("Some election timers are very long here.")].concat()
 }

@@ -130,8 +130,8 @@ impl HighestValues {
         self.followers.truncate(count);
     }
 
-    /// Puts `follower` at index `position` of `followers`. If followers with lower server numbers are at or after that index, they
-    /// have left the configuration, so they are dropped.
+    /// Ensures that `follower` is at index `position` of `followers`, which is sorted by server number. Any followers with lower numbers
+    /// that are in the way have left the configuration, so they are removed.
     fn insert_follower(&mut self, position: usize, follower: ServerId) {
         while self.followers.get(position).is_some_and(|(known, _)| *known < follower) {
             self.followers.remove(position);

@@ -48,9 +48,10 @@ pub struct Misplaced {
     pub called: u64,
     /// The number of the event in which the client received the answer.
     pub answered: u64,
-    /// The event number of the earlier answer that this answer contradicts. This is the last answer on the key before the call. If
-    /// there was none, it is the last answer since the call. `None` if no other operation on the key was answered. In that case, the
-    /// key can't have had the reported value yet.
+    /// The event number of the earlier answer that `answer` contradicts. Normally, that is the last answer for this key before the client
+    /// called the operation. If there is no such answer, the last answer after the call is used.
+    ///
+    /// `None` if no other operation on the key was answered. In that case, `answer` reports a value that the key can't have had yet.
     pub against: Option<u64>,
 }
 
@@ -59,11 +60,11 @@ pub struct Misplaced {
 pub enum Unjudged {
     /// The answers for the key were not linearizable.
     Broken,
-    /// A command was sent twice without a session: it may take effect twice, which the paper allows (§8).
+    /// A client without a client session sent a command twice. The command may take effect twice, which the paper allows (§8).
     SentTwice,
-    /// A session ended after a command had been sent twice in that session, so it is unknown whether the command took effect.
+    /// A client sent a command twice, and then its client session ended. It is therefore unknown whether the command took effect.
     SessionEnded,
-    /// A server's state was set by hand.
+    /// The visitor or a scenario replaced a server's state, so the key may have a value that no client wrote.
     StateSet,
     /// More than [`Linearizability::MAX_OPEN`] operations on the key can still take effect.
     TooManyOpen,
@@ -78,8 +79,8 @@ impl Linearizability {
     /// The maximum number of possible states of a key. Beyond this limit, the key is no longer checked.
     pub const MAX_POSSIBILITIES: usize = 4_096;
 
-    /// The maximum number of possible answers that are tracked for all open operations on a key together. A waiting read adds a
-    /// possible answer for each value that it may have seen. Beyond this limit, the waiting reads are not checked.
+    /// The limit on the number of possible answers that the checker tracks for one key, summed over all unanswered operations. An
+    /// unanswered read has one possible answer for each value that it may have seen. If the limit is exceeded, those reads are not checked.
     pub const MAX_SEEN: usize = 200;
 
     /// Records that a client called an operation in the event with the number `event`.

@@ -1,10 +1,10 @@
-//! The topics by which a list of sentences can be filtered.
+//! The topics by which the event list can be filtered.
 
 use language::translatable;
 use raft::Reason;
 use sim::{Action, ClusterAction, Event, EventKind};
 
-/// The topic of a sentence.
+/// What a sentence in the event list is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Topic {
     /// Leaders, candidates and votes.
@@ -41,7 +41,7 @@ impl Topic {
         })
     }
 
-    /// The topic of an event's sentence.
+    /// The topic of the sentence that describes `event`.
     #[must_use]
     pub fn of(event: &Event) -> Topic {
         match &event.kind {
@@ -62,7 +62,7 @@ impl Topic {
         }
     }
 
-    /// The topic of a server's reason.
+    /// The topic of a server's decision, given the `reason` that the server reported for it.
     #[must_use]
     pub fn of_reason(reason: &Reason) -> Topic {
         match reason {

@@ -9,11 +9,11 @@ use super::values;
 use super::words::Words;
 use crate::{Scenario, ScenarioError, replayed};
 
-/// Parses `trace` lines. The trace reader is larger than the rest of the parser, so it is behind a trait and can be linked in
-/// later.
+/// Parses `trace` lines, which hold the log of another Raft implementation. This code is larger than the rest of the scenario parser, so it
+/// is behind a trait and can be loaded on demand.
 pub(super) trait LogParser {
-    /// Reads one event. The event may be preceded by its line number in the original log. The default is the previous event's
-    /// line number plus one.
+    /// Parses one event. The event may be preceded by its line number in the original log. If that number is missing, the event is assumed
+    /// to be on the line after the previous event.
     fn read(&mut self, words: &mut Words<'_>) -> Result<(), ScenarioError>;
 
     /// Adds the trace to the setup. `has_size` tells whether the setup already has the number of servers.
@@ -22,7 +22,7 @@ pub(super) trait LogParser {
 
 static LINKED: OnceLock<fn() -> Box<dyn LogParser>> = OnceLock::new();
 
-/// Creates a parser for `trace` lines. `None` if the trace reader isn't linked yet.
+/// Creates a parser for `trace` lines. Returns `None` if that parser is loaded on demand and `link_log_reader` hasn't been called yet.
 pub(super) fn parser() -> Option<Box<dyn LogParser>> {
     if cfg!(feature = "split") { LINKED.get().map(|new| new()) } else { Some(Box::<TraceLines>::default()) }
 }

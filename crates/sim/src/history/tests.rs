@@ -451,7 +451,8 @@ fn a_branch_that_splits_off_after_the_new_start_remains() {
         history.switch_to(sight_then.branch).expect("the branch splits off after the new start");
         assert_eq!(observation(&history), sight_then);
     }
-    // If all actions happen at the same time, there is no keyframe between them, so the start of the history moves to the cursor.
+    // The history drops old actions by moving its start to a later keyframe (a saved state). These actions all happen at the same time, so
+    // there is no keyframe between them, and the start moves to the current moment instead.
     for _ in 0..40 {
         toggle(&mut history);
     }
@@ -498,7 +499,7 @@ fn a_comparison_finds_the_first_difference() {
             }
         };
         let expected = match &differs {
-            // The shorter branch may still reach this event.
+            // One branch ends before the time of this event. The event may still happen there, so it doesn't count as a difference.
             [Some(event), None] if ends[1] <= event.at => Difference::None,
             [None, Some(event)] if ends[0] <= event.at => Difference::None,
             [None, None] => Difference::None,

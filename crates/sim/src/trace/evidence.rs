@@ -24,7 +24,7 @@ pub(super) struct Durable {
     pub(super) voted_for: Option<ServerId>,
 }
 
-/// The evidence in a trace.
+/// The facts that a trace (the parsed log files of another Raft implementation) establishes about its servers.
 #[derive(Debug)]
 pub(crate) struct TraceEvidence {
     pub(super) trace: Trace,
@@ -142,7 +142,7 @@ impl TraceEvidence {
         self.other_commands.get(&position).copied()
     }
 
-    /// Whether every server that reports anything was there before the first election.
+    /// Whether all servers that wrote reports were already running before the first election, as opposed to joining later.
     fn all_are_initial_members(&self) -> bool {
         /// A trace with at least this many reports, covering all kinds of events, is assumed to name every member.
         const ENOUGH: usize = 60;
@@ -150,7 +150,7 @@ impl TraceEvidence {
         if reports.len() < ENOUGH {
             return false;
         }
-        // The cluster may start from its disks, so the term before the first election isn't always 0.
+        // The servers may start with state from an earlier run on their disks, so the term before the first election isn't always 0.
         let lowest = reports.iter().filter_map(|report| report.after.term).min();
         let leaderless = lowest.filter(|term| !self.leaders.contains_key(term));
         let is_waiting = |Report { told, after, .. }: &Report| {
@@ -193,7 +193,8 @@ impl TraceEvidence {
         (&states[..here], &states[later.max(here)..])
     }
 
-    /// The time by which the server certainly had the state that the report at `position` describes.
+    /// The latest time at which the server can have reached the state in the report at `position`. This can be later than the report's own
+    /// timestamp, because some logs show the state only with the server's next event.
     pub(super) fn settled(&self, position: usize) -> Time {
         let clock = self.trace.reports()[position].clock;
         let Ordinals { event, settled } = self.trace.ordinals(position);
@@ -228,16 +229,17 @@ impl TraceEvidence {
     /// The configuration that a server uses for the event at `position`, if the trace shows it.
     pub(super) fn members(&self, server: ServerId, position: usize) -> Option<Membership> {
         match self.trace.reports()[position].after.members {
-            // The membership is known only if the server's previous report has the same one. Between the two reports, the server may
-            // have won an election and changed the membership.
+            // The report shows the membership after the event. The membership during the event is known only if the server's previous
+            // report shows the same membership. Otherwise, the server may have won an election and changed the membership between the two
+            // reports.
             Some(now) => (self.state_before(server, position)?.members == Some(now)).then_some(now),
             None => self.initial_members,
         }
     }
 }
 
-/// Pairs each event's number (`Ordinals::event`) with the latest timestamp among that event and all earlier events. Returns an empty
-/// list if every event's own line shows the state after the event.
+/// Builds `TraceEvidence::clocks`, which pairs each event's number with the latest timestamp among that event and all earlier events. The
+/// list is only needed if the log shows the state after some event on a later line. Otherwise, the result is empty.
 fn clocks(trace: &Trace) -> Vec<(u32, Time)> {
     let all = trace.reports().iter().enumerate().map(|(position, report)| (trace.ordinals(position), report));
     if all.clone().all(|(ordinals, _)| ordinals.settled == ordinals.event) {
@@ -273,8 +275,8 @@ pub(super) fn guessed_sendings(trace: &Trace) -> Vec<bool> {
 }
 
 impl Durable {
-    /// Fills in a missing vote from `earlier`, if that is from the same term. A vote that the server has sent counts even if its
-    /// logged state doesn't show the vote.
+    /// If `self` has no vote, copies the vote from `earlier`, provided that both states have the same term. This way, a vote that the
+    /// server has sent still counts if a later logged state doesn't show the vote.
     fn after(self, earlier: Durable) -> Durable {
         Durable {
             voted_for: self.voted_for.or(earlier.voted_for.filter(|_| earlier.term == self.term)),

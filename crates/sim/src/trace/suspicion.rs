@@ -1,7 +1,8 @@
-//! Decides whether a logged decision is suspicious when it differs from the built-in server's decision but isn't a proven mistake.
+//! Finds suspicious decisions in the log of another Raft implementation. This module looks at the logged decisions that differ from what
+//! the built-in server would do, but that aren't proven mistakes.
 //!
-//! Most such differences arise because the built-in server had to guess some state. A difference is suspicious only if the logged
-//! lines show both that a rule applied and that the decision broke the rule. Then only an unlogged event could excuse the decision.
+//! Most such differences arise because the built-in server had to guess some state. A difference is suspicious only if the logged lines
+//! show both that a rule applied and that the decision broke the rule. Then only an unlogged event could excuse the decision.
 
 use raft::{LogIndex, Membership, Refusal, ServerId, ServerSet, Term};
 
@@ -12,14 +13,15 @@ use super::{Letter, Report, Says, Seen, SeenLog, SeenRole, Sent, Told};
 use crate::{Excuse, Gap, Mistake};
 
 impl TraceEvidence {
-    /// If an unproven `mistake` is suspicious, returns what would excuse it. `knows_log` says whether the built-in server's log
-    /// before the event follows from the trace, as opposed to being guessed.
+    /// If an unproven `mistake` is suspicious, returns the `Excuse`: what would have to be missing from the trace for the decision to be
+    /// correct. `knows_log` is true if the server's Raft log before the event is known from the trace, and false if it was guessed.
     pub(crate) fn suspects(&self, position: usize, mistake: &Mistake, knows_log: bool) -> Option<Excuse> {
         let report = &self.trace.reports()[position];
         if let Mistake::LedWithoutMajority { term, .. } = *mistake
             && self.elections.first_leaders.get(&term).is_some_and(|first| *first != report.server)
         {
-            // "At most one leader can be elected in a given term" (Figure 3), but the lines may not show who is to blame.
+            // Another server already leads this term, and "at most one leader can be elected in a given term" (Figure 3). But the logged
+            // lines may not show which server is to blame.
             return Some(Excuse::MissingSupport);
         }
         let previous = self.states_around(report.server, position).0.last()?.0 as usize;
@@ -64,7 +66,8 @@ impl TraceEvidence {
                 let grants = accepts || after.term == Some(term) && has_voted(after, candidate);
                 missing(knows_log && request.is_some() && grants && after.keeps_log(before))
             }
-            // The server has only just entered the term, so it can't have refused because it knows a leader of that term.
+            // A server may refuse a vote because it already knows the term's leader. That can't be the reason if the server has only just
+            // entered the term.
             Mistake::RefusedVote { term, .. } => missing(
                 knows_log
                     && request.is_some()
@@ -120,8 +123,8 @@ impl TraceEvidence {
         }
     }
 
-    /// Whether the trace shows all entries of the message that `report` handles, so that the built-in server can keep its log in
-    /// step with the logged server.
+    /// Whether the trace shows all entries in the message that `report` handles. If so, the built-in server that replays the trace can keep
+    /// its Raft log identical to the log of the real server.
     pub(crate) fn shows_entries(&self, report: &Report) -> bool {
         self.message(report).is_none_or(|letter| match &letter.says {
             Says::AppendEntries { entries, .. } => !letter.partial && !matches!(entries, Sent::Count(1..)),
@@ -147,8 +150,8 @@ impl TraceEvidence {
         (self.begins_midway || !ServerSet::first(self.servers).iter().all(is_complete)).then_some(excuse)
     }
 
-    /// The excuse for a decision that needs a majority but seems to lack one. Returns `None` if a majority is possible. The servers
-    /// that count are the deciding server, the `known` servers, and each server for which `may_help` is true.
+    /// Checks a decision that needs a majority. Returns `None` if a majority was possible, and otherwise the `Excuse` for the missing
+    /// support. The possible supporters are the deciding server, the `known` servers, and each server for which `may_help` returns true.
     fn short_of_majority(
         &self,
         position: usize,
@@ -166,8 +169,8 @@ impl TraceEvidence {
         if members.is_quorum(helpers) { None } else { self.incomplete(position, None) }
     }
 
-    /// Builds the `Excuse` that an event is missing after the line `since`. If `since` is `None`, the excuse is that replies are
-    /// missing. The excuse lists the `Gaps` in the trace that make this possible.
+    /// Builds an `Excuse` which says that the trace is incomplete: either an event is missing after the line `since` or, if `since` is
+    /// `None`, replies are missing. The excuse lists the `Gaps` in the trace that could hide the missing lines.
     fn incomplete(&self, position: usize, since: Option<u32>) -> Option<Excuse> {
         let Report { server, line, ref told, .. } = self.trace.reports()[position];
         let is_without_cause = since.is_none() && !matches!(told, Told::Handle { .. });
@@ -197,8 +200,8 @@ impl TraceEvidence {
             .map(|(state, _)| &self.trace.reports()[*state as usize])
     }
 
-    /// Whether the trace already covers `server` at `position`. If not, a request that the server handles later may be a repeat of a
-    /// request from before the trace begins.
+    /// Whether the trace has already begun to record `server` at `position`. If it hasn't, the server may have handled requests that the
+    /// trace doesn't show, and a request that it handles later may be a repeat of one of those.
     fn is_followed(&self, server: ServerId, position: usize) -> bool {
         !self.begins_midway || self.state_before(server, position).is_some()
     }
@@ -217,7 +220,8 @@ impl TraceEvidence {
             Slot::Unknown => !is_got_later(report),
             Slot::Empty => false,
         };
-        // The absence of later lines only proves something if the program logs the AppendEntries requests that it handles.
+        // If the server logs nothing after this point, it may still have received the entry. That can be ruled out only if the traced
+        // implementation logs the AppendEntries requests that it handles.
         let is_silent = self.next(server, position).is_none() && !self.elections.logs_requests[1];
         is_silent || self.states[slot(server)].is_empty() || self.around(server, position).any(may_hold)
     }

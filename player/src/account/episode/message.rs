@@ -16,7 +16,7 @@ pub struct HandledMessage {
     pub id: MessageId,
     /// The content of the message.
     pub packet: Packet,
-    /// The kind of the message, as determined when it was first handled.
+    /// The kind of the message. It is recorded once, at the first manual action on the message (such as holding or delaying it).
     pub kind: MessageKind,
     /// The latest action on the message.
     pub action: MessageAction,
@@ -34,7 +34,8 @@ pub enum Delivery {
     Decided { server: ServerId, reason: Reason },
     /// The message was from an earlier term or election, so its receiver ignored it.
     Ignored { server: ServerId },
-    /// The follower already had everything in the message, up to index `matched`. The follower's log still ends at `last`.
+    /// The follower already had all entries in the message, which end at index `matched`. The follower's log is unchanged, and ends at
+    /// index `last`.
     NothingNew { server: ServerId, matched: LogIndex, last: LogIndex },
     /// The message arrived, and no server had to make a decision.
     Arrived,
@@ -49,8 +50,10 @@ fn open_message(episode: &Episode) -> Option<&HandledMessage> {
 }
 
 impl Account {
-    /// Updates the episodes of manually handled messages. If such a message has just arrived or been lost, returns its receiver or, if the
-    /// receiver is a client, its sender.
+    /// Updates the episodes (entries in the run's summary) of messages that were manually held, dropped, delayed, duplicated or delivered.
+    ///
+    /// If such a message has just arrived or been lost, returns the server that it was addressed to. For a message to a client, returns the
+    /// server that sent it.
     pub(crate) fn note_messages(&mut self, deed: Option<&Deed>, step: &ObservedStep) -> Option<ServerId> {
         if let Some(deed) = deed {
             self.note_handling(deed, step);
@@ -71,7 +74,7 @@ impl Account {
 
     fn note_handling(&mut self, deed: &Deed, step: &ObservedStep) {
         let Action::Message(id, action) = deed.action else { return };
-        // Scenarios drop many messages only to control who wins an election, so these drops get no episodes.
+        // Scenarios drop many messages only to control who wins an election, so leave these drops out of the run's summary.
         if deed.author == Author::Scenario && action == MessageAction::Drop {
             return;
         }

@@ -1,4 +1,5 @@
-//! Builds the headline from the text of one episode, plus other facts that are worth knowing at the run's current moment.
+//! Builds the headline above the cluster. It combines the text of one episode (such as an election or a request) with other facts that are
+//! worth knowing at the run's current moment.
 
 use experiment::{Experiment, Fate};
 use language::{tr, width};
@@ -11,7 +12,8 @@ use crate::{Remark, Situation};
 /// How many characters fit on the gray line below the headline.
 const MAX_DETAIL: usize = 140;
 
-/// The text above the picture of the cluster. If there is no `subject` episode, the text describes the current state of the cluster.
+/// The text above the picture of the cluster. It describes the episode `subject`, such as an election. If `subject` is `None`, it describes
+/// the current state of the cluster.
 pub(crate) fn headline(subject: Option<&Episode>, run: &Experiment, voice: Voice) -> Words {
     let situation = Situation::of(run.world());
     let Some(episode) = subject else {
@@ -45,7 +47,8 @@ fn how_it_stands(situation: Situation, voice: Voice) -> String {
     if voice == Voice::Beginner && is_about_logs { String::new() } else { situation.detail() }
 }
 
-/// The detail line after an action that started no other episode. Such an action changed little, so the line describes the cluster's state.
+/// The line below the headline, after an action that had no notable consequence such as an election. There is little to say about such an
+/// action, so the line describes the state of the cluster.
 fn after_action(situation: Situation, voice: Voice) -> String {
     match situation {
         Situation::Led(.., Remark::Crashed(_)) => {

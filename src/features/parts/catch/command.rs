@@ -8,7 +8,7 @@ use crate::features::scenarios;
 
 commands! {
     "scenario", "Lessons" {
-        /// Open the level for this flaw, and start a cluster that has the flaw.
+        /// Open the game level for this flaw (a deliberate bug), and start a cluster that has the flaw.
         Open(Flaw) = button("catch-level", "", "Open this level");
         /// Go back to the list of levels.
         Leave = button("catch-levels", "All levels", "Show all levels");
@@ -26,11 +26,11 @@ commands! {
         Hint = button("catch-hint", "Hint", "Show the next hint");
         /// Hide (`true`) or reveal (`false`) what is wrong with the broken servers.
         KeepSecret(bool) = button("catch-secret", "", "Hide what the broken servers do wrong");
-        /// Copy the completion code to the clipboard.
+        /// Copy the completion code (the text that a student hands in as proof of their result) to the clipboard.
         CopyCode = button("copy-code", "Copy", "Copy the completion code");
         /// Replace the text in the editor for the visitor's test scenario.
         Type(String);
-        /// Update the student number that the visitor is typing for the completion code.
+        /// Update the student number as the visitor types it. The number goes into the completion code, which the student hands in.
         TypeNumber(String);
     }
 }

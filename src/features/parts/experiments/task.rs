@@ -54,8 +54,8 @@ pub struct FoundRun {
     pub scenario: Scenario,
     /// The number of actions that the run had before it was shrunk.
     pub actions: u64,
-    /// The failure, kept so that the page can describe it in the visitor's language. `None` if that language is English, because the
-    /// scenario's title already describes the failure in English.
+    /// What went wrong in the run, kept so that the page can describe it in the visitor's language. `None` if the visitor's language is
+    /// English, because the scenario's title already has an English description.
     pub failure: Option<TrialFailure>,
 }
 
@@ -212,7 +212,7 @@ impl State {
         }
     }
 
-    /// Records the worker's answer. Returns the task to continue, or `None` if the task is finished.
+    /// Records a result from the background worker. Returns the job if it needs more work, or `None` if the job is finished.
     fn record_answer(&mut self, answer: &str) -> Option<Job> {
         match self.task.filter(|_| !answer.is_empty())? {
             Job::Measure => {
@@ -262,7 +262,7 @@ impl State {
             }
             _ => false,
         };
-        // Don't replace a complete result for smaller limits with an incomplete result for larger limits.
+        // The search may already have finished with smaller limits. Keep that result if the search with larger limits is incomplete.
         let is_open = matches!(explored.end, None | Some(ExploreEnd::TooMany));
         let has_answer = matches!(self.explored, Some((Explored { end: Some(_), .. }, _)));
         if !is_open || !has_answer {

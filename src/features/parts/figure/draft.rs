@@ -11,27 +11,27 @@ use super::recording::Recording;
 use crate::features::prelude::*;
 use crate::features::shared::screen::FIGURE_LINE;
 
-/// Replaces a line break in stored text. This is unambiguous, because captions contain no other control characters.
+/// The character that stands for a line break in stored text. This is unambiguous, because captions contain no other control characters.
 const BREAK: &str = "\u{1f}";
 /// The limit on the total size of the draft lines that belong to other runs. It is well below the size limit of a session. The oldest lines
 /// are dropped first.
 const MAX_OTHER_BYTES: usize = 50_000;
 
-/// The data in a draft that isn't part of the `Figure`.
+/// The bookkeeping for a draft, which is the author's edits to a figure, stored as lines of text. The edits themselves are in `Figure`.
 pub(super) struct Draft {
-    /// The hash of the scenario, which is written in the `SOURCE` field of each line. For a lesson, the lesson's name (`lesson`) is written
-    /// instead.
+    /// The hash of the scenario. Each stored line has this hash in its `SOURCE` field, unless the scenario is a lesson. For a lesson, that
+    /// field has the lesson's name (`lesson`).
     hash: String,
     lesson: Option<&'static str>,
-    /// The lines that belong to other runs.
+    /// The stored lines that hold the author's edits to figures of other runs.
     pub(super) others: Vec<String>,
-    /// The editor has already proposed steps up to this moment, and won't propose them again.
+    /// The editor has already suggested steps for the figure up to this moment of the run, and won't suggest those steps again.
     pub(super) proposed: Option<Moment>,
     /// The figure's key in the browser's storage. It is assigned at the first edit.
     pub(super) id: Option<u32>,
 }
 
-/// A parsed line that applies to the current run.
+/// A parsed line of a draft (the stored edits to a figure). Only lines that apply to the current run become a `Line`.
 struct Line<'a> {
     moment: Moment,
     kind: &'a str,
@@ -44,7 +44,7 @@ struct Line<'a> {
 const NONE: &str = "-";
 
 impl Draft {
-    /// Builds the figure from the lines that apply to this run. The remaining lines go into `others`.
+    /// Builds a figure from those stored `lines` that apply to the run in `recording`. The remaining lines are kept in `Draft::others`.
     pub(super) fn read(lines: &[String], recording: &mut Recording) -> (Draft, Figure) {
         let mut draft = Draft {
             hash: hash(&recording.source.to_string()).to_string(),
@@ -154,8 +154,8 @@ impl Draft {
                 add("removed", &index.to_string(), "");
             }
         }
-        // The `id` line is tied to the moment of the last step, so it doesn't apply to a branch of the run that diverges before that step.
-        // A figure made from such a branch therefore gets its own ID.
+        // Store the figure's ID at the moment of its last step. If a branch diverges before that moment, the `id` line doesn't apply to the
+        // branch, so a figure that is made from the branch gets its own ID.
         let id = self.id.get_or_insert_with(|| hash(&lines.concat())).to_string();
         lines.extend(figure.steps.last().map(|last| print(Line { key: &id, ..bare(last.moment, "id") })));
         lines
@@ -189,8 +189,9 @@ fn hash(text: &str) -> u32 {
     text.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }
 
-/// Converts the stored index of a scenario step (`stop`) to an index into `recording.stops`. The lesson may have gained or lost steps since
-/// the draft was written. In that case, considers only the steps at `moment`, and picks the index that is closest to the stored index.
+/// Converts `stop`, the index of a scenario step as stored in a draft, to an index into `recording.stops`. The index is unchanged if the
+/// scenario still has `stops_then` steps. Otherwise, the lesson has been revised, and the result is the step at `moment` whose index is
+/// closest to `stop`.
 fn todays_stop(stop: usize, stops_then: usize, moment: Moment, recording: &Recording) -> Option<usize> {
     let stops = &recording.stops;
     if stops.len() == stops_then {

@@ -33,8 +33,9 @@ pub(super) struct Outputs {
 }
 
 impl Outputs {
-    /// What the pictures show. By default, the logs are hidden if they are identical on all servers in all steps, because they would only
-    /// waste space. The logs stay visible if the scenario has its own steps, because the text of those steps may refer to the logs.
+    /// What the pictures show. Unless the author has chosen otherwise, the logs are hidden if they are identical on all servers and never
+    /// change, because they would only waste space. But if the figure's steps come from a scenario, the logs stay visible, because the
+    /// scenario's text may refer to them.
     pub(super) fn show(self, editor: &Editor) -> Show {
         let are_logs_idle = editor.recording.stops.is_empty() && pictures::are_logs_idle(&editor.stills());
         self.show.unwrap_or(if are_logs_idle { Show::Cluster } else { Show::ClusterAndLogs })
@@ -80,7 +81,8 @@ impl Outputs {
         sentences
     }
 
-    /// The step's caption without the sentences from `not_drawn`. If no sentence remains, returns the proposed caption.
+    /// The step's caption, without the sentences that refer to something that isn't drawn (see `not_drawn`). If no sentence remains,
+    /// returns the automatically generated caption.
     fn caption(self, step: &Step, facts: &Facts, editor: &Editor) -> String {
         let mut caption = step.caption(facts).to_owned();
         for sentence in self.not_drawn(step, facts, editor) {

@@ -1,4 +1,4 @@
-//! Converts a figure to an ordinary scenario, and any scenario to a figure.
+//! Converts a figure (a captioned sequence of pictures) to an ordinary scenario, and any scenario to a figure.
 
 use experiment::{Landmark, Session, SessionError};
 use scenario::focus::{Placed, placed_in};
@@ -64,8 +64,8 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
     player::printed_with(&scenario, &comments, &lessons::translated_known(&recording.text))
 }
 
-/// The `# focus` comments of the scenario step that `step` comes from. Comments that refer to sentences by number are left out, because
-/// they count the sentences of the original text, not of the caption.
+/// The `# focus` comments of the scenario step that the figure's `step` was made from. Comments that refer to a sentence by its number are
+/// left out, because the caption may not have the same sentences as the scenario's text.
 fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> impl Iterator<Item = &'a str> {
     let line = step.stop.and_then(|stop| recording.stops.get(stop)).map(|stop| stop.line.number);
     let source = recording.source.lines.iter();
@@ -75,12 +75,14 @@ fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> imp
     own.map(|comment| &*comment.words).filter(|words| !words.starts_with("sentence "))
 }
 
-/// Builds a figure from the steps of the scenario that was played. A lesson's question is kept only if the editor generates the same
-/// question. It isn't converted to an `OwnQuestion`, which has a fixed answer, because all answers in a lesson are determined by the run.
+/// Builds a figure from the steps of the scenario that was played.
+///
+/// A lesson's question is kept only if the editor can generate the same question. It is never converted to an `OwnQuestion` (a question
+/// that the author writes). An `OwnQuestion` has a fixed answer, whereas the answer to a lesson's question is determined by the run.
 pub(super) fn read(recording: &mut Recording) -> Figure {
     let Recording { source, stops, questions, comments, .. } = &*recording;
-    // An author's scenario may be in any language, but a proposed caption would be in the page's language. So steps without text get an
-    // empty caption.
+    // An author's scenario may be in any language, but an automatic caption would be in the page's language. To avoid mixing languages,
+    // steps without text get an empty caption.
     let no_caption = || (recording.lesson.is_none() && !stops.is_empty()).then(String::new);
     let title = |title: &Text| match recording.lesson {
         Some(_) => lesson_captions::title(title, source),
@@ -136,8 +138,8 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
     if let (Some(_), Some(Step { caption: Some(first), .. })) = (recording.lesson, figure.steps.first_mut()) {
         *first = [recording.rules_off.as_slice(), std::slice::from_ref(first)].concat().join(language::gap());
     }
-    // A lesson may end with the solution to a task. If that solution has no text, it produces no step, so add a final step that shows the
-    // result.
+    // A lesson may end with the solution to a task. A solution without text adds no step to the figure, so add a final step that shows the
+    // result of the solution.
     let end = recording.source_end;
     if figure
         .steps
@@ -166,8 +168,8 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
     figure
 }
 
-/// If a lesson step starts with a one- or two-word answer such as “None.”, returns the question before it. The caption would make no sense
-/// without the question.
+/// If the `text` of a lesson step starts with a one- or two-word answer such as “None.”, returns the question that it answers. Without that
+/// question, the step's caption would make no sense.
 fn question_before(stop: usize, text: &Text, recording: &Recording) -> Option<String> {
     let Stop { line, still: Some(_), .. } = &recording.stops[stop.checked_sub(1)?] else { return None };
     let question = recording
@@ -178,7 +180,8 @@ fn question_before(stop: usize, text: &Text, recording: &Recording) -> Option<St
     is_curt.then(|| lesson_line(question.text.as_str()) + language::gap())
 }
 
-/// Builds the session for a link to the figure. The session opens at the first step, with the tools hidden.
+/// Converts a figure's scenario `text` to a saved run (session) that can be shared as a link. The session opens at the first step, with the
+/// tools hidden.
 pub(super) fn session(text: &str) -> Result<String, SessionError> {
     let scenario = Scenario::parse(text).map_err(|_| SessionError::TooLong)?;
     let mut view = player::comments_for_view(text, &scenario);

@@ -24,7 +24,7 @@ pub struct State {
     start_search: Option<StartSearch>,
     /// The scenario to embed instead of the visitor's run.
     figure: Option<String>,
-    /// The note for the reader that the visitor typed in the Share dialog.
+    /// The note that the visitor typed in the Share dialog. It is addressed to the readers of the embedded playground.
     note: String,
 }
 

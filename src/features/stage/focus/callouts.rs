@@ -28,8 +28,9 @@ pub(super) fn words(callout: &Callout) -> (Tone, String) {
     (Tone::of(callout.label.sign), lesson_line(&callout.label.words))
 }
 
-/// The anchor for a label on a message from `from` to `to`. A held message is preferred. The second choice is the latest message, not
-/// counting routine messages such as heartbeats. If there is no such message, the label is attached to an arrow.
+/// Chooses where to attach a label about a message between the endpoints `from` and `to`. The first choice is a held message. The second
+/// choice is the latest message that isn't routine (heartbeats are routine). If neither exists, the label is attached to an arrow between
+/// the two endpoints.
 fn message(from: Endpoint, to: Endpoint, inputs: StageInputs<'_>) -> Anchor {
     let flights = visible(inputs).into_iter().filter(|(_, flight)| {
         let packet = &flight.packet;

@@ -1,5 +1,5 @@
-//! Shows how the selected server learned what it knows. If a message caused the server's decision, that message gets a label. Otherwise,
-//! the messages that the server receives regularly get labels.
+//! Labels the picture of the cluster to show how the selected server learned what it knows. If a message caused the server's decision, that
+//! message gets a label. Otherwise, the labels show what the server has heard from the other servers, such as heartbeats.
 
 use player::knowledge::Peer;
 use player::sight::Sight;

@@ -12,21 +12,21 @@ use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 const DISK: Vector = vector(6.0, 4.5);
 pub(crate) const TICKET: Vector = vector(6.0, 2.6);
 pub(crate) const SEAT: Vector = vector(6.0, 6.8);
-/// The room for the arrow from a ticket to the seat.
+/// The space to leave for the arrow between a client's ticket and the seat that is for sale.
 const ARROW: f64 = 2.0;
 /// The gap between a server and its disk.
 const CABLE: f64 = 0.9;
-/// The shop's unit on a laptop, in SVG units. In a small picture, the unit grows with the font size.
+/// The size of the ticket shop's unit of length on a laptop, in SVG units. In a small picture, the unit grows with the font size.
 const MIN_UNIT: f64 = 15.5;
 
-/// How the buyers are arranged around the seat that is for sale.
+/// In the ticket shop lessons, the clients compete to buy one seat. This enum says how the clients are arranged around that seat.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
-    /// Above and below the seat, with each buyer next to their ticket.
+    /// The clients are above and below the seat, and each client is beside their ticket.
     Wide,
-    /// Above and below the seat, in one vertical line with the tickets.
+    /// The clients are above and below the seat, in one vertical line with their tickets.
     Narrow,
-    /// To the left and right of the seat, below the servers.
+    /// The clients are to the left and right of the seat, in a strip below the servers.
     Strip,
 }
 
@@ -103,8 +103,8 @@ impl Shop {
         self
     }
 
-    /// The offset from a server at this point of the ring to its disk. The disk is outside the ring, and doesn't block the path to the
-    /// buyers.
+    /// The offset from a server's center to the center of its disk. `server` is the server's position, relative to the center of the ring
+    /// of servers. The disk is placed outside the ring, where it doesn't block the path between the server and the clients.
     fn offset_of_disk(&self, server: Vector) -> Vector {
         let apart = (DISK / 2.0 + vector(CABLE, CABLE)) * self.disk_unit
             + vector(1.0, 1.0) * Shape::Ring.radii().body;
@@ -122,7 +122,7 @@ impl Shop {
 }
 
 impl Layout {
-    /// In the column layout, replaces the strip of clients below the servers with the ticket shop.
+    /// In the layout that stacks the servers in a column, replaces the strip of clients below the servers with the ticket shop.
     pub(crate) fn with_shop_in_strip(self) -> Layout {
         let (shop, bounds) = Form::Strip.shop(self.font_size, self.font_size, self.clients.len());
         let shop = shop.moved(self.column.center - bounds.center);
@@ -134,8 +134,8 @@ impl Layout {
 impl Needs {
     /// The largest layout that has both a ring of servers and the ticket shop, or `None` if the picture is too small.
     pub(crate) fn with_shop(self, pixels: Vector, has_disks: bool) -> Option<Layout> {
-        /// A larger picture is laid out at this size, and then scaled up together with its text. The size is smaller for a single server,
-        /// which has no ring to fill the space.
+        /// If the picture is larger than `FULL_SIZE_PX`, it is laid out at that size and then scaled up together with its text. A single
+        /// server has no ring to fill the space, so it uses the smaller `FULL_SIZE_OF_ONE_PX`.
         const FULL_SIZE_PX: Vector = vector(760.0, 480.0);
         const FULL_SIZE_OF_ONE_PX: Vector = vector(460.0, 340.0);
         let full = if self.servers.len() == 1 { FULL_SIZE_OF_ONE_PX } else { FULL_SIZE_PX };

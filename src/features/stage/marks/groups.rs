@@ -10,8 +10,8 @@ use crate::features::stage::geometry::{Plate, Shape, Space};
 use crate::features::stage::label::{Counter, Tone, most_at_a_step};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
-/// Draws the groups. `written` is the number of other labels that the author wrote for the step. The author's labels take priority over the
-/// automatic *In both* label, which points out the servers that two groups share.
+/// Draws an outline and a label for each group of servers. `written` is the number of other labels that the lesson's author wrote for the
+/// step. Those labels take priority over the automatic *In both* label, which points out the servers that two groups share.
 pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> DrawnMarks {
     let layout = space.layout;
     let shared = argument.shared().intersection(layout.servers);
@@ -28,7 +28,8 @@ pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> Dr
         );
         let tone = Tone::of(group.is_majority);
         let own = Some(servers.difference(shared)).filter(|own| !own.is_empty()).unwrap_or(servers);
-        // Two groups without a ✓ or ✕ have the same color, so the second outline is dashed.
+        // Groups that aren't marked as a majority (✓) or a minority (✕) all have the same color. To tell two such groups apart, the second
+        // outline is dashed.
         let is_dashed =
             tone == Tone::Neutral && argument.groups[..rank].iter().any(|other| other.is_majority.is_none());
         let look = classes!(tone.class(), is_dashed.then_some("dashed"));
@@ -97,7 +98,8 @@ fn places(size: Vector, group: &Group, outline: &Outline, own: ServerSet, space:
         };
         let in_rows = own.iter().flat_map(|server| layout.places_in_row(server, size));
         let on_corners = outline.rim.iter().flat_map(on_corner);
-        // If two groups overlap, a label on a corner could belong to either, so prefer the rows.
+        // If two groups overlap, a label on a corner of an outline could belong to either group. So prefer a position in the row of a
+        // server that is only in this group.
         return if own == group.servers {
             on_corners.chain(in_rows).collect()
         } else {

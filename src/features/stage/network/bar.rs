@@ -1,4 +1,4 @@
-//! The toolbar of the stage, with the controls for the network and the chosen link.
+//! The toolbar that belongs to the picture of the cluster, with the controls for the network and for the selected network link.
 
 use crate::features::prelude::*;
 use crate::features::shared::availability::CheckedCommand;
@@ -18,8 +18,8 @@ struct Bar {
     waiting: usize,
     /// Additional buttons that the caller puts in the same row.
     named: Option<Html>,
-    /// Whether the toolbar only appears while a tool or a link is selected. Such a toolbar overlays other buttons, so that the layout
-    /// doesn't shift.
+    /// Whether the toolbar is temporary, and appears only while a tool or a network link is selected. A temporary toolbar is drawn on top
+    /// of other buttons, so that the layout doesn't shift.
     is_passing: bool,
 }
 

@@ -31,14 +31,15 @@ pub(crate) struct ServerView {
     drawing: Html,
 }
 
-/// Draws all servers. The labels with values and remarks are positioned first, because they stay visible longer than the role labels.
+/// Draws all servers. The labels that show a server's values or an unusual condition get their positions before the role labels do, because
+/// they stay visible when the role changes.
 pub(crate) fn views(space: &mut Space, named: ServerSet, inputs: StageInputs<'_>) -> Vec<ServerView> {
     let hosts = inputs.run.world().hosts();
     let labels: Vec<_> = hosts.iter().map(|host| labels::lasting(host, space, inputs)).collect();
     hosts.iter().zip(labels).map(|(host, label)| view(host, label, space, named, inputs)).collect()
 }
 
-/// Draws a server. `lasting` is the label with its values or remarks, if there was room for that label.
+/// Draws a server. `lasting` is the label that shows the server's values or an unusual condition, if there was room for that label.
 pub(crate) fn view(
     host: &Host,
     lasting: Option<Html>,
@@ -83,8 +84,8 @@ pub(crate) fn view(
     let (standing, radii) = (Standing::of(host, world), layout.shape.radii());
     let mut words = Words::of(host, standing, lasting.is_some() || labels::has_disks(layout), layout, inputs);
     let is_spare = standing == Standing::NoMember && term == Term::ZERO;
-    // The label *not a member* reflects the leader's configuration. It would mislead during a question, or next to an author's label about
-    // what another server believes.
+    // The label *not a member* is based on the leader's configuration, which other servers may not share. So the label would mislead while
+    // a question is open, or next to a label in which the lesson's author says what another server believes.
     let hides_removal = || {
         !named.contains(id) || inputs.player.waits_for_answer() || !inputs.player.named().callouts.is_empty()
     };
@@ -187,7 +188,7 @@ fn role_on_tag(standing: Standing, is_inside: bool, inputs: StageInputs<'_>) -> 
 struct Words {
     name: String,
     role: Option<String>,
-    /// The server's term, or the value that beginners see instead.
+    /// The line that shows the server's term. For beginners, it shows a stored value instead.
     fact: Option<String>,
 }
 
@@ -236,7 +237,7 @@ impl Words {
 
     fn draw(self, layout: Layout) -> Html {
         const NAME_SIZE: f64 = 20.0;
-        /// In em.
+        /// The height of a line of text, in em.
         const LINE_HEIGHT: f64 = 1.1;
         const MARGIN: f64 = 2.0;
         let (em, radius) = (layout.font_size, layout.shape.radii().body);

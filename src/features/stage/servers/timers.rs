@@ -13,7 +13,7 @@ pub(crate) fn is_long(world: &World, host: &Host) -> bool {
     Duration::from_millis(10_000) <= world.setup().of(host.id()).config.election_timeout_min
 }
 
-/// The timers that are drawn.
+/// The servers whose election timer is drawn, each with the time that remains on its timer.
 pub(crate) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, Remaining)> {
     let world = inputs.run.world();
     let matters = move |host: &&Host| {
@@ -41,7 +41,7 @@ pub(super) fn to_scale(world: &World, host: &Host) -> Option<Remaining> {
     Some(Remaining { all: longest, ..own })
 }
 
-/// The whole length of a server's timer, at a step of a lesson that is about timers.
+/// The full duration of a server's election timer, as text. `None` unless the current step of a lesson is about timers.
 pub(super) fn length(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let player = inputs.player;
     let is_told =

@@ -13,7 +13,8 @@ use crate::features::time::timeline::spans::{self, Span};
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct TimelineView {
     pub(crate) scale: Scale,
-    /// How likely the outcome that the visitor is investigating was at earlier moments. Each probability is in thousandths.
+    /// The probability of the outcome that the visitor is investigating, at each of several earlier times. Probabilities are in
+    /// thousandths.
     pub(crate) chances: Vec<(Time, u64)>,
     /// The current branch, then the others, oldest first.
     pub(crate) rows: Vec<RowView>,
@@ -21,7 +22,7 @@ pub(crate) struct TimelineView {
     pub(crate) spans: Vec<Span>,
     /// A summary for screen readers.
     pub(crate) summary: String,
-    /// The latest actions and violations in words.
+    /// Descriptions of the visitor's latest actions and of the latest safety violations, for screen readers.
     pub(crate) named: Vec<String>,
 }
 
@@ -165,7 +166,7 @@ impl RowView {
             MarkKind::Leader(leader, term) => {
                 return self.bands.push(Band { from: at, until: mark.until, leader, term, count });
             }
-            // The leader bands already show the terms.
+            // A new term needs no mark, because the bars for the leaders already show the terms.
             MarkKind::Term(_) => return,
             MarkKind::Commit(index) => (MarkCategory::Commit, tr!("entry {index} committed")),
             MarkKind::Request => (MarkCategory::Request, String::new()),
@@ -257,7 +258,7 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
     let leaves = shown_path.iter().find(|(along, _)| along.id() == branch.id()).and_then(|(_, left)| *left);
     let from = match leaves {
         _ if is_shown => player.beginning().at,
-        // The current branch splits off from this one.
+        // `branch` is an ancestor of the current branch, so its row starts where the two diverge.
         Some(left) => left,
         None => branch.fork().at,
     };
@@ -286,7 +287,7 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
     row
 }
 
-/// Describes an action in the scenario language. A request gets the same label as its cell in the logs.
+/// Describes an action in the scenario language. A client request instead gets the text that its entry has in the table of logs.
 fn name(action: &sim::Action) -> String {
     match action {
         sim::Action::Cluster(ClusterAction::Request { operation, .. }) => text::operation(*operation),

@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 /// The maximum number of rows between two steps. If there are more, the middle rows are left out.
 const MAX_ROWS: usize = 36;
 
-/// Chooses the rows, and groups them into one `Stretch` for each step.
+/// Chooses the rows of the message diagram. For each step of the figure, returns a `Stretch` with the rows since the previous step.
 pub(super) fn choose(record: &Record) -> Vec<Stretch> {
     let mut chooser = Chooser {
         record,
@@ -40,7 +40,7 @@ fn changes_situation(mark: &Mark) -> bool {
 
 fn has_several_clients(record: &Record) -> bool {
     let clients = || record.trips.iter().filter_map(|trip| trip.packet.client());
-    // Clients that send only one request are all drawn as the visitor, so they don't count as separate clients.
+    // Ignore the clients that send their request once and never retry by themselves. The diagram draws all of them as the visitor.
     let lasting = || clients().filter(|client| !sim::Client::is_one_shot(*client));
     lasting().min() != lasting().max()
 }
@@ -79,8 +79,8 @@ struct Chooser<'a> {
     rows: Vec<Row>,
 }
 
-/// A message that already has a row. A later message counts as a repeat if all of these fields are equal. If the earlier message arrived,
-/// `ending` is ignored in this comparison.
+/// A message that already has a row in the diagram. A later message counts as a repeat if all of these fields are equal. One exception: if
+/// the earlier message arrived, the later message is a repeat whatever its `ending`.
 #[derive(PartialEq)]
 struct Seen {
     link: (Endpoint, Endpoint),
@@ -100,14 +100,15 @@ impl Chooser<'_> {
             What::Note { kind: NoteKind::Candidacy(term), .. } if self.idle_terms.contains(term) => {}
             What::Note { server, words, .. } => self.push(Content::Note(*server), words.clone(), mark),
             What::Network(words) => self.push(Content::Banner, words.clone(), mark),
-            // The next step's caption may be about heartbeats too, so allow them to be shown again.
+            // A repeated heartbeat normally gets no row. But the next step's caption may be about heartbeats too, so forget which
+            // heartbeats were shown.
             What::Step => self.seen.retain(|seen| !seen.is_heartbeat),
             What::Call => {}
         }
     }
 
-    /// Handles the sending of a message. A request gets its row here, so that copies sent to several servers can share one row. A message
-    /// with `is_late` set gets one row here and another where it arrives or is lost.
+    /// Handles the event in which a message is sent. A request gets its row at this point, so that copies sent to several servers can share
+    /// one row. A slow or disrupted message (`is_late`) gets a second row where it arrives or is lost.
     fn add_start(&mut self, index: usize, mark: &Mark) {
         let trip = &self.record.trips[index];
         let subject = trip.request.map_or(trip, |request| &self.record.trips[request]);
@@ -160,8 +161,8 @@ impl Chooser<'_> {
         true
     }
 
-    /// Looks for a row that this message can share, and returns that row's list of receivers. The row must show the same message, just sent
-    /// by `sender`, and its `ending` (arrived, lost or in flight) must be `wanted`.
+    /// Looks for a row that a new message can share, so that a broadcast takes only one row. Returns that row's list of receivers. The row
+    /// must be among the latest rows and have the same `sender` and `words`. Its ending (arrived, lost or in flight) must equal `wanted`.
     fn broadcast(&mut self, sender: Endpoint, words: &str, wanted: Ending) -> Option<&mut Vec<Endpoint>> {
         for row in self.rows.iter_mut().rev() {
             match &mut row.content {
@@ -181,9 +182,10 @@ impl Chooser<'_> {
     }
 }
 
-/// Whether a message is drawn where it arrives instead of where it is sent. This is true for a reply to a server, so that a commit or an
-/// election win directly follows the reply that caused it. An answer to a client is drawn next to its commit instead, unless a step's
-/// caption is about the answer's arrival.
+/// Whether a message's row is placed at the time of its arrival, instead of the time at which it was sent.
+///
+/// This is true for a reply to a server, so that a commit or an election win directly follows the reply that caused it. For an answer to a
+/// client, it is true only if a step's caption is about the answer's arrival. Otherwise, the answer stays next to its commit.
 fn is_drawn_at_end(trip: &Trip) -> bool {
     is_reply(&trip.packet) && (trip.packet.client().is_none() || trip.ends_at_step)
 }

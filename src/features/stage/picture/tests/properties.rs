@@ -50,10 +50,11 @@ fn drawn(page: &Page) -> Drawn {
                 ));
             }
             ("/g", _) => _ = groups.pop(),
-            // Skip the parts of the ticket shop, because they are scaled. A separate layout check measures them in the browser.
+            // Skip the tickets and disks of the ticket shop lessons, because they are scaled. A separate layout check measures them in the
+            // browser.
             _ if groups.iter().any(|(_, class)| class.starts_with("ticket") || *class == "disk") => {}
             ("rect", "box") => {
-                // Coordinates are rounded.
+                // The SVG's coordinates are rounded, so shrink the box slightly to avoid false overlaps.
                 let area = Rect::new(origin, vector(number("width"), number("height"))).inflated(-0.2);
                 drawn.plates.push((area, group.to_owned()));
             }
