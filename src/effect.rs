@@ -13,7 +13,7 @@ use crate::link::SessionLink;
 pub enum SideEffect {
     /// Move the focus after the next rendering.
     Focus(Focus),
-    /// Choose a random seed and start with it.
+    /// Choose a random seed, and start a new run with that seed.
     RandomSeed,
     /// Copy a text to the clipboard and report the result.
     Copy(String),
@@ -22,7 +22,7 @@ pub enum SideEffect {
     /// Call the given function, which finishes building the file and saves it. The function's code is in a lazy chunk. It reports a failure
     /// by passing a message to the callback.
     SaveWith(fn(&HtmlElement, &Download, Callback<&'static str>), Download),
-    /// Run code from a lazy chunk, for example to save a picture.
+    /// Run a function from a lazily loaded chunk, for example to save a picture.
     OfPart(PartEffect),
     /// Build a shareable link that contains this saved run (session).
     Pack(String),
@@ -38,8 +38,8 @@ pub enum SideEffect {
     FullScreen(bool),
     /// Save the visitor's learning progress in the browser's storage.
     SaveProgress,
-    /// Call a function that uses the browser's storage, and pass it the string. The function comes from a lazy chunk, which keeps its code
-    /// out of the main bundle.
+    /// Call the given function, which uses the browser's storage, with the given string. The function is passed as a pointer so that its
+    /// code stays in a lazily loaded chunk, out of the main bundle.
     UseStorage(fn(&mut Player, &str) -> Option<SideEffect>, String),
     /// Have the background worker do a piece of work ([`job`](crate::features::experiments::job)). The number identifies the request, and
     /// comes back with the answer.
@@ -50,7 +50,7 @@ pub enum SideEffect {
     Reload,
     /// Replace the URL in the address bar with this link.
     ReplaceAddress(String),
-    /// Apply these scenario statements, at the current moment, to the servers that a learner has written.
+    /// Apply these scenario statements, at the current moment, to the servers that run a learner's own Raft code.
     ActOnGuests(Vec<String>),
     /// Reply to a request from the host page. Contains the request's id, and either the results or an error.
     Answer(u64, Result<Vec<String>, String>),
@@ -100,8 +100,8 @@ pub enum Focus {
     Library,
     /// The current step of the lesson.
     Lesson,
-    /// The visitor's next action: the open question or task, or else the main button. On a page without a cluster, the page's
-    /// heading gets the focus.
+    /// The place where the visitor is expected to act next: the open question or task, or else the main button. On a page without a
+    /// cluster, the page's heading gets the focus.
     Turn,
 }
 

@@ -2,7 +2,7 @@
 
 use experiment::{Session, SessionError};
 
-/// A packed session, as it appears in a URL fragment.
+/// A saved run (a session), as it is stored in the URL fragment of a shared link.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SessionLink {
     /// Whether the bytes are compressed.
@@ -11,7 +11,7 @@ pub struct SessionLink {
     pub bytes: Vec<u8>,
 }
 
-/// How a session is packed.
+/// Whether the saved run in a link is compressed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Packing {
     /// Compressed with DEFLATE (RFC 1951). Marked with `z` in the link.
@@ -24,7 +24,7 @@ pub enum Packing {
 const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 impl SessionLink {
-    /// Parses a fragment, with or without its `#`; `None` if it is not a link.
+    /// Parses a URL fragment, with or without its `#`. Returns `None` if the fragment doesn't have the format of a shared link.
     ///
     /// # Errors
     ///

@@ -1,4 +1,4 @@
-//! The code for homework, which only a student's page downloads.
+//! The functions that homework needs. They are loaded lazily, so only a student's browser downloads them.
 
 use std::sync::OnceLock;
 
@@ -6,7 +6,8 @@ use experiment::Experiment;
 use homework::{Code, Naming, Number, Variant};
 use scenario::QuizAnswer;
 
-/// The functions that generate a student's variant of a lesson and their completion code.
+/// The two functions that homework needs. One generates a student's own variant of a lesson. The other generates the completion code that
+/// the student hands in.
 pub(crate) struct Coursework {
     pub(crate) variant: fn(&str, &str, &Number, Naming) -> Variant,
     pub(crate) code: MakeCode,
@@ -27,8 +28,8 @@ const COURSEWORK: &Coursework = &Coursework {
 
 static LINKED: OnceLock<&Coursework> = OnceLock::new();
 
-/// Links in the homework code. A program that is built with the `split` feature must call this function before a student enrolls. Other
-/// programs don't need to.
+/// Registers the homework functions, which are loaded lazily. A program that is built with the `split` feature must call this function
+/// before a student enrolls. Other programs don't need to.
 pub fn link_homework() {
     LINKED.get_or_init(|| COURSEWORK);
 }

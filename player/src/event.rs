@@ -12,7 +12,8 @@ pub enum PlayerEvent {
     RunBegan,
     /// A scenario was opened. The value is the text of the scenario that was open before, if any.
     Opened(Option<Rc<str>>),
-    /// A session was opened. The values are its source and the lines that store its view state.
+    /// A session (a saved run) was opened. The values are where the session came from, and the lines of the session that store the state of
+    /// the views.
     Reopened(SessionSource, Vec<String>),
     /// The run has jumped to another moment, as opposed to reaching it by playback.
     Arrived,
@@ -26,14 +27,14 @@ pub enum PlayerEvent {
     StatementFinished(StatementResult),
     /// The host page's request with this ID has finished, with either its results or an error.
     Answered(u64, Result<Vec<String>, String>),
-    /// The visitor wants to run these statements on the servers that a learner has implemented; see
+    /// The visitor wants to run these scenario statements on the servers that run a learner's own Raft code; see
     /// [`Player::show_guests`](crate::Player::show_guests).
     GuestActionsRequested(Vec<String>),
     /// The visitor has finished a lesson.
     LessonFinished,
 }
 
-/// A message that the visitor has dropped. The run's own record doesn't say how far the message had traveled.
+/// A message that the visitor has dropped. This struct is needed because the run itself doesn't record how far the message had traveled.
 #[derive(Clone, Debug)]
 pub struct Dropped {
     /// The ID of the dropped message.
@@ -56,7 +57,7 @@ impl Dropped {
     }
 }
 
-/// The result of running a line as a statement.
+/// The result of running a typed line as a scenario statement.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StatementResult {
     /// The statement is still running.
@@ -81,12 +82,12 @@ pub enum SessionSource {
     /// The state that an embedded playground saved when the host page removed its element. The element has since been inserted again, and
     /// nobody can have changed the state in between.
     Return,
-    /// The host page, which is not subject to any restrictions.
+    /// The host page (the page that embeds the playground). Its sessions and scenarios aren't subject to any restrictions.
     HostPage,
 }
 
 impl SessionSource {
-    /// Whether this restores the visitor's own session.
+    /// Whether this source restores the visitor's own session, after a reload or after the playground was inserted into its page again.
     pub fn is_restore(self) -> bool {
         matches!(self, SessionSource::Reload | SessionSource::Return)
     }

@@ -1,4 +1,4 @@
-//! Determines what the reader of a lesson can know at this point. The picture of the cluster hides everything else.
+//! Determines what the reader of a lesson can know at the current step. The picture of the cluster hides everything else.
 
 use raft::ServerId;
 

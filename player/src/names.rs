@@ -16,17 +16,17 @@ impl Names<'_> {
         self.0.name_of(subject).map(|name| lesson_line(name.as_str()))
     }
 
-    /// Whether the scenario defines any names.
+    /// Whether the scenario defines any display names, such as *Ana* for a client.
     pub fn are_given(self) -> bool {
         self.0.names().next().is_some()
     }
 
-    /// Whether any step uses *C-old,new*, the paper's name for a joint configuration, so that the reader knows that name.
+    /// Whether the text of any step contains *C-old,new*, the paper's name for a joint configuration. If so, the reader knows that name.
     fn has_joint_name(self) -> bool {
         self.0.statements().filter_map(Statement::prose).any(|text| text.as_str().contains("C-old,new"))
     }
 
-    /// The first key that has a named value.
+    /// The first key for which the scenario gives a name to a value.
     pub fn key(self) -> Option<Key> {
         self.0
             .names()
@@ -38,12 +38,12 @@ impl Names<'_> {
         self.of(Subject::Client(client))
     }
 
-    /// The name of a key's value, such as *Ana*.
+    /// The name that the scenario gives to this `value` of `key`, such as *Ana*.
     pub fn value(self, key: Key, value: i64) -> Option<String> {
         self.of(Subject::Value(key, value))
     }
 
-    /// The name of what a client gets from a successful request with this answer, such as *ticket*.
+    /// The scenario's name for a successful answer. The name says what the client gets, such as *ticket*.
     pub fn answer(self, answer: Answer) -> Option<String> {
         let Answer::Done { value } = answer else { return None };
         self.of(Subject::Answer(value?))
@@ -90,7 +90,7 @@ impl Names<'_> {
     }
 }
 
-/// A key in the reader's language.
+/// The name of a key, translated into the reader's language.
 pub fn key_name(key: Key) -> String {
     lesson_line(&key.to_string())
 }
@@ -100,7 +100,8 @@ pub fn operation_in(command: &Command) -> Option<Operation> {
     if let Command::Client(command) = command { Operation::from_bytes(&command.bytes) } else { None }
 }
 
-/// How a sentence refers to an entry: by its operation if that is a `set` and not just filler, and otherwise by its index.
+/// The words that a sentence uses for an entry. An entry that holds a real `set` request is named by that operation. Any other entry,
+/// including a placeholder in a log that was set by hand, is named by its index.
 pub fn entry_name(entry: &Entry) -> String {
     match operation_in(&entry.command) {
         Some(operation @ Operation::Set { .. }) if !World::is_filler(&entry.command) => {
@@ -110,8 +111,8 @@ pub fn entry_name(entry: &Entry) -> String {
     }
 }
 
-/// Whether a request had no effect. The answer to a `cas` contains the value that was found, so the `cas` failed if that isn't the
-/// expected value.
+/// Whether a request had no effect. The answer to a `cas` (compare-and-swap) contains the value that the key had. If that differs from the
+/// expected value, the `cas` failed.
 pub fn is_refused(operation: Operation, answer: Answer) -> bool {
     match (operation, answer) {
         (Operation::Swap { expected, .. }, Answer::Done { value }) => value != Some(expected),
@@ -152,7 +153,7 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
         }
         // An entry that was placed directly into a log has no meaningful command.
         command if *command == Command::Unknown || World::is_filler(command) => String::new(),
-        // Only scenarios spell out an `add`. In free play, the cell shows the request as it was typed.
+        // Spell out an `add` operation in words only if a scenario is open. In free play, the cell shows the request as it was typed.
         _ if let Some(Operation::Add { key, by }) = operation_in(command)
             && !names.0.lines.is_empty() =>
         {

@@ -6,7 +6,8 @@ use sim::{Client, World};
 
 use crate::{Player, Scene};
 
-/// Whether `client` is one of the one-shot clients that send the visitor's requests in free play.
+/// Whether `client` is one of the clients that send the visitor's requests in free play. These are one-shot clients: they never retry by
+/// themselves.
 pub fn is_visitors(client: ClientId) -> bool {
     Client::is_one_shot(client) && client != World::START_PAGE
 }
@@ -33,8 +34,8 @@ impl Player {
     /// The suggested experiments ("things to try") that the visitor has completed in this run.
     pub fn feats(&self) -> Feats {
         let mut feats = self.run.chronicle().feats();
-        // `chronicle().feats()` ignores writes that were committed for the first client, `C1`. Count such a write here if the visitor's
-        // requests come from that client.
+        // `chronicle().feats()` doesn't count committed writes from the first client, `C1`, because the page itself writes as that client.
+        // If the visitor's requests also come from `C1`, count such a write here.
         let is_done = |receipt: &Receipt| receipt.fate == Fate::Done && 0 < receipt.runs();
         feats.insert_if(
             Feat::Commit,

@@ -13,8 +13,8 @@ pub struct NextRequest {
     pub text: String,
     /// The latest text that the visitor tried to send and that was refused.
     refused: Option<String>,
-    /// The client that sends the request. In free play, if this is the first client (`C1`), each request is sent from a one-shot client
-    /// instead, which never retries.
+    /// The client that sends the request. Free play has an exception: if this is the first client (`C1`), each request is sent by a
+    /// separate client that never retries (a one-shot client).
     pub client: ClientId,
     /// Whether the host page refers to client `C1`. If so, the visitor's requests must come from that client.
     pub(crate) is_watched: Cell<bool>,

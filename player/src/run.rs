@@ -20,7 +20,7 @@ pub(crate) struct BranchMoment {
     pub(crate) moment: Moment,
 }
 
-/// How long before the first election a new run starts. At the speed 1/50, this takes a second.
+/// A new run starts this long before its first election. At a playback speed of 1/50, that is one second of wall-clock time.
 const LEAD_IN: Duration = Duration::from_millis(20);
 
 /// Creates a run and advances it to shortly before its first event, so that the visitor does not have to wait.
@@ -37,16 +37,16 @@ pub fn fresh(setup: Setup) -> Experiment {
 /// The value of `x` with which the start page and free play begin.
 pub(crate) const FIRST_VALUE: i64 = 7;
 
-/// Whether a request is the page's next automatic write, given that the page has already sent `earlier` such writes. The start page and
-/// free play both begin with the first automatic write.
+/// Whether a request is the next write that the page sends automatically. `earlier` is the number of automatic writes that the page has
+/// already sent. The start page and free play both begin with the first of these writes.
 pub(crate) fn is_own_write(client: ClientId, operation: Operation, earlier: i64) -> bool {
     let sender = if earlier == 0 { World::VISITOR } else { World::START_PAGE };
     client == sender
         && matches!(operation, Operation::Set { key, value } if key.name() == "x" && value == FIRST_VALUE + earlier)
 }
 
-/// Whether the page performs this action automatically. The page's first write looks like a visitor's request, but can only be the
-/// first action of a run, so it is only recognized if `may_be_first` is true.
+/// Whether the page itself performs `action`, as opposed to the visitor. The page's first automatic write looks like a visitor's request,
+/// but it can only be the first action of a run. So that write is only recognized if `may_be_first` is true.
 pub fn is_by_page(action: &sim::Action, may_be_first: bool) -> bool {
     match *action {
         sim::Action::Cluster(ClusterAction::GiveUp(client)) => client == World::START_PAGE,
@@ -76,8 +76,8 @@ pub(crate) fn with_value(setup: &Setup) -> Experiment {
     run
 }
 
-/// The start moment of a run that is reopened in the middle of its history. It is the moment at which a new run with the same scenario
-/// would start.
+/// The moment that counts as the start of a run that is reopened in the middle of its history. A new run with the same scenario would start
+/// at the same moment.
 pub(crate) fn start_of(run: &Experiment) -> Moment {
     let scenario = run.scenario();
     match scenario.lines.is_empty() {
@@ -102,12 +102,12 @@ impl Player {
         self.start.max(self.run.history().begins_at())
     }
 
-    /// Whether there is a past to go back to.
+    /// Whether the run has an earlier moment that the visitor can go back to.
     pub fn has_past(&self) -> bool {
         self.beginning() < self.run.moment()
     }
 
-    /// The moment before an event.
+    /// The moment just before an event. `after` is the moment just after that event.
     pub(crate) fn before(&self, after: Moment) -> Destination {
         // `at` only matters for moments before the first event. For later moments, the time of the event is used instead.
         let before = Moment { events: after.events.saturating_sub(1), at: self.start.at };

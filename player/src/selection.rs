@@ -81,14 +81,15 @@ impl Player {
         self.release();
     }
 
-    /// Selects a log cell, or clears the selected cell. Also resets the *Why not?* question, so that it is about the selection again.
+    /// Selects a log cell, or deselects the cell if `cell` is `None`. Also clears the question that was chosen in the *Why not?* panel, so
+    /// that the panel asks about the selection again.
     pub fn select_cell(&mut self, cell: Option<LogCell>) {
         (self.inspection.cell, self.inspection.asked) = (cell, None);
         self.events.push(PlayerEvent::Selected);
     }
 
-    /// Updates the selection. While a decision's card is open, selects the server that made the decision, until time moves on.
-    /// Deselects a message that is no longer in flight.
+    /// Updates the selection. While a card shows a server's decision, that server is selected, until the run moves to another moment. A
+    /// message is deselected once it is no longer in flight.
     pub(crate) fn sync_selection(&mut self) {
         if let Some(decision) = self.playback.decision
             && !self.is_under_way()

@@ -44,7 +44,8 @@ impl Allowed {
         self.first_missing(&vec![of_operation(operation)])
     }
 
-    /// The id of the first locked control that prevents a task's button from running its statements, if any.
+    /// A lesson's task can offer a button that runs `statements`. Returns the id of the first locked control that these statements need, if
+    /// any.
     pub(crate) fn missing_for_button(&self, statements: &[Statement]) -> Option<&'static str> {
         self.first_missing(&statements.iter().flat_map(of_statement).collect())
     }
@@ -53,13 +54,14 @@ impl Allowed {
         self.first_missing(&vec![of_instruction(instruction)])
     }
 
-    /// Returns an error message if a lock forbids this statement. It is meant for statements that don't come from the host page itself.
+    /// Returns an error message if a lock forbids `statement`. Don't use this for the host page's own statements, which are exempt from
+    /// locks.
     pub(crate) fn lock_of_statement(&self, statement: &Statement) -> Option<String> {
         self.first_missing(&of_statement(statement)).map(locked)
     }
 
-    /// If a lock forbids opening one of an experiment's runs, returns the id of the locked control. Such a run is a scenario text that may
-    /// contain any options, flaws and faults.
+    /// Checks whether the visitor may open a run from the Experiments panel, and returns the id of the locked control if not. Such a run is
+    /// a scenario text that can contain any options, deliberate bugs and faults.
     pub(crate) fn missing_for_any_text(&self) -> Option<&'static str> {
         self.first_missing(&vec![any![scenarios::Command::Run]])
     }
@@ -70,7 +72,7 @@ impl Allowed {
         missing.first().copied()
     }
 
-    /// The downloads that are needed to parse a visitor's scenario or session, and to check it against the locks.
+    /// The lazily loaded code that is needed to parse a visitor's scenario or session, and to check it against the host page's locks.
     pub(crate) fn needs_for_text(&self, text: &str) -> Vec<Need> {
         Need::of_text(text).into_iter().chain((!self.is_all()).then_some(Need::Part(Part::Texts))).collect()
     }
@@ -96,9 +98,9 @@ impl Allowed {
         self.missing_for_scenario(&session.scenario, player).or_else(in_actions)
     }
 
-    /// The *Crash* and *Send* buttons may record actions whose own controls are locked. This replays a run to check that the
-    /// button really would have performed each such action at that moment. For the first action that fails the check, returns
-    /// the id of its locked control.
+    /// Free play's *Crash* and *Send* buttons can record actions that would otherwise need a locked control. This method replays `run`, and
+    /// checks for each such action that the button really would have performed it at that moment. Returns the id of the locked control for
+    /// the first action that fails the check.
     pub(crate) fn missing_beside_taps(&self, run: &Experiment) -> Option<&'static str> {
         let mut replay = None;
         for branch in run.history().branches() {
@@ -154,7 +156,8 @@ impl ViewContext<'_> {
         self.controls_of_task().is_some_and(|ids| ids.contains(&command.into().id()))
     }
 
-    /// The ids of the controls that the solution of the open task uses; `None` if the visitor should get all controls.
+    /// The ids of the controls that are used in the solution of the lesson's open task. Returns `None` if the visitor should be offered all
+    /// controls instead.
     pub(crate) fn controls_of_task(&self) -> Option<Vec<&'static str>> {
         if self.screen.detail(self.player) == Detail::Tools || !self.player.is_hands_on_task() {
             return None;
@@ -189,7 +192,8 @@ fn without_words(scenario: &Scenario) -> impl Iterator<Item = Wordless<'_>> {
     })
 }
 
-/// The controls that `setup` requires. A setting requires its control only if its value appears in none of the `known` setups.
+/// The controls that must be unlocked to use `setup`. If a setting has the same value in one of the `known` setups, that setting needs no
+/// control.
 fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Requirements {
     let mut required: Requirements = Vec::new();
     let mut differs = |is_same: &dyn Fn(&Setup) -> bool, ids: Vec<&'static str>| {
@@ -223,7 +227,7 @@ fn any_setting() -> Command {
 
 // ── The controls that each kind of statement needs ──
 
-/// A placeholder: the server in a command makes no difference to its control.
+/// A placeholder for commands that take a server. A command has the same control whichever server it names.
 const S1: ServerId = ServerId::new(1);
 
 fn of_operation(operation: Operation) -> Vec<&'static str> {
@@ -236,7 +240,7 @@ fn of_operation(operation: Operation) -> Vec<&'static str> {
 fn of_server(action: &ServerAction) -> Vec<&'static str> {
     use server::Command::{Do, Set};
     match action {
-        // An election timeout makes a server a candidate.
+        // `Campaign` needs the control of `TimeOut`, because an election timeout also makes a server a candidate.
         ServerAction::Campaign => any![Do(ServerAction::TimeOut)],
         ServerAction::SetDiskLatency(_) => any![Set(server::ServerSetting::Disk), any_setting()],
         ServerAction::SetClock(_) => any![Set(server::ServerSetting::Clock), any_setting()],
@@ -323,8 +327,8 @@ fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
         Instruction::Intercept(_, Interception::Delay(length)) => of_message(MessageAction::Delay(*length)),
         Instruction::StopIntercepting(_) => any![EndRule(MessagePattern::default())],
         Instruction::Request { operation, .. } => of_operation(*operation),
-        // If all one-shot clients are busy, sending a request makes one of them give up. So the controls that send requests also
-        // allow this instruction.
+        // In free play, requests come from one-shot clients (clients that never retry). If all of these clients are busy, sending
+        // another request makes one of them give up. So the controls that send requests also allow `GiveUp`.
         Instruction::GiveUp(client) if sim::Client::is_one_shot(*client) => {
             any![GiveUp(*client), stage::Command::Send, server::Command::Request, server::Command::Read]
         }

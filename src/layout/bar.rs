@@ -59,12 +59,13 @@ fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
     let command = if is_open { look::Command::HideTools } else { look::Command::ShowTools };
     let control = command.control();
     html! {
-        // If the host page's settings list only a few panels, the visitor can't open others, so the button is left out.
+        // Leave the button out if the drawer has no panel to show. That happens if the host page's settings list only a few panels, because
+        // the visitor can't open any others.
         if cx.screen.open_panel() != Tab::Logs {
             <button type="button" data-control={control.id} title={translated(control.about())} aria-expanded={is_open.to_string()}
                 onclick={click(command, on)}>
                 <span class={if is_open { "unseen" } else { "of-tools" }}>{ translated(control.label) }</span>
-                // If there is no room for the *What happened* list, this button opens it and gets this label.
+                // If the layout has no room for the *What happened* list, this button opens the list, and is labeled *What happened*.
                 if cx.screen.plays_by_hand(cx.player) { <span class="of-account">{ translated("What happened") }</span> }
                 { draw::icon(if is_open { icon::CLOSE } else { icon::FORWARD }) }
             </button>

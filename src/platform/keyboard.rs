@@ -61,8 +61,8 @@ pub(crate) fn moves(key: &str) -> bool {
 /// Whether the key is Escape in a text field, which moves the focus out of the field.
 pub(crate) fn leaves_text(event: &KeyboardEvent) -> bool {
     let field = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    // If the browser handles the letter "a" in an element, that element is a text field. The exception is `<select>`, where
-    // letters select an item.
+    // To detect a text field, check whether the browser itself handles the letter "a" in the element. A `<select>` also handles letters,
+    // but isn't a text field.
     event.key() == "Escape"
         && field.is_some_and(|field| !field.matches("select").unwrap_or(true) && uses(&field, "a"))
 }
@@ -91,7 +91,7 @@ mod tests {
         check("У", "KeyE", true, Some("E"));
         check("ε", "KeyE", false, Some("e"));
         check("لا", "KeyB", false, Some("b"));
-        // On a French keyboard, A is where an English one has Q.
+        // On a French keyboard, the A key is where an English keyboard has Q. A Latin letter is left as it is.
         check("a", "KeyQ", false, None);
         check("é", "Digit2", false, None);
         check("ж", "Semicolon", false, None);

@@ -19,7 +19,8 @@ pub(crate) enum Due {
     Again(u64),
 }
 
-/// The `data-say` value that makes an element an announcement about the subject `name`. `None` if the visitor has turned announcements off.
+/// The value for the `data-say` attribute, which marks an element's text as a screen reader announcement about the subject `name`. Returns
+/// `None` if the visitor has turned announcements off.
 pub(crate) fn subject(player: &Player, name: &str) -> Option<String> {
     (player.caption.verbosity != Verbosity::Nothing).then(|| name.to_owned())
 }

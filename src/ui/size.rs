@@ -15,7 +15,7 @@ pub(crate) fn use_size(node: &NodeRef, handler: impl Fn(u32, u32) + 'static) {
     });
 }
 
-/// The width of an element, in pixels. It is `before` until the browser has measured it.
+/// The width of an element, in pixels. Until the browser has measured the element, this returns the argument `before`.
 #[hook]
 pub(crate) fn use_width(node: &NodeRef, before: u64) -> u64 {
     let width = use_state_eq(|| before);

@@ -56,7 +56,8 @@ pub(crate) fn Slider(SliderProps { entry, at, last, format, on }: &SliderProps) 
     let (drafted, ended, changed) = (draft.setter(), draft.setter(), on.clone());
     let oninput = move |event: InputEvent| drafted.set(stop_of(&event));
     let commit = move |event: &Event| {
-        // Read the position first, because clearing the draft immediately moves the slider back to `at`.
+        // Read the slider's position before clearing `draft` (the position during a drag), because clearing `draft` immediately moves the
+        // slider back to `at`.
         let stop = stop_of(event);
         ended.set(None);
         if let Some(stop) = stop.filter(|stop| *stop != at) {

@@ -6,10 +6,11 @@ use sim::{Endpoint, Event, EventKind, MessageId, Moment, World};
 /// A connection between two steps: a message, or a completed disk write.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Connection {
-    /// The step at the other end of the connection. For a cause, this step sent the message or started the write. For a
-    /// consequence, the message arrived or the write completed in this step. `None` if the message is still in flight.
+    /// The step at the other end of the connection. If the connection is a cause, this is the step that sent the message or started the
+    /// write. If it is a consequence, this is the step in which the message arrived or the write completed. `None` if the message is still
+    /// in flight.
     pub moment: Option<Moment>,
-    /// The message. None for a write.
+    /// The message that connects the two steps; `None` if a disk write connects them.
     pub message: Option<MessageId>,
     /// The sender, or the server that writes.
     pub from: Endpoint,
@@ -28,7 +29,7 @@ pub(crate) struct Causes {
     /// Messages that are still in flight, although the step that sent them was dropped from `steps`. Each message is stored
     /// with the moment it was sent and its sender.
     origins: Vec<(MessageId, Moment, Endpoint)>,
-    /// The pending disk writes, with the steps that started them.
+    /// The pending disk writes. Each has the server, the write's sequence number, and the number of the step that started the write.
     writes: Vec<(ServerId, Mark, u64)>,
 }
 
@@ -52,8 +53,8 @@ enum Trigger {
 }
 
 impl Causes {
-    /// Old steps are dropped each time this many steps have been added. The history copies its state into a keyframe at the
-    /// same interval, so each keyframe contains only a few steps.
+    /// Old steps are dropped each time this many steps have been added. The history saves a keyframe (a copy of the whole state) at the
+    /// same interval, so each keyframe contains only the few steps that remain after pruning.
     const PRUNE_INTERVAL: u64 = 4_096;
     /// The number of steps that remain after pruning.
     const KEPT_STEPS: usize = 256;

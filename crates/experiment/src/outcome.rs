@@ -10,8 +10,8 @@ use sim::World;
 pub struct Outcome {
     /// Failed expectations, and violations that the scenario doesn't expect. Empty on success.
     pub failures: Vec<Failure>,
-    /// Warnings about lines that were executed anyway, and about quiz replies that are attached to the right answer. Warnings are
-    /// not failures.
+    /// Warnings, which don't count as failures. A warning is either about a scenario line that was executed despite a problem, or about a
+    /// quiz reply that is attached to the right answer.
     pub warnings: Vec<Failure>,
     /// All violations.
     pub violations: Vec<Verdict>,

@@ -84,7 +84,7 @@ pub struct Label {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Target {
-    /// `S3`
+    /// `S3`: a single server or client.
     One(Actor),
     /// `S1->S2`, with the sender first.
     Message(Actor, Actor),
@@ -98,13 +98,13 @@ pub enum Target {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Actor {
-    /// `S3`
+    /// `S3`: the server with this ID.
     Server(ServerId),
     /// `leader`: the leader of the latest term.
     Leader,
     /// `candidate`: the candidate of the latest term.
     Candidate,
-    /// `C1`
+    /// `C1`: the client with this ID.
     Client(ClientId),
 }
 
@@ -114,7 +114,7 @@ pub enum Actor {
 pub enum Mark {
     /// `group voted S3`: an outline around servers.
     Group(Group),
-    /// `compare last S1 S3`
+    /// `compare last S1 S3`: a comparison of the same property on two servers.
     Comparison(Compared, [Actor; 2]),
     /// `value S1 x`: the key's value on each server. The named servers stand out.
     Value(Vec<Actor>, Key),

@@ -12,11 +12,13 @@ pub(crate) struct Verb {
     /// The keywords before and after the list of servers, such as `crash` and `torn` in `crash S1 torn`. The second keyword may
     /// be empty. If the action has a value, the value follows both keywords.
     pub(crate) words: [&'static str; 2],
-    /// The headline and the detail, both in English. The headline has placeholders for the server and the value.
+    /// The English text that describes the action: a headline, and a sentence with details. The headline has placeholders for the server
+    /// and the value.
     pub(crate) sentence: [&'static str; 2],
 }
 
-/// The type of value that an action takes, with the action's constructor.
+/// The kind of argument that an action takes. Each variant holds the function that builds the action from such an argument, or the action
+/// itself if it takes none.
 pub(crate) enum Operand {
     None(ServerAction),
     Duration(fn(Duration) -> ServerAction),
@@ -57,7 +59,7 @@ macro_rules! verbs {
     (@value $value:ident $kind:ident) => { OperandValue::$kind(*$value) };
 }
 
-/// The warning about a cluster that is started by force.
+/// The warning that is shown when servers are forced to form a new cluster without the agreement of a majority.
 pub(crate) const NO_MAJORITY: &str = translatable(
     "No majority has agreed to this, so Raft guarantees nothing. If the other servers still run or return, there are two clusters.",
 );

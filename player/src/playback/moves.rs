@@ -13,7 +13,8 @@ use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
 impl Player {
-    /// Goes to the next event of a kind, however far away.
+    /// Goes to the next event of the kind `landmark`, such as the next election. Past the end of the branch, the search is limited to
+    /// `Experiment::LOOK_AHEAD`.
     pub fn go_to_next(&mut self, landmark: Landmark) {
         let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
         let not_found =
@@ -21,7 +22,7 @@ impl Player {
         self.step_to(Destination::Next(landmark), Some(not_found));
     }
 
-    /// Goes back to the previous event of a kind.
+    /// Goes back to the previous event of the kind `landmark`, such as the previous election.
     pub fn go_to_previous(&mut self, landmark: Landmark) {
         let not_found = tr!("There is no earlier {}", translated(text::landmark(landmark)));
         self.step_to(Destination::Previous(landmark), Some(not_found));
@@ -43,7 +44,7 @@ impl Player {
         self.playback.motion.is_under_way()
     }
 
-    /// The time that the timeline was dragged to, until the run has jumped to that time.
+    /// The time that the visitor has dragged the timeline to. Returns `None` once the run has jumped to that time.
     pub fn dragged_to(&self) -> Option<Time> {
         match &self.playback.motion {
             Motion::Dragged(time) => Some(*time),
@@ -52,7 +53,7 @@ impl Player {
         }
     }
 
-    /// Starts or pauses playback. Also cancels any jump in progress and all host requests.
+    /// Starts or pauses playback. Also cancels any jump in progress, and all pending requests from the host page.
     pub fn set_playing(&mut self, play: bool) {
         self.stop();
         self.playback.motion = if play { Motion::Playing } else { Motion::Paused };
@@ -77,7 +78,7 @@ impl Player {
         }
     }
 
-    /// Cancels any jump or running statement, and all host requests. The run stays at the moment that it has reached.
+    /// Cancels any jump or running statement, and all pending requests from the host page. The run stays at the moment that it has reached.
     pub fn stop(&mut self) {
         if self.is_under_way()
             && let Motion::Running(running) = std::mem::take(&mut self.playback.motion)
@@ -169,8 +170,8 @@ impl Player {
         self.events.push(PlayerEvent::Dragged);
     }
 
-    /// Starts the pending jump to where the timeline was dragged, so that the visitor's next action happens there. Returns false if no
-    /// such jump was pending.
+    /// If the visitor has dragged the timeline and the jump is still pending, starts that jump immediately. The visitor's next action then
+    /// happens at the new time. Returns false if no such jump was pending.
     pub fn apply_drag(&mut self) -> bool {
         let Motion::Dragged(time) = self.playback.motion else { return false };
         self.start_jump(Destination::Time(time), Jump { dragged_to: Some(time), ..Jump::default() });

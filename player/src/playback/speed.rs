@@ -7,9 +7,9 @@ use language::tr;
 /// A playback speed: the ratio of virtual time to wall-clock time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Speed {
-    /// How many times faster than wall-clock time virtual time runs.
+    /// The speed-up factor: virtual time runs this many times faster than wall-clock time.
     times: u64,
-    /// How many times slower than wall-clock time virtual time runs. Either this field or `times` is 1.
+    /// The slowdown factor: virtual time runs this many times slower than wall-clock time. Either this field or `times` is 1.
     divisor: u64,
     /// Whether playback accelerates beyond this ratio while the cluster only waits for a timer.
     is_auto: bool,
@@ -55,7 +55,7 @@ impl Speed {
         [Speed::AUTO].into_iter().chain(Speed::ALL)
     }
 
-    /// The slowest speed at which this much virtual time takes at most this much wall-clock time.
+    /// The slowest speed that plays `virtual_us` of virtual time within `wall_us` of wall-clock time.
     pub(crate) fn showing(virtual_us: u64, wall_us: u64) -> Speed {
         match wall_us / virtual_us.max(1) {
             0 => Speed::times(virtual_us.div_ceil(wall_us)),
@@ -72,7 +72,8 @@ impl Speed {
         self.is_auto
     }
 
-    /// This speed as a fixed ratio, which for *auto* is its base speed. Host pages get this value, because they expect a ratio.
+    /// This speed as a fixed ratio. For the *auto* speed, that is the ratio without any acceleration. Host pages get this value, because
+    /// they expect a ratio.
     pub fn ratio(self) -> Speed {
         Speed { is_auto: false, ..self }
     }

@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
-/// The storage key for code. In homework, the key is followed by a space and the student's number.
+/// The key under which the browser stores a learner's Raft code. In homework, the key is followed by a space and the student's number.
 const KEY: &str = "raft-playground write";
-/// The prefix of a code line in a progress file.
+/// The prefix of each line of a progress file that holds a learner's Raft code.
 pub(super) const PREFIX: &str = "write ";
 
-/// Parses the stored JSON into tasks by name. Invalid JSON yields no tasks.
+/// Parses the JSON in which a learner's Raft code is stored, and returns the programming tasks by name. Invalid JSON yields no tasks.
 pub(super) fn tasks(stored: &str) -> Map<String, Value> {
-    // JavaScript writes an unpaired surrogate as an escape such as `\ud83d`, which `serde_json` rejects. Replace such escapes, so that
-    // one broken character doesn't lose all the other code.
+    // JavaScript writes an unpaired surrogate as an escape such as `\ud83d`, which `serde_json` rejects. Replace such escapes, so that the
+    // learner doesn't lose all their saved code because of one broken character.
     let pieces: Vec<String> = stored.split(r"\\").map(|piece| piece.replace(r"\ud", r"\uf")).collect();
     match serde_json::from_str(&pieces.join(r"\\")) {
         Ok(Value::Object(tasks)) => tasks,
@@ -21,7 +21,8 @@ pub(super) fn tasks(stored: &str) -> Map<String, Value> {
     }
 }
 
-/// Converts the value stored under `key` to lines of a progress file. Returns an empty string if `key` isn't a key for code.
+/// Converts the value that the browser stores under `key` to lines of a progress file. Returns an empty string if `key` isn't one of the
+/// keys for a learner's Raft code.
 pub(super) fn lines(key: &str, stored: &str) -> String {
     let Some(student) = key.strip_prefix(KEY).map(|rest| rest.strip_prefix(' ')) else {
         return String::new();
@@ -36,15 +37,17 @@ pub(super) fn lines(key: &str, stored: &str) -> String {
     tasks(stored).into_iter().map(line).collect()
 }
 
-/// Parses a line, without its prefix, into the task's storage key, name and content. Returns `None` if the line is damaged.
+/// Parses a line of a progress file, without its `PREFIX`. Returns the storage key, the name and the content of the programming task in
+/// that line, or `None` if the line is damaged.
 pub(super) fn read(line: &str) -> Option<(String, String, Value)> {
     let task = Value::Object(tasks(line));
     let key = task["for"].as_str().map_or(KEY.to_owned(), |student| format!("{KEY} {student}"));
     Some((key, task["task"].as_str()?.to_owned(), task))
 }
 
-/// Merges a task from a file into the stored task `own`, and returns how many versions of the code were new. The most recently saved
-/// version becomes the current one, and all others are kept as earlier versions.
+/// Merges two copies of a programming task: `loaded` comes from a progress file, and `own` is stored in the browser. The most recently
+/// saved version of the learner's code becomes the current one, and all others are kept as earlier versions. Returns how many versions were
+/// new to `own`.
 pub(super) fn merge(own: &mut Value, loaded: &Value) -> usize {
     if !own.is_object() {
         *own = Map::new().into();
@@ -69,13 +72,13 @@ pub(super) fn merge(own: &mut Value, loaded: &Value) -> usize {
     new.len()
 }
 
-/// A sort key that determines which copy of a task is newer. If the save times are equal, the texts break the tie, so that both
-/// browsers pick the same copy.
+/// A sort key that determines which copy of a programming task is newer. If the save times are equal, the code itself breaks the tie, so
+/// that two browsers that merge each other's progress pick the same copy.
 fn rank(task: &Value) -> (bool, Option<u64>, Option<&str>, Option<&str>) {
     (task["text"].is_string(), task["savedAt"].as_u64(), task["text"].as_str(), task["solved"].as_str())
 }
 
-/// All nonempty versions of a task's code.
+/// All nonempty versions of the code that the learner has written for a task.
 pub(super) fn texts(task: &Value) -> impl Iterator<Item = &str> {
     let all = task["text"].as_str().into_iter().chain(list(&task["others"])).chain(task["solved"].as_str());
     all.filter(|text| !text.is_empty())

@@ -16,11 +16,11 @@ use crate::{Player, text};
 /// The message that explains why playback is blocked at an unanswered question.
 pub const ANSWER_FIRST: &str = translatable("Answer first, or choose Show answer");
 
-// `find_reason` is linked in separately, because it depends on all the code of the *Why not?* feature.
+// `find_reason` is kept out of the main bundle and loaded lazily, because it depends on all the code of the *Why not?* feature.
 crate::linked! {
     static FIND_REASON: fn(&Player, u32) -> Option<Sentence> = Player::find_reason;
     fn reason_finder();
-    /// Links in the code that finds the reason for a question's answer.
+    /// Registers the lazily loaded function that finds the reason for a question's answer.
     pub(crate) fn link_reasons();
 }
 
@@ -30,7 +30,8 @@ impl Player {
         self.asked_here().is_some()
     }
 
-    /// Whether the current step follows a sentence at the same moment, so that the reader has just seen this picture.
+    /// Whether the previous step is a `say` line at the same moment of the run as the current step. If so, the reader has just seen the
+    /// same picture of the cluster.
     pub fn follows_sentence_here(&self) -> bool {
         let before = self.current_stop().and_then(|index| index.checked_sub(1));
         let is_here = self.first_stop_here().is_some_and(|first| Some(first) <= before);
@@ -49,9 +50,9 @@ impl Player {
         self.run.director().questions().any(|question| self.is_missed(&question))
     }
 
-    /// Whether the reader's first answer counts as a mistake. In a lesson, a wrong answer that has a detour doesn't count: the lesson
-    /// invites that answer, because its consequences teach the rule. In a review it does count, because the reader should know the rule
-    /// by then.
+    /// Whether the reader's first answer counts as a mistake. Some wrong answers have a detour: an `if` block that plays out the answer's
+    /// consequences. In a lesson, such an answer doesn't count, because the lesson invites it in order to teach the rule. In a later review
+    /// it does count, because the reader should know the rule by then.
     pub(crate) fn is_missed(&self, question: &QuizQuestion) -> bool {
         let given = self.reading.answers.to(question.line).flatten();
         let is_guess = question.detours.iter().any(|(_, answer)| Some(*answer) == given)
@@ -59,8 +60,8 @@ impl Player {
         given != question.answer && !is_guess
     }
 
-    /// Whether the reader answers the current question in the role of a server. If so, only the question, and later the reason for its
-    /// answer, determine what the picture focuses on.
+    /// Whether the reader answers the current question in the role of a server. If so, the picture of the cluster takes its focus only from
+    /// the question's text, and later from the reason for the answer.
     pub(crate) fn is_question_the_step(&self) -> bool {
         self.is_at_question() && self.you().is_some()
     }
@@ -71,7 +72,7 @@ impl Player {
         Some(lesson_line(quiz.question.reason?.as_str()))
     }
 
-    /// The question at which the reader is, if any.
+    /// The question that the reader is currently at, if any.
     pub fn quiz(&self) -> Option<Quiz> {
         if let Phase::Trying(trial) = &self.reading.phase {
             return Some(trial.1.clone());
@@ -105,14 +106,15 @@ impl Player {
         self.is_for_beginners() && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
     }
 
-    /// The question whose answer was postponed to `step` for beginners; see `withholds_answer`.
+    /// The question whose answer is shown at `step`, if there is one. This only applies to beginners, who see some answers one step late;
+    /// see `withholds_answer`.
     fn question_before(&self, step: usize) -> Option<QuizQuestion> {
         let before = self.stops().nth(step.checked_sub(1)?).filter(|_| self.is_for_beginners())?;
         let question = self.run.director().question_of(before.number)?;
         self.is_decided_at_once(before).then_some(question)
     }
 
-    /// Whether the reader is at the answer to a question.
+    /// Whether the current step is a `decide` line, which reveals the answer to a question.
     pub fn is_at_decision(&self) -> bool {
         self.current_line().is_some_and(is_decision)
     }
@@ -139,14 +141,14 @@ impl Player {
         given.fold((0, 0), |(right, all), is_right| (right + usize::from(is_right), all + 1))
     }
 
-    /// Whether the page must hide what will or can happen next, because that would give away an answer. In homework this applies until
-    /// all questions are answered, because a student could look up the forecast a step before the question.
+    /// Whether the page must hide what will or can happen next, because that would give away an answer. In homework, forecasts stay hidden
+    /// until all questions are answered. Otherwise, a student could look up the forecast one step before the question.
     pub fn hides_forecasts(&self) -> bool {
         self.waits_for_answer() || self.owes_answer()
     }
 
-    /// Whether the page must hide which entries are committed, because the open question asks about them. This doesn't apply to a
-    /// figure (a recorded run), which only asks about its next step.
+    /// Whether the page must hide which entries are committed, because the open question asks about them. Nothing is hidden in a figure (a
+    /// recorded run with captions), because a figure's questions are only about its next step.
     pub fn hides_commits(&self) -> bool {
         self.waits_for_answer()
             && self.quiz().is_some_and(|quiz| quiz.question.reads_commits())
@@ -183,8 +185,8 @@ impl Player {
         self.quiz().filter(|quiz| quiz.stage == QuizStage::Open).map(|quiz| quiz.question)
     }
 
-    /// Finds and stores the reason for an answer as soon as the answer is shown. Later, the feed may no longer contain the relevant
-    /// events.
+    /// Finds and stores the reason for an answer as soon as the answer is shown. This can't wait, because the run's event feed may later
+    /// drop the relevant events.
     pub(crate) fn sync_answer(&mut self) {
         let Some(find_reason) = reason_finder() else {
             return;
@@ -257,8 +259,8 @@ impl Player {
         };
         let why = |wrong| experiment.director().why_wrong(&question, wrong, world, experiment.judges());
         let why = wrong.and_then(why).and_then(|(about, sentences)| match about {
-            // The first sentence is about the client, the following sentences say why the servers don't answer, and the last is about
-            // the client's next retry. Prefer the first sentence about the servers.
+            // `sentences` starts with one sentence about the client and ends with one about the client's next retry. The sentences in
+            // between say why the servers don't answer. Prefer the first of those.
             Question::Answers(_) => sentences.split_last()?.1.iter().take(2).next_back().cloned(),
             _ => sentences.into_iter().next(),
         });

@@ -1,5 +1,5 @@
-//! Computes the height that the logs need in addition to their rows, in free play or while the tools are open. The `plan` module does the
-//! same for lessons.
+//! Computes the height that the table of logs needs in addition to its rows (one per server). This applies in free play and while the tools
+//! are open. For lessons, the `plan` module computes the height.
 
 use scenario::Symbol;
 
@@ -7,7 +7,8 @@ use super::copies::copies;
 use super::{pointers, steps};
 use crate::features::prelude::*;
 
-/// How many lines the logs need in addition to their rows: the lines below the table, plus the lines for the current step's pointers.
+/// The height that the table of logs needs in addition to its rows (one per server), measured in lines of text. This includes the footer
+/// below the table, and the labels that point into the logs to show Raft variables such as commitIndex.
 pub(super) fn lines(cx: &ViewContext) -> usize {
     let player = cx.player;
     let is_foot_empty = || {
@@ -16,13 +17,14 @@ pub(super) fn lines(cx: &ViewContext) -> usize {
             && copies(player, cx.screen).is_none()
     };
     match (lines_below(player, cx.screen), pointers::height(&steps::pointers(cx))) {
-        // If the line below the logs has nothing to show, the pointers can use its space.
+        // If the footer's only line has nothing to show, the labels for Raft variables (`pointers`) can use its space.
         (1, height @ 1..) if is_foot_empty() => height,
         (below, height) => below + height,
     }
 }
 
-/// How many lines to reserve below the logs, either for the table that a lesson asks for, or for the number of copies.
+/// How many lines of text to reserve below the logs. The space holds either a table that the lesson asks for (of disks or of serial
+/// numbers), or the count of servers that have the highlighted entry.
 fn lines_below(player: &Player, screen: &Screen) -> usize {
     match () {
         () if screen.detail(player) == Detail::Values => 0,

@@ -30,7 +30,7 @@ commands! {
         EndPresenting = button("present", "", "End the presentation").icon(icon::CLOSE).keys(&["P"]);
         /// Cancel a long jump through time. If none is running, close whatever is in front, such as the help or the open card.
         Close = button("close", "", "Close").icon(icon::CLOSE).keys(&["Escape"]).always();
-        /// Show another scene.
+        /// Switch to another top-level view, such as the start page or the list of lessons.
         Show(Scene) => SCENES;
         /// Show a page of the library.
         Browse(LibraryPage) = button("chapter", "", "Show a list of lessons").always();
@@ -55,8 +55,8 @@ commands! {
         SelectMessage(MessageId) = one_of(&["next-message", "previous-message"]);
         /// Show a panel and move the focus to it. The panel's keyboard shortcut sends this command.
         OpenByKey(Tab);
-        /// The host page changed the setting with this name. All other settings are unchanged. The box contains the full set of
-        /// options, and an error message if there is one.
+        /// The host page has changed one setting, whose name is the first value. All other settings are unchanged. The second value holds
+        /// the full set of options, and an error message if there is one.
         Adapt(String, Box<(Options, Option<String>)>);
         /// The visitor's preference for reduced motion has changed.
         ReduceMotion(bool) = IDLE;
@@ -158,8 +158,8 @@ impl CommandHandler<State> for Command {
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let has_card = screen.visible(player).shows(Panel::Card);
-        // Selecting a server normally pauses playback, but not if the servers run the visitor's own Raft code. Such servers run
-        // elsewhere, and respond to an action later.
+        // Selecting a server normally pauses playback, but not if the servers run the visitor's own Raft code. Such servers run outside the
+        // simulation, and respond to an action only after a delay.
         let holds_time =
             screen.looks_inside(player) && screen.allowed.allows("pause") && !player.has_guests();
         match self {
@@ -214,7 +214,8 @@ impl CommandHandler<State> for Command {
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
-                // Close the tools, so that a lesson or cluster that the visitor opens from this page starts with the tools closed.
+                // When the visitor leaves the cluster view, close the tool panels. A lesson or cluster that they open next then starts
+                // without the tools. The tools stay open if the host page has chosen which panels to show.
                 screen.shows_tools &= player.shows.host_panels || scene == Scene::Frame;
                 match scene {
                     Scene::Lessons => screen.focus(Focus::Library),
@@ -264,7 +265,7 @@ fn answer_with(server: ServerId, cx: &ViewContext) -> Option<lesson::Command> {
     let is_asked =
         |quiz: &player::Quiz| quiz.stage == QuizStage::Open && cx.screen.detail(cx.player) != Detail::Tools;
     match cx.player.quiz().filter(is_asked)?.question.kind {
-        // A student who only wants to look at a server must not lose a point.
+        // In homework, a click doesn't submit an answer. Otherwise, a student who only wants to look at a server could lose a point.
         AnswerKind::Server if !cx.player.has_open_homework() => {
             Some(lesson::Command::Answer(QuizAnswer::Servers(ServerSet::from_iter([server]))))
         }
@@ -306,8 +307,8 @@ fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
     ids.get(index).copied()
 }
 
-/// Whether a dialog, a presentation or a progress bar is covering the picture of the cluster. *Close* closes these before
-/// anything in the picture.
+/// Whether a dialog, a presentation or a progress bar is covering the picture of the cluster. The *Close* command closes these first,
+/// before anything inside the picture.
 fn is_covered(cx: &ViewContext) -> bool {
     let ViewContext { player, screen, .. } = cx;
     let is_loading =

@@ -24,15 +24,15 @@ pub struct State {
     decision: Option<Decision>,
 }
 
-/// Which side of the card is shown when the screen is too small for the whole card.
+/// The part of a server's card that is shown when the screen is too small for the whole card.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Side {
     /// The server's variables.
     #[default]
     Front,
-    /// The server's links. In a large cluster, a phone shows only the outgoing links.
+    /// The server's network links. If a phone has no room for both directions, as in a large cluster, only the outgoing links are shown.
     Links,
-    /// The server's links. In a large cluster, a phone shows only the incoming links.
+    /// Like `Links`, but if there is no room for both directions, only the incoming links are shown.
     IncomingLinks,
     /// The sides of a network partition that the server can join.
     Sides,
@@ -83,8 +83,8 @@ impl Feature for State {
     }
 }
 
-/// Draws the server's decision or its link switches inside the selected server's panel. This replaces the card when the
-/// tool panels are open.
+/// Draws the selected server's latest decision, or else the switches that cut and heal its links. This content goes inside the server's
+/// panel, which replaces the server's card while the tool panels are open.
 fn in_panel(cx: &ViewContext, host: &Host, decision: Option<&Decision>, on: &Callback<AnyCommand>) -> Html {
     // These buttons are normally among the playback controls, so only add them here if the playback controls are hidden.
     let steps = (!cx.screen.panels.shows(Panel::Transport))

@@ -52,7 +52,8 @@ impl Screen {
     }
 }
 
-/// A card for the inspector. On a phone, the card's content and its actions are placed far apart (`www/styles/panels/inspector.css`).
+/// A card for the inspector, the area that shows the details of the selection. On a phone, the card's content and its actions are placed
+/// far apart (`www/styles/panels/inspector.css`).
 pub(crate) struct InspectorCard {
     pub(crate) class: Classes,
     /// The card's name for screen readers.

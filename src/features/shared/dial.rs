@@ -204,7 +204,7 @@ impl WorldSetting {
         }
         let part = |value: Value| max * value.min / value.max.max(1);
         let min = reading.value.filter(|value| value.max != 0).map_or(max, part);
-        // Rounded to what can be displayed.
+        // Round the minimum down to the precision that can be displayed.
         Some(Value { min: min - min % 100, max })
     }
 }
@@ -276,7 +276,7 @@ pub(crate) fn latency(link: &Link, world: &World) -> Span {
     link.latency.unwrap_or(world.setup().latency)
 }
 
-/// Round numbers at about equal distances on a logarithmic scale.
+/// The slider stops in the range `from..=to`. They are round numbers that are about evenly spaced on a logarithmic scale.
 pub fn decades(from: u64, to: u64) -> Vec<u64> {
     const ROUND: [u64; 18] = [10, 11, 12, 13, 15, 16, 18, 20, 22, 25, 30, 35, 40, 50, 60, 70, 80, 90];
     let scales = (0..).map(|power| 10_u64.pow(power)).take_while(|scale| *scale <= to);

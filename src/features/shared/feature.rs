@@ -46,7 +46,8 @@ pub(crate) trait Feature {
         None
     }
 
-    /// Lets the feature take its draft out of `lines`, which come from a restored session.
+    /// Lets the feature restore the visitor's unfinished edits. `lines` come from a restored session, and the feature removes the lines
+    /// that its `draft` method had saved.
     fn claim_draft(&mut self, lines: &mut Vec<String>) {}
 
     /// What a lazily loaded feature asks the layout to draw outside the feature's own view.

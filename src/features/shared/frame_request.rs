@@ -15,16 +15,16 @@ pub(crate) enum FrameRequest<'a> {
     Chances(&'a [Chance]),
     /// A bracket on the timeline around the time range that a panel shows.
     TimeWindow([Time; 2]),
-    /// More space, to show a second run.
+    /// Extra space, so that *Catch the bug* can show two runs: one on correct servers and one on broken servers.
     Room,
-    /// Space for the “things to try” checklist while it is open. If the visitor has `chosen` an item, the layout also
-    /// suggests trying that item.
+    /// Space for the “things to try” checklist while the list is open. `chosen` is the item that the visitor has chosen, if any. The layout
+    /// then also suggests trying that item.
     Tries { is_list_open: bool, chosen: Option<Feat> },
     /// A link back to the feature's own page.
     LinkBack,
 }
 
-/// The current request of `feature`; `None` if it has no request or hasn't loaded.
+/// What `feature` currently asks the layout to draw; `None` if the feature asks for nothing or hasn't loaded.
 pub(crate) fn frame_request<'a>(feature: LazyFeature, cx: &ViewContext<'a>) -> Option<FrameRequest<'a>> {
     cx.page.features.loaded(feature)?.frame_request(cx)
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::ui::with_spoken_forms;
 
-/// The problem of a chapter, and the idea that solves it.
+/// Renders a chapter's introduction: the problem that the chapter is about, and the idea that solves it.
 pub(crate) fn opening(chapter: Chapter) -> Html {
     html! { <><p class="problem">{ styled(chapter.notes().problem) }</p><p>{ styled(chapter.notes().idea) }</p></> }
 }
@@ -41,7 +41,7 @@ pub(crate) fn recaps(heading: &'static str) -> Html {
     }
 }
 
-/// The introduction to the paper.
+/// Renders the text that introduces the reader to the Raft paper.
 pub(crate) fn paper() -> Html {
     let paragraph = |text| html! { <p>{ styled(text) }</p> };
     let [first, rest @ ..] = PAPER.before.map(paragraph);

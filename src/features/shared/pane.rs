@@ -38,12 +38,12 @@ enum PaneSource {
 /// What a pane depends on during playback.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Follows {
-    /// The time itself.
+    /// The pane depends on the current virtual time.
     Time,
-    /// Each event.
+    /// The pane can change with each event of the simulation.
     Events,
-    /// Each action and each line of the scenario. The pane is also redrawn when the first log entry appears, because some settings depend
-    /// on whether an entry exists.
+    /// The pane can change with each action and each line of the scenario. It is also redrawn when the first log entry appears, because
+    /// some settings depend on whether an entry exists.
     Actions,
 }
 
@@ -57,10 +57,10 @@ pub(crate) enum Drawing {
 
 /// The cached background of a drawing whose foreground moves in every frame. The background is the expensive part to draw.
 pub(crate) trait Backdrop {
-    /// Whether the backdrop is still valid for the current moment. If not, it is redrawn at once.
+    /// Whether this cached background is still valid for the current moment. If not, it is redrawn immediately.
     fn fits(&self, cx: &ViewContext) -> bool;
 
-    /// Renders the current moment on the backdrop.
+    /// Renders the moving foreground for the current moment on top of this cached background.
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html;
 }
 

@@ -25,8 +25,8 @@ pub(crate) enum Visibility {
     OneByOne,
 }
 
-/// One line of a box: a rule, or a heading for the lines that follow. Some lines in the paper involve no decision by a server, so their
-/// `rule` is `None` and they never fire.
+/// One line of a box in the Figure 2 panel: a rule, or a heading for the lines that follow. Some lines in the paper involve no decision by
+/// a server. For such a line, `rule` is `None`, and the line is never shown as applied.
 #[derive(PartialEq, Debug)]
 pub(crate) struct RuleLine {
     pub(crate) rule: Option<Rule>,
@@ -58,14 +58,14 @@ impl FigureBox {
     }
 }
 
-/// The line of the *State* box.
+/// The rule in Figure 2's *State* box, which says what a server keeps on disk.
 pub(crate) const ON_DISK: RuleLine = line(
     Rule::PersistentState,
     translatable("Write this to disk before answering."),
     "Updated on stable storage before responding to RPCs",
 );
 
-/// The boxes below *State*, as in the paper.
+/// The boxes in the left column, below the *State* box, as in Figure 2 of the paper.
 pub(crate) const LEFT: &[FigureBox] = &[FigureBox {
     name: "AppendEntries",
     source: "",
@@ -416,7 +416,7 @@ pub(crate) fn words_of(rule: Rule) -> (&'static str, bool) {
     }
 }
 
-/// Whether the option that a rule belongs to is on.
+/// Whether `config` enables the optional Raft extension that `rule` belongs to. False for a rule that belongs to no option.
 pub(crate) fn is_on(rule: Rule, config: &Config) -> bool {
     match rule {
         Rule::PreVote => config.pre_vote,

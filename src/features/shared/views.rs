@@ -15,7 +15,8 @@ pub enum Views {
     Playing,
     /// The extra views that appear when the visitor opens *Details*. They are used together with `Playing`, and don't include the drawer.
     Details,
-    /// The tabs and the drawer around a tool. They aren't needed on the *Write Raft* page, or if the host page shows no tools.
+    /// The drawer that holds the tool panels, and its tabs. These views aren't needed on the *Write Raft* page, or if the host page shows
+    /// no tools.
     Drawer,
 }
 

@@ -23,7 +23,7 @@ pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
     inputs.marked.selection = cx.player.selected_server().map(Selected::Server);
     inputs.marked.highlight = &highlight;
     inputs.motion.style = MotionStyle::of(cx.screen, false);
-    // The other branch may have ended earlier.
+    // If the other branch ended before the current time, its picture is frozen, so the browser must not keep animating it.
     inputs.motion.pace = cx.screen.motion.pace.filter(|_| now == cx.player.world().now());
     inputs.room.size = cx.for_feature::<super::State>().state.size;
     let end = (now < cx.player.world().now()).then(|| tr!(" at its end ({} s)", text::seconds(now)));

@@ -24,7 +24,7 @@ commands! {
         /// Select the tool that cuts links.
         Cut = button("cut", "Cut", "Cut links").icon(icon::CUT)
             .help("Draw a line across links or around servers, or select two servers by number").keys(&["q"]);
-        /// Cancel the tool.
+        /// Leave the active tool, which is either *Partition* or *Cut*.
         CancelTool = button("put-away", "Cancel", "Cancel").keys(&["Escape", "q"]).always();
         /// Cut or heal one direction of the chosen link: from the server with the lower ID to the server with the higher ID.
         ToggleForward = button("turn-forth", "→", "Cut or heal the link one way").keys(&["j"]);
@@ -34,9 +34,9 @@ commands! {
         Stroke(Vec<(ServerId, ServerId)>) = one_of(&["cut"]);
         /// Cut a link in both directions, or heal it if either direction is cut. The link becomes the chosen link.
         ToggleLink(ServerId, ServerId) = one_of(&["cut"]);
-        /// Separate this group from the others.
+        /// Partition the network, so that the given servers are separated from all other servers.
         Split(ServerSet) = button("part", "Partition", "Separate the selected servers");
-        /// Open the request card of the client *You*.
+        /// Open the card in which the visitor types a request. The card belongs to the visitor's own client, which is labeled *You*.
         Compose = one_of(&["send", "request", "read"]);
         /// Read the key that is named in the request field. The read goes to the same server that *Send* would use.
         Read = one_of(&["read"]);
@@ -44,20 +44,20 @@ commands! {
         AskAgain(u64);
         /// Highlight the log entry of the request with this number.
         TapReceipt(u64);
-        /// Heal all links between a group and the others.
+        /// Heal all links between the given servers and the other servers.
         Rejoin(ServerSet) = one_of(&["heal-all"]);
-        /// Use the tool on a server.
+        /// Apply the active tool (*Partition* or *Cut*) to a server.
         Pick(ServerId);
         /// Report the measured width and height of the picture, in pixels.
         Resize(u32, u32) = IDLE;
         /// Like `Resize`, but for the layout in which each server is drawn to the left of its own log.
         ResizeRows(u32, u32) = IDLE;
-        /// Report the width and height of the prerendered picture, and whether it has one row per server. The stage keeps that layout until
-        /// its size changes, so that the servers don't jump.
+        /// Report the width and height of the prerendered picture, and whether it has one row per server. The live picture keeps that
+        /// layout until it is resized, so that the servers don't jump.
         KeepShape(u32, u32, bool) = IDLE;
-        /// Report how many pixels the inspector covers at the left of the picture.
+        /// Report how many pixels at the left of the picture are covered by the inspector (the area that shows the open card).
         Cover(u32) = IDLE;
-        /// Cancel the tool and deselect the link.
+        /// Leave the active tool (*Partition* or *Cut*), and deselect the selected link.
         Clear;
     }
 }
@@ -119,7 +119,7 @@ impl CommandHandler<State> for Command {
             Command::Read => player.request.read().is_err(),
             _ => false,
         };
-        // Keep the card open, because its field shows the error.
+        // Keep the request card open, because the error is shown at the card's input field.
         if is_invalid && state.composing.is_some() {
             player.request.note_refusal();
             return screen.focus(Focus::Request);
@@ -144,7 +144,8 @@ impl CommandHandler<State> for Command {
             Command::ToggleLink(one, other) if screen.plays_by_hand(player) => {
                 toggle_between(one, other, true, player)
             }
-            // The inspector has its own *Send here* button, so *Send* ignores the selected server.
+            // While a card is open in the inspector, *Send* ignores the selected server, because the server's card has its own *Send here*
+            // button.
             Command::Send if screen.has_inspector(player) => player.send(None),
             Command::Send => player.send(player.selected_server()),
             Command::Choose => state.tool = Some(Tool::Partition(ServerSet::EMPTY)),
@@ -159,7 +160,8 @@ impl CommandHandler<State> for Command {
                 let is_close = state.size.is_some_and(|kept| width < 2 * kept.0 || height < 2 * kept.1);
                 state.measured = Some((width, height));
                 state.glides = false;
-                // An early tap may also have opened another screen, to which the prerendered layout doesn't apply.
+                // Before the picture was first measured, the visitor may also have opened another screen. The prerendered layout doesn't
+                // apply to that screen.
                 let is_same_screen = state.prerendered.take() == Some((player.scene, player.shows.to_class));
                 // With one row per server, the height must match exactly, so that the servers line up with their logs.
                 let is_aligned = was_in_rows == state.is_in_rows

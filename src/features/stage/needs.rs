@@ -21,7 +21,8 @@ pub(super) fn needs(inputs: StageInputs<'_>) -> Needs {
     if inputs.symbols.has_clients { clients::with_clients(needs, inputs) } else { needs }
 }
 
-/// The layout that fits a picture of this many pixels, beside the inspector if that is open.
+/// The layout of the servers that fits a picture whose size is `pixels`. If the inspector (the area for cards) is open, the layout fits
+/// into the space beside it.
 pub(super) fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
     let needs = needs(inputs);
     let Some(covered @ 1..) = inputs.room.inspector else { return needs.fit(pixels) };

@@ -15,9 +15,9 @@ pub struct Elections {
     pub split: Option<(Moment, ServerSet, Term)>,
     /// The latest time that a candidate's log was too out of date to get a majority of votes: the moment, the candidate and the term.
     pub rejection: Option<(Moment, ServerId, Term)>,
-    /// The latest time that a leader stepped down because it saw a higher term: the moment, the leader, and possibly a second
-    /// server. The second server is the one that was cut off and came back with the higher term. It is only set if the leader
-    /// could still reach a majority.
+    /// The most recent case of a leader stepping down because it saw a higher term. The values are the moment, the leader, and the server
+    /// that had been cut off and came back with the higher term. That last value is `None` if there is no such server, or if the leader
+    /// could no longer reach a majority.
     pub step_down: Option<(Moment, ServerId, Option<ServerId>)>,
     /// The latest time that a leader was deposed by a server that can't receive the leader's messages.
     pub disruption: Option<Disruption>,
@@ -50,8 +50,8 @@ struct Campaign {
     term: Term,
     /// Whether the server won this election and is still the leader.
     leads: bool,
-    /// Whether the server was cut off from a majority when it started this election. The flag carries over from the server's
-    /// election in the previous term, if that term had no winner.
+    /// Whether the server was cut off from a majority when it started this election. Also true if the flag was set for the server's
+    /// election in the previous term, and that term had no winner.
     was_cut_off: bool,
     /// Whether a command or a leadership transfer started this election, instead of a timeout.
     was_told: bool,

@@ -117,8 +117,8 @@ impl Requests {
         Some(())
     }
 
-    /// Detects a stale read. Takes the latest write to the same key that was confirmed before the read was sent. Returns that
-    /// write if the answering server hasn't applied it and `answer` contains a different value.
+    /// Detects a stale read. Finds the latest write to the same key that was confirmed before the read was sent. The read is stale if the
+    /// answering server hasn't applied that write, and `answer` contains a different value. In that case, returns the write.
     fn missed_write(&self, answer: &Packet, world: &World) -> Option<Operation> {
         let Packet::Answer { from, answer: Answer::Done { value }, .. } = *answer else { return None };
         let read = self.receipts.iter().rfind(|read| read.owns(answer) && read.operation.is_read())?;

@@ -1,4 +1,5 @@
-//! Exact names, which a scenario writes in the same way in every language: *S3*, *entry 4*, *x = 1* and *commitIndex*.
+//! Finds the names in a scenario's text that are spelled the same way in every language, such as *S3*, *entry 4*, *x = 1*
+//! and *commitIndex*.
 
 use raft::{ClientId, ServerId, ServerSet};
 
@@ -30,24 +31,24 @@ pub struct Names {
 pub struct NamedVariable {
     /// The variable that is named.
     pub variable: Variable,
-    /// Whose variable it is, according to the words directly before it.
+    /// The servers that the variable belongs to, according to the words directly before the variable's name.
     pub owner: Owner,
-    /// The followers in `# focus matchIndex for S2 and S3`.
+    /// The followers that are listed after `for`, such as S2 and S3 in `# focus matchIndex for S2 and S3`.
     pub followers: ServerSet,
 }
 
-/// Whose variable or entry is meant.
+/// The servers that a mentioned variable or log entry belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]
 pub enum Owner {
-    /// The text doesn't say.
+    /// The text names no owner.
     #[default]
     Unsaid,
-    /// `S2 commitIndex`
+    /// The named servers, as in `S2 commitIndex`.
     Servers(ServerSet),
-    /// `leader commitIndex`
+    /// The leader, as in `leader commitIndex`.
     Leader,
-    /// `all commitIndex`
+    /// All servers, as in `all commitIndex`.
     All,
 }
 
@@ -57,7 +58,7 @@ pub(super) const MESSAGES: [&str; 4] = ["RequestVote", "AppendEntries", "Install
 const MAX_RANGE: usize = 20;
 
 impl Names {
-    /// The exact names in a step's text. All other words are skipped.
+    /// Finds names such as *S3* and *entry 4* in the text of a lesson's step. All other words are skipped.
     #[must_use]
     pub fn in_sentence(text: &str) -> Names {
         let text = spaced(text);

@@ -1,5 +1,5 @@
-//! Some events have an effect on a server that no recorded event mentions. A remark adds that effect to the event's sentence.
-//! The simulation can't record extra events instead, because shared links and lesson completion codes depend on the number of
+//! Remarks, which are additions to the sentence about an event. A remark describes an effect on a server that no recorded event mentions.
+//! The simulation can't record extra events for such effects, because shared links and lesson completion codes depend on the number of
 //! events.
 
 use language::{gap, tr};

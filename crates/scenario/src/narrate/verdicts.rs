@@ -91,7 +91,7 @@ fn detail(verdict: &Verdict) -> String {
     }
 }
 
-/// The detail for a violation in which a single server contradicts its own earlier behavior.
+/// The explanatory sentence for a violation in which a single server contradicts its own earlier behavior.
 fn own_contradiction(server: &str, verdict: &Verdict, index: LogIndex) -> Option<String> {
     let Verdict { property, term, indexes, .. } = verdict;
     Some(match property {
@@ -255,7 +255,7 @@ mod tests {
         );
     }
 
-    /// A server can contradict itself after it has lost part of its log, for example.
+    /// A server can contradict its own earlier behavior, for example after it has lost part of its log.
     #[test]
     fn a_server_that_contradicts_itself_is_named_once() {
         let check = |property, indexes: &[u64], expected: &str| {

@@ -12,7 +12,7 @@ pub fn client_name(client: ClientId) -> String {
 
 /// The name of a client at the beginning of a sentence.
 pub(crate) fn client_subject(client: ClientId) -> String {
-    // This avoids `to_uppercase`, which would add Unicode case tables to the download.
+    // Capitalizing `client_name` with `to_uppercase` would add Unicode case tables to the wasm file, so the names are spelled out again.
     if client == World::LOAD { tr!("A client") } else { tr!("Client {}", client.0) }
 }
 
@@ -54,7 +54,7 @@ pub(crate) fn tally(membership: Membership, servers: ServerSet) -> String {
     }
 }
 
-/// Says how many votes `servers` amount to: *3 of 5 votes*.
+/// Describes `servers` as a number of votes, such as *3 of 5 votes*.
 pub(crate) fn in_votes(membership: Membership, servers: ServerSet) -> String {
     let tally = tally(membership, servers);
     if membership.is_joint() { tr!("the votes of {tally}") } else { tr!("{tally} votes") }
@@ -87,9 +87,9 @@ pub(crate) fn list(servers: ServerSet) -> String {
     if names.is_empty() { tr!("no server") } else { language::list(&names) }
 }
 
-/// Says how many of the voters are in `servers`, and whether they are a quorum: *3 of 5, a majority*. A joint configuration
-/// needs a majority of both the old and the new voters (§6). There is also a text for too few servers, because a server with a
-/// deliberate bug may act without a quorum. So may a server of another Raft implementation.
+/// Says how many of the voters are in `servers`, and whether they are a quorum: *3 of 5, a majority*. A joint configuration needs a
+/// majority of both the old and the new voters (§6). `servers` may also be too few for a quorum, because a server can act without one if it
+/// has a deliberate bug or runs another Raft implementation.
 pub(super) fn share(membership: Membership, servers: ServerSet) -> String {
     let tally = tally(membership, servers);
     match (membership.is_quorum(servers), membership.is_joint()) {
@@ -140,7 +140,7 @@ mod tests {
             Membership { voters: set(&[1, 4, 5]), outgoing: set(&[1, 2, 3]), ..Membership::default() };
         let check = |servers: &[u8], expected| assert_eq!(share(joint, set(servers)), expected);
         check(&[1, 2, 4], "2 of 3 old voters and 2 of 3 new ones, a majority of each");
-        // Three of all five servers, but only one of the new voters.
+        // These three servers are a majority of all five, but they include only one of the new voters.
         let few = "3 of 3 old voters and 1 of 3 new ones, not a majority of each, but it ignores that";
         check(&[1, 2, 3], few);
     }

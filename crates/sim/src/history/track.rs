@@ -54,7 +54,8 @@ impl Track {
             return self.world.step(out);
         };
         self.world.rest_until(timed.moment.at);
-        // `expect` would print the refusal, and so add the names of all its variants to the binary.
+        // Use `assert!` instead of `expect`, because `expect` would format the `Refused` error, and that would add the names of all its
+        // variants to the binary.
         assert!(self.world.act(timed.action, out).is_ok(), "a recorded action must be possible on replay");
         self.done += 1;
         true

@@ -18,10 +18,11 @@ pub(super) struct TraceElections {
     pub(super) first_leaders: BTreeMap<Term, ServerId>,
     /// For each term, the candidates that appear in any server's `voted_for` field.
     pub(super) recorded: BTreeSet<(Term, ServerId)>,
-    /// For each term and server, the first report in which the server is a follower, as an index into `Trace::reports`. Terms that
-    /// the server started itself are left out.
+    /// For each term and server, the first report in which the server is a follower, as an index into `Trace::reports`. A term is left out
+    /// if the server itself started that term as a candidate.
     pub(super) following: BTreeMap<(Term, ServerId), usize>,
-    /// For each report, whether the sequence numbers show that no event of the same server is missing just before that report.
+    /// For each report, whether it directly follows the same server's previous report. This is true only if the sequence numbers show that
+    /// no event of that server is missing in between.
     pub(super) is_gapless: Vec<bool>,
     /// Whether the logged program writes a line when it starts an election.
     pub(super) logs_timeouts: bool,
@@ -31,7 +32,7 @@ pub(super) struct TraceElections {
 }
 
 impl TraceElections {
-    /// `handled` returns the message that a report handles.
+    /// Builds the index of elections from `reports`. For a report in which a server handles a message, `handled` returns that message.
     pub(super) fn of<'a>(
         reports: &[Report],
         handled: impl Fn(&Report) -> Option<&'a Letter>,

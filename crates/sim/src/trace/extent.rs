@@ -12,12 +12,12 @@ impl Trace {
     /// list.
     pub const MAX_ENTRIES: u64 = 200_000;
 
-    /// The range of [`SeenLog::unlisted()`] values that a replay of these reports can hold. The replay's servers begin with a
-    /// snapshot that covers all entries up to the start of this range.
+    /// The range of log indexes that a replay of `reports` supports for [`SeenLog::unlisted()`], the last entry whose term isn't listed.
+    /// The replay's servers begin with a snapshot that covers all entries up to the start of this range.
     #[must_use]
     pub fn extent(reports: &[Report]) -> RangeInclusive<LogIndex> {
-        /// How far the range extends below the lowest reported index, because late messages can refer to entries from before the
-        /// first report.
+        /// The range starts this many entries below the lowest reported index. The margin is needed because late messages can refer to
+        /// entries from before the first report.
         const MARGIN: u64 = 1_000;
         let logs = reports.iter().filter_map(|report| report.after.log.as_ref());
         let lowest = logs.map(SeenLog::unlisted).min().unwrap_or_default();

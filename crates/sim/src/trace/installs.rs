@@ -1,5 +1,5 @@
-//! Checks how a logged server installs a snapshot (Figure 13). The built-in server keeps all entries during a replay, so comparing
-//! with it can't reveal these mistakes.
+//! Checks how a server in an imported log installs a snapshot (Figure 13). Comparing that server with the playground's built-in server
+//! can't reveal mistakes here, because the built-in server keeps all its entries during a replay.
 
 use raft::{LogIndex, Term};
 

@@ -19,21 +19,22 @@ use super::{Letter, Report, Says, Seen, SeenRole, Told};
 use crate::Mistake;
 
 impl TraceEvidence {
-    /// Whether the trace proves `mistake`, because no correct Raft implementation could have written the report at `position`.
-    /// `mistake` is a difference from the built-in server's decision. `is_guess` says whether that decision depends on something
-    /// that even a complete log file doesn't show.
+    /// Whether the trace proves `mistake`, which means that no correct Raft implementation could have written the report at `position`.
+    /// `mistake` describes how the logged server's decision differs from that of the playground's built-in server. `is_guess` says whether
+    /// the built-in server's decision depends on something that even a complete log file doesn't show.
     pub(crate) fn proves(&self, position: usize, mistake: &Mistake, is_guess: bool) -> bool {
         let report = &self.trace.reports()[position];
         let is_message = matches!(report.told, Told::Handle { .. });
-        // Two kinds of mistakes need their own proof below even if the trace is complete: miscounting replies, and losing state in a
-        // crash. For example, a server that crashes may have saved a change without logging it, or logged a change without saving
-        // it. No separate proof is needed if this report handles a message.
+        // Usually, a complete trace is enough to prove a mistake. The exceptions are miscounting replies and losing state in a crash, which
+        // need their own proof below unless this report handles a message. For example, a server that crashes may have saved a change
+        // without logging it, or logged a change without saving it.
         let has_logged_cause = is_message || !mistake.counts_replies() && !mistake.follows_crash();
         if matches!(mistake, Mistake::StayedCandidate { .. }) && self.follows_at_once(report, position) {
             return false;
         }
         if has_logged_cause && self.is_complete[position] && !is_guess {
-            // The trace shows everything that the logged server has seen, so it should have decided like the built-in server.
+            // The trace shows everything that the logged server has seen. So the logged server should have made the same decision as the
+            // playground's built-in Raft server.
             return true;
         }
         let after = &report.after;
@@ -80,7 +81,8 @@ impl TraceEvidence {
                     && durable.term == term
                     && durable.voted_for == Some(old)
             }
-            // RequestVote is exempt: after hearing from a leader of any term, a server may ignore candidates for a while.
+            // Ignoring the higher term of a RequestVote isn't a mistake. After hearing from a leader of any term, a server may ignore
+            // candidates for a while.
             Mistake::IgnoredTerm { own, .. } | Mistake::IgnoredReply { own, .. } => {
                 after.term == Some(own)
                     && message.is_some_and(|letter| {
@@ -117,7 +119,8 @@ impl TraceEvidence {
                 Says::AppendEntries { prev_log_index, prev_log_term, .. } => {
                     !letter.partial
                         && after.term == Some(letter.term)
-                        // The server can't compare entries that a snapshot has replaced, so it may refuse them.
+                        // A server can't run the consistency check against an entry that its snapshot has replaced, so it may refuse such a
+                        // request.
                         && !after.may_have_replaced(prev_log_index)
                         && after.slot(prev_log_index) == Slot::Entry(prev_log_term)
                 }
@@ -140,7 +143,8 @@ impl TraceEvidence {
             Mistake::ForgotEntries { from, last } => self.lost_promised_entry(report, position, from, last),
             Mistake::RewroteOwnLog { .. } => {
                 self.state_before(report.server, position).is_some_and(|before| {
-                    // A candidate that wins has accepted no entries in its term, so it must not have lost entries either.
+                    // A candidate that wins an election has accepted no entries from another leader in that term. So, like a leader, it
+                    // must not have lost any entries.
                     let wins = before.role == Some(SeenRole::Candidate) && before.term.is_some();
                     (wins || before.role == Some(SeenRole::Leader))
                         && before.term == after.term
@@ -180,15 +184,15 @@ impl TraceEvidence {
         }
     }
 
-    /// Whether the server's next line shows it becoming a follower in the same term. Some implementations leave that role change to
-    /// another thread, so it is logged after the message.
+    /// Whether the server's next report shows that it became a follower in the same term. Some implementations change the role in another
+    /// thread, so they log the role change only after the message that caused it.
     fn follows_at_once(&self, report: &Report, position: usize) -> bool {
         self.following(position).is_some_and(|Report { told, after, .. }| {
             *told == Told::Change && after.role == Some(SeenRole::Follower) && after.term == report.after.term
         })
     }
 
-    /// After the report at `position`, the next report that shows the same server's state.
+    /// The first report after `position` that comes from the same server and shows that server's state.
     pub(super) fn following(&self, position: usize) -> Option<&Report> {
         let server = self.trace.reports()[position].server;
         let (next, _) = self.states[slot(server)].get(self.next_state(server, position))?;
@@ -200,9 +204,9 @@ impl TraceEvidence {
         self.states[slot(server)].partition_point(|(state, _)| *state as usize <= position)
     }
 
-    /// Finds a vote for a candidate whose log is behind the voter's log (§5.4.1), in the two cases where the built-in server doesn't
-    /// compare the logs. At a server's first report, the built-in server has no log yet. And the built-in server ignores a pre-vote
-    /// request while it hears from a leader.
+    /// Finds a vote for a candidate whose log is behind the voter's log (§5.4.1). This covers the two cases in which the playground's
+    /// built-in Raft server doesn't compare the logs during a replay. First, at a server's first report, the built-in server has no log
+    /// yet. Second, the built-in server ignores a pre-vote request while it hears from a leader.
     pub(crate) fn uncompared_vote(&self, position: usize) -> Option<Mistake> {
         let report = &self.trace.reports()[position];
         let grants = matches!(report.told, Told::Handle { grants: Some(true), .. });
@@ -230,8 +234,8 @@ impl TraceEvidence {
         let Says::RequestVote { last_log_index, last_log_term, pre_vote } = letter.says else {
             return None;
         };
-        // Only a granted pre-vote can be checked. A pre-vote doesn't change the voter's state, so it shows only in the reply. And a
-        // server may refuse a pre-vote for reasons other than its log (thesis 9.6).
+        // For a pre-vote, only a reply that grants it can be checked. A pre-vote doesn't change the voter's state, so only the reply shows
+        // the decision. A refusal proves nothing, because a server may refuse a pre-vote for reasons other than its log (thesis 9.6).
         if pre_vote && !matches!(report.told, Told::Handle { grants: Some(true), .. }) {
             return None;
         }
@@ -244,8 +248,8 @@ impl TraceEvidence {
         Some([(last_log_term, last_log_index), (term, last)])
     }
 
-    /// The servers whose votes a candidate has counted, if the trace shows all of them. This includes the candidate's next report,
-    /// because some programs log a reply after the state change that it caused.
+    /// The servers whose votes `candidate` has counted, or `None` if the trace may not show all of them. A vote in the candidate's first
+    /// report after `position` is included, because some programs log a reply only after the state change that the reply caused.
     fn counted_votes(&self, candidate: ServerId, term: Term, position: usize) -> Option<ServerSet> {
         let (states, reports) = (&self.states[slot(candidate)], self.trace.reports());
         let next = self.next_state(candidate, position);
@@ -274,9 +278,9 @@ impl TraceEvidence {
     fn may_have_voted(&self, voter: ServerId, candidate: ServerId, term: Term, position: usize) -> bool {
         let reports = self.trace.reports();
         if let Some((voted_for, shown)) = self.votes.get(&(term, voter)) {
-            // `cast` is the first report that shows the vote. It tells the time of the vote only if it handles the candidate's
-            // request, and no earlier request can be missing from the trace. Compare the order of the reports as well as their
-            // timestamps: the servers' clocks may differ, but a vote always comes before the report that counts it.
+            // `cast` is the first report that shows the vote. Its time is the time of the vote only under two conditions: the report
+            // handles the candidate's request, and no earlier request can be missing from the trace. The servers' clocks may differ, so
+            // compare the order of the reports as well as their timestamps. A vote always comes before the report that counts it.
             let cast = &reports[*shown as usize];
             let is_cast = self.is_complete[*shown as usize]
                 && self.sender(cast) == Some(candidate)
@@ -306,8 +310,8 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether `server` may have led `term` by the time of the report at `position`. A leader stays the leader until its term ends,
-    /// so a later report as a candidate in `term` rules that out.
+    /// Whether `server` may have been the leader of `term` by the time of the report at `position`. A leader stays the leader until its
+    /// term ends. So if a later report shows `server` as a candidate in `term`, it can't have been the leader.
     fn may_have_led(&self, server: ServerId, term: Term, position: usize) -> bool {
         self.next(server, position).is_none_or(|Report { after, .. }| {
             after.term.is_none_or(|own| term <= own)
@@ -343,15 +347,15 @@ impl TraceEvidence {
         }
     }
 
-    /// Whether a server restarts without one of the entries from `from` to `last`, although it was required to save that entry and
-    /// no leader can have replaced the entry.
+    /// Whether a server has lost an entry in the range `from..=last` in a restart. An entry only counts if the server was required to save
+    /// it, and no leader can have replaced it.
     fn lost_promised_entry(&self, report: &Report, position: usize, from: LogIndex, last: LogIndex) -> bool {
         let (Some(before), Some(log)) = (self.state_before(report.server, position), &report.after.log)
         else {
             return false;
         };
-        // The trace may say too little about the first lost entry if that entry was in a snapshot. So also try the entry after the
-        // new end of the log, and the entry after the old snapshot.
+        // If the first lost entry was in a snapshot, the trace may say too little about that entry. So also check two other entries: the
+        // first entry beyond the log's new end, and the first entry after the old snapshot.
         let indexes = [
             from,
             LogIndex(log.last_index().0.saturating_add(1)),
@@ -404,7 +408,7 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether the server was already the leader of this term in its previous report, and had not yet committed `index` there.
+    /// Whether the server's previous report shows it as the leader of the same term as in `report`, with a commit index below `index`.
     pub(super) fn commits_as_leader(&self, report: &Report, position: usize, index: LogIndex) -> bool {
         self.state_before(report.server, position).is_some_and(|before| {
             before.role == Some(SeenRole::Leader)
@@ -414,8 +418,8 @@ impl TraceEvidence {
         })
     }
 
-    /// Whether a leader may have committed an entry of its own term after `index`. If so, `index` may be only an intermediate value,
-    /// because some programs log each step as they advance the commit index.
+    /// Whether a leader may also have committed a later entry than `index`, one from its own term. In that case, `index` may be only an
+    /// intermediate value of the commit index, because some programs log every increment of the commit index.
     fn commits_in_steps(&self, report: &Report, position: usize, index: LogIndex, term: Term) -> bool {
         let Some(log) = &report.after.log else { return true };
         let mut own = (index.0 + 1..=log.last_index().0).map(LogIndex);
@@ -436,11 +440,13 @@ impl TraceEvidence {
         let log = &self.trace.reports()[*last as usize].after;
         let conflicts = matches!((report.after.slot(index), log.slot(index)), (Slot::Entry(own), Slot::Entry(other)) if own != other);
         let before = self.state_before(report.server, position);
-        // If the follower was already in this term in its previous report, only this leader can have raised its commit index since.
+        // If the follower's previous report is already in this term, only this term's leader can have raised the follower's commit index
+        // since that report.
         let is_from_this_leader = before.is_some_and(|before| {
             before.term == Some(term) && before.commit.is_some_and(|commit| commit < index)
         });
-        // If the request allows the commit, the follower isn't at fault. Any contradiction is then in the leader's own lines.
+        // If the leader's message allows this commit, the follower isn't at fault. Any contradiction then lies in what the leader itself
+        // has logged.
         let is_allowed = self.message(report).is_some_and(|letter| match letter.says {
             Says::AppendEntries { leader_commit, .. } => index <= leader_commit && letter.reaches(index),
             _ => letter.reaches(index),

@@ -80,7 +80,8 @@ impl World {
         }
     }
 
-    /// Whether `server` is the only voter that is not a witness, in either its own configuration or the leader's.
+    /// Whether `server` is the only voter that stores data, which means that all other voters are witnesses. It is enough if this holds in
+    /// the server's own configuration or in the leader's.
     fn is_last_with_data(&self, server: ServerId) -> bool {
         let others = self.witnesses();
         let hosts = [Some(server), self.leader()].into_iter().flatten().filter_map(|id| self.host(id));
@@ -205,7 +206,7 @@ impl World {
             }
             ClusterAction::FollowRaft => require_change(self.is_replaying()),
             ClusterAction::ForceNewCluster(voters) => {
-                // A witness gets its data from the other voters, so it only needs room on its disk.
+                // A witness gets its data from the other voters, so the only requirement for a witness is that its disk has room.
                 let with_data = voters.difference(self.witnesses());
                 let sources = if with_data.is_empty() { voters } else { with_data };
                 self.check_each(sources, &ServerAction::ForceNewCluster)?;
@@ -269,7 +270,7 @@ impl World {
                 let witnesses = self.prepare_each(voters, &ServerAction::Restore);
                 self.restore_backup(voters, witnesses, out);
             }
-            // Nothing is left to do: `act` ends the replay before it carries out any action.
+            // Nothing is left to do here, because `act` has already ended the replay. It does that before it carries out any action.
             ClusterAction::FollowRaft => {}
         }
     }
@@ -385,7 +386,8 @@ impl World {
         set(&mut next);
         require_change(next != self.setup)?;
         next.validate().map_err(Refused::BadSetting)?;
-        // Servers that apply the same entries differently would never agree again.
+        // The session settings affect how entries are applied, so they can only be changed before any server has stored an entry.
+        // Otherwise, servers could apply the same entries differently, and their states would never agree again.
         let begun = || self.hosts.iter().any(|host| !host.is_blank());
         if matches!(setting, Setting::Sessions(_) | Setting::MaxSessions(_)) && begun() {
             return Err(Refused::TooLate);
@@ -531,7 +533,7 @@ impl Flight {
     }
 }
 
-/// The servers that a change may add.
+/// The servers that a membership change may add to the cluster.
 fn added(change: Change) -> ServerSet {
     match change {
         Change::AddLearner(server) | Change::AddVoter(server) => [server].into_iter().collect(),

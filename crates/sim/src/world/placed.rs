@@ -23,8 +23,9 @@ impl crate::World {
     }
 }
 
-/// Builds the disk contents for `state`. `usual` is the configuration to use if the state has none. The entries hold placeholder
-/// commands that have no session. If `sessions` is on, such commands have no effect, so they aren't applied to the snapshot.
+/// Builds the disk contents for `state`. `usual` is the configuration to use if `state` has none. The entries hold placeholder commands
+/// that belong to no client session. If client sessions are enabled (`sessions`), such commands have no effect, so they aren't applied to
+/// the snapshot.
 pub(super) fn placed(state: &PlacedState, usual: Membership, sessions: bool) -> Recovered {
     let membership = state.membership.unwrap_or(usual);
     let covered = state.snapshot.0 as usize;

@@ -1,5 +1,5 @@
-//! Client requests. The run's `chronicle` keeps a `Receipt` for each request, which has the request's result (`Fate`). The request's
-//! episode adds the steps that led to that result.
+//! The episodes of client requests. An episode is a stretch of a run that is about one thing. The run's `chronicle` already keeps a
+//! `Receipt` with each request's result (`Fate`). The episode adds the steps that led to that result.
 
 use experiment::{Fate, ObservedStep, Receipt};
 use raft::{LogIndex, ReadProof, Reason, ServerId, ServerSet};
@@ -15,7 +15,7 @@ const MAX_RETRIES: usize = 8;
 /// A write or a read.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Request {
-    /// What was asked, and what has become of it.
+    /// The client's request and its result so far.
     pub receipt: Receipt,
     /// The first commit of an entry for this request. A request that was retried can have several entries.
     pub commit: Option<Commit>,
@@ -33,7 +33,8 @@ pub struct Request {
     pub replaced_by: Option<ServerId>,
     /// For a read, how the leader confirmed that it was still the leader before it answered.
     pub confirmation: Option<Confirmation>,
-    /// Whether, after the latest step, the request couldn't finish without an intervention (see `Outlook::is_blocked`).
+    /// Whether the request was blocked after the latest step, which means that it couldn't finish without an intervention (see
+    /// `Outlook::is_blocked`).
     was_blocked: bool,
 }
 
@@ -77,10 +78,11 @@ pub struct Commit {
     pub voters: u32,
 }
 
-/// A duplicate log entry that was created by retrying a write. It is recorded once a state machine reaches the entry.
+/// A duplicate log entry that was created by retrying a write. The duplicate is only recorded once some server's state machine gets to it
+/// in the log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Retry {
-    /// When the first state machine reached the entry.
+    /// The first moment at which any server's state machine got to the duplicate entry.
     pub moment: Moment,
     /// The index of the entry.
     pub index: LogIndex,
@@ -135,7 +137,8 @@ impl Request {
         }
     }
 
-    /// Updates the request with one decision of a server. Returns whether that decision is a key moment.
+    /// Updates the request with one decision of a server. Returns whether that decision is important enough to be recorded as a `KeyMoment`
+    /// of the request.
     fn note(&mut self, server: ServerId, reason: Reason, now: Moment, step: &ObservedStep) -> bool {
         let Some(host) = step.world.host(server) else { return false };
         let entries = || self.receipt.entries.iter();
@@ -174,7 +177,7 @@ impl Request {
                 self.replaced_by = host.server().and_then(raft::Server::leader).or(self.replaced_by);
                 is_first
             }
-            // If the read is answered in the same step in which it began, it didn't wait, so its beginning isn't a key moment.
+            // If the read is answered in the same step in which it began, it never had to wait, so its beginning isn't worth recording.
             Reason::BeganRead { .. }
                 if reasons(step).any(|(_, reason)| matches!(reason, Reason::ServedRead { .. })) =>
             {
@@ -199,15 +202,15 @@ impl Request {
 }
 
 impl Account {
-    /// The episode of the request with this [number](Receipt::number).
+    /// The episode (the record of the request's progress) for the request with this [number](Receipt::number).
     pub fn request(&self, number: u64) -> Option<&Episode> {
         self.episodes().rev().map(AsRef::as_ref).find(|episode: &&Episode| {
             episode.request().is_some_and(|request| request.receipt.number == number)
         })
     }
 
-    /// Begins and updates the episodes of requests. If a leader sent a request's entry to a follower for the first time in this step,
-    /// returns that leader.
+    /// Begins an episode (the record of a request's progress) for a new request, and updates the episodes of earlier requests. If a leader
+    /// sent a request's entry to a follower for the first time in this step, returns that leader.
     pub(crate) fn note_requests(&mut self, deed: Option<&Deed>, step: &ObservedStep) -> Option<ServerId> {
         let now = self.now;
         let latest = step.chronicle.receipts().next_back()?;
@@ -238,7 +241,8 @@ impl Account {
         sender
     }
 
-    /// Records new retries, even for episodes that have ended, because a retry can be committed long after its request was answered.
+    /// Records the duplicate entries that retries have created. This includes requests whose episode (record of progress) has ended,
+    /// because a retry can be committed long after the request was answered.
     fn note_retries(&mut self, step: &ObservedStep) {
         if !step.happened.iter().any(|event| matches!(event.kind, EventKind::Applied { .. })) {
             return;
@@ -284,7 +288,7 @@ impl Account {
     }
 }
 
-/// Updates a request's episode with the events of a step. Returns whether the request's result is final.
+/// Adds the events of a step to a request's episode (the record of its progress). Returns whether the request's result is final.
 fn update_request(
     episode: &mut Episode,
     deed: Option<&Deed>,

@@ -24,14 +24,16 @@ pub fn about_cursor(run: &Experiment, decision: Option<&Decision>) -> Vec<String
         (None, Some(decision)) => <[String; 2]>::from(decision.sentence()).into(),
         (None, None) => Vec::new(),
     };
-    // If the step isn't a key moment, describe an episode that is still open, or else the state of the cluster.
+    // If this step isn't one of the key moments of an episode (such as an election or a client's request), describe an episode that is
+    // still in progress. If none is in progress, describe the state of the cluster.
     if key_episode.is_none() || texts.is_empty() {
         let open = account.and_then(|account| {
             account.open_episodes().max_by_key(|episode| episode.outlook(run).is_blocked())
         });
         let standing =
             open.map_or_else(|| how_it_stands(run.world()), |episode| episode.words(run, Voice::Reader));
-        // If an episode is blocked, its obstacle matters more than the details of a routine decision, so drop those details.
+        // If the episode in progress (such as an election) is blocked, the obstacle matters more than the details of a routine decision,
+        // so drop those details.
         if open.is_some_and(|episode| episode.outlook(run).is_blocked()) {
             texts.clear();
         }
@@ -130,7 +132,7 @@ fn about_members(
     }
 }
 
-/// The text for a split vote, from the moment when no candidate can win any more. That can be before all servers have voted.
+/// The text for a split vote. It applies as soon as no candidate can win any more, which can be before all servers have voted.
 fn new_tie(round: &Round, world: &World) -> Words {
     let cast: u32 = round.campaigns.iter().map(|campaign| campaign.granted.len()).sum();
     if cast >= world.servers_where(&|host| host.server().is_some()).len() {
@@ -145,7 +147,8 @@ fn new_tie(round: &Round, world: &World) -> Words {
     )
 }
 
-/// Describes the state of the cluster. The detail line is omitted if it would make a prediction or address an interactive visitor.
+/// Describes the state of the cluster. The second sentence (the detail) is omitted if it would predict what happens next, or if it is meant
+/// for a visitor who can act on the cluster.
 fn how_it_stands(world: &World) -> Words {
     let situation = Situation::of(world);
     let detail = match situation {

@@ -19,7 +19,8 @@ pub(super) struct Step<'a> {
 }
 
 impl Step<'_> {
-    /// Builds the ruling for `reason`. `earlier` holds the reasons that the server recorded before it in the same step.
+    /// Describes how the server applied the Raft rule behind `reason`, including the values that it compared. `earlier` holds the reasons
+    /// that the server recorded before `reason` in the same step.
     pub(super) fn ruling(&self, reason: Reason, earlier: &[Reason]) -> Ruling {
         let flaws: Vec<Flaw> = self.flaws().iter().filter(|flaw| bears_on(*flaw, reason)).collect();
         let check =
@@ -128,8 +129,8 @@ impl Step<'_> {
         Some(all)
     }
 
-    /// The vote count that a candidate compares with a majority (the second rule for candidates in Figure 2). The votes in `reasons` are
-    /// included.
+    /// The vote count that a candidate compares with a majority (the second rule for candidates in Figure 2). The count includes the votes
+    /// that `reasons` records for this step.
     fn votes(&self, reasons: &[Reason]) -> Comparison {
         let (mut granted, mut refused) = match self.before.server().map(raft::Server::role) {
             Some(Role::Candidate(candidate)) => (candidate.granted(), candidate.refused()),
@@ -202,8 +203,7 @@ impl Comparison {
     }
 }
 
-/// The index up to which a leader counts a voter's log as stored. The leader's own entries count only once they are on its disk
-/// (thesis 10.2.1).
+/// The last index that `leader` believes `voter` has stored. The leader's own entries count only once they are on its disk (thesis 10.2.1).
 fn stored_as_counted(leader: &Host, voter: ServerId) -> LogIndex {
     if voter != leader.id() {
         let mut followers = leader.leading().into_iter().flat_map(|(_, leader)| leader.followers());
@@ -226,7 +226,7 @@ fn answers_entries(reason: &Reason) -> bool {
     )
 }
 
-/// The index of the entry that a reason is about.
+/// The index of the log entry that `reason` is about, if any.
 fn subject(reason: Reason) -> Option<LogIndex> {
     match reason {
         Reason::AppendedCommand { index, .. }
@@ -289,7 +289,8 @@ fn bears_on(flaw: Flaw, reason: Reason) -> bool {
         Flaw::NoLeaderStickiness => {
             matches!(reason, GrantedVote { pre_vote: false, .. } | RefusedVote { pre_vote: false, .. })
         }
-        // The server that fails to reply records no reason, so attach the flaw to the start of the pre-vote instead.
+        // The server that fails to reply records no `Reason` to attach the flaw to. So attach the flaw to the start of the pre-vote
+        // instead.
         Flaw::NoPreVoteReply => matches!(reason, StartedPreVote { .. }),
         Flaw::ReuseSessionId => matches!(reason, OpenedSession { .. }),
         Flaw::RestartTimerOnAnyMessage => matches!(reason, RefusedVote { .. } | RefusedStaleLeader { .. }),

@@ -93,7 +93,8 @@ impl Story {
         if steps.is_empty() { self.consequences.clone() } else { steps }
     }
 
-    /// The highlights in the picture of the cluster, with the same numbers as in the list of causes and effects.
+    /// The servers and messages to highlight in the picture of the cluster. Each message gets the same number as in the list of causes and
+    /// effects.
     fn on_stage(&self, run: &Experiment) -> Highlight {
         let mut highlight = Highlight::default();
         let here = self.causes.len();
@@ -140,7 +141,8 @@ fn effects_of(run: &Experiment, moment: Moment) -> Vec<Cause> {
     run.consequences(moment).into_iter().take(Story::MAX_EFFECTS).map(step).collect()
 }
 
-/// A fallback description for an event that has no sentence in the feed, such as the end of a disk write that a message had to wait for.
+/// A fallback description for an event that has no sentence in the event list. An example is the end of a disk write that a message had to
+/// wait for.
 fn sent(link: &Connection, from_disk: bool) -> String {
     let (from, to) = (text::endpoint(link.from), text::endpoint(link.to));
     match link.message {

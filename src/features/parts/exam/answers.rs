@@ -1,5 +1,5 @@
-//! Draws the analysis of the logs: whether they can occur, who can win, and what can happen to each entry. An
-//! unanswered practice question hides the analysis.
+//! Draws the analysis of the logs that the visitor has made up: whether they can occur in Raft, who can win the next election, and what can
+//! happen to each entry. The analysis is hidden while a practice question is unanswered.
 
 use ::exam::{Candidacy, Chance, Fate, Outlook, PuzzleKind, Verdict};
 

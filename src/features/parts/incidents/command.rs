@@ -10,19 +10,20 @@ use crate::features::shared::part::SharedValue;
 
 commands! {
     "incident", "Logs of a cluster" {
-        /// Show logs that were just read. If they come from the same cluster as the open logs, they are merged with the open logs.
+        /// Show log files that were just read. If they come from the same cluster as the logs that are already open, the two sets are
+        /// merged.
         Take(SharedValue<ClusterLogs>);
         /// Show example logs from a real etcd cluster.
         Example = button("incident-example", "See an example", "See an incident in the logs of a real etcd cluster").always();
         /// Show another Raft group (region) from the logs.
         Group(RaftGroup);
-        /// Show the insight (finding) with this index as the headline.
+        /// Make the finding with this index the headline of the incident page.
         SelectInsight(usize);
-        /// Show the log lines of the episode (event) with this index.
+        /// Select the timeline event with this index, and show its log lines.
         SelectEpisode(usize);
-        /// Show the log lines of the previous event in the picture.
+        /// Select the previous event on the timeline, and show its log lines.
         Previous = button("incident-previous", "", "Show the previous event").icon(icon::BACK).always();
-        /// Show the log lines of the next event in the picture.
+        /// Select the next event on the timeline, and show its log lines.
         Next = button("incident-next", "", "Show the next event").icon(icon::FORWARD).always();
         /// Show the cluster at this time.
         ShowMoment(Millis);

@@ -8,11 +8,12 @@ use super::layout::{Layout, Shape};
 impl Layout {
     /// Reorders the servers so that each side of a partition is contiguous, while moving as few servers as possible.
     pub(crate) fn seated_by(self, sides: &[ServerSet]) -> Layout {
-        // A row needs no reordering, because the band that connects a side's servers can arc over the other servers.
+        // If the servers are in a row, they need no reordering. There, the servers on one side of a partition are joined by a band, and
+        // that band can arc over the other servers.
         if self.shape == Shape::Row { self } else { self.grouped_by(sides) }
     }
 
-    /// Like `seated_by`, but also reorders the servers of a row.
+    /// Like `seated_by`, but reorders the servers even if they are arranged in a row.
     pub(crate) fn grouped_by(mut self, sides: &[ServerSet]) -> Layout {
         let all: Vec<ServerId> = self.servers.iter().collect();
         let mut owners: Vec<ServerSet> = sides.iter().flat_map(|side| side.iter().map(|_| *side)).collect();

@@ -77,7 +77,8 @@ fn recent(inputs: StageInputs<'_>) -> Vec<Loss<'_>> {
 
 /// The crosses for recently lost messages, as far as they fit into the picture.
 pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView> {
-    // At a step, a cross on another message's arrow would suggest that the other message was lost.
+    // While the reader is at a lesson's step, draw no crosses, unless the step is about lost messages or a dropped message is marked. A
+    // cross that lies on another message's arrow would suggest that the other message was lost.
     if inputs.is_read() && inputs.marked.dropped.is_none() && !inputs.player.named().has(Keyword::Lost) {
         return Vec::new();
     }
@@ -112,7 +113,7 @@ pub(crate) fn labels(inputs: StageInputs<'_>) -> Vec<Label> {
     };
     let mut labels: Vec<Label> = world.rules().iter().filter_map(of_rule).collect();
     if inputs.player.is_at_step() && !inputs.player.is_free() {
-        // A step shows why a client still waits, however long ago its answer was lost.
+        // At a lesson's step, show why a client is still waiting, however long ago its answer was lost.
         labels.extend(world.clients().iter().filter_map(|client| {
             let sender = sender_of_lost_answer(client.id(), inputs.run)?;
             Some(lost(Endpoint::Server(sender), Endpoint::Client(client.id()), tr!("Answer lost")))

@@ -25,11 +25,12 @@ pub(super) fn draw(from: ServerId, to: ServerId, space: &mut Space) -> Html {
 
 /// The two ends of the short line from the sender to the cross.
 fn stub(from: ServerId, to: ServerId, space: &Space) -> [Vector; 2] {
-    /// In a ring: the length of the line in thousandths of the link, and its sideways distance from the link.
+    /// These two constants apply if the servers form a ring. `LENGTH` is the length of the short line, in thousandths of the link's length.
+    /// `ASIDE` is the line's sideways distance from the link.
     const LENGTH: u64 = 400;
     const ASIDE: f64 = 12.0;
-    /// The offset from the sender to the cross in a row or a column. There, both directions share one arc, so the cross goes in the notch
-    /// between two servers.
+    /// The offset from the sender to the cross, if the servers form a row or a column. In those layouts, both directions of a link share
+    /// one arc, so the cross goes in the notch between two servers.
     const NOTCH: Vector = vector(48.0, -37.0);
     let layout = space.layout;
     if layout.shape == Shape::Row {

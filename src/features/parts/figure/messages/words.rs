@@ -30,7 +30,8 @@ pub(super) fn message(packet: &Packet, run: &Experiment) -> String {
     }
 }
 
-/// Prefixes a request's label with the client's name. This is needed when several clients share the one client lifeline.
+/// Prefixes a request's label with the client's name. This is needed when there are several clients, because the message diagram has only
+/// one lifeline for all of them.
 pub(super) fn with_client(words: &str, client: ClientId) -> String {
     [&text::endpoint(Endpoint::Client(client)), translated(": "), words].concat()
 }

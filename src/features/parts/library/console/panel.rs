@@ -1,4 +1,4 @@
-//! The console, at the bottom of the panel.
+//! Draws the console at the bottom of the Scenario panel.
 
 use player::StatementResult;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -9,7 +9,7 @@ use crate::features::console;
 use crate::features::prelude::*;
 use crate::platform::keyboard;
 
-/// The ids that other elements refer to.
+/// The DOM ids of the list of suggestions and of the hint. Other elements refer to these ids.
 const WORDS: &str = "statement-words";
 const HINT: &str = "statement-hint";
 

@@ -125,7 +125,7 @@ impl Picture {
         }
     }
 
-    /// Of the highlighted arrows, the one that this server followed most recently.
+    /// The most recent role change of server `id`, among the arrows that are highlighted in the diagram.
     fn taken_by(&self, id: ServerId) -> Option<Arrow> {
         self.lit.iter().rfind(|(_, servers)| servers.contains(id)).map(|(change, _)| change.arrow)
     }

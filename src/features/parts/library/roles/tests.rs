@@ -87,8 +87,8 @@ fn the_recap_shows_the_arrow_of_each_button_and_then_rests_in_any_order() {
                 (Fault::Crash, _) => Arrow::Start,
                 (Fault::Cut, _) => Arrow::StepDown,
                 (Fault::Tie, _) if turn == 0 => Arrow::Retry,
-                // After an earlier fault, the former leader can be the next server to time out, so the tie doesn't always make a candidate
-                // retry.
+                // After an earlier fault, the former leader can be the next server to time out. In that case, a tied election doesn't
+                // always make a candidate retry, so expect only that a candidate concedes.
                 (Fault::Tie, _) => Arrow::Concede,
             };
             assert!(settle(&mut sample).contains(&expected), "{order}: {label}");

@@ -40,8 +40,8 @@ impl State {
         &self.errors
     }
 
-    /// Checks the `# focus` comments in the panel's text and updates `warnings`, if the text has changed. The check runs the text's
-    /// scenario.
+    /// If the panel's text has changed since the previous check, checks its `# focus` comments and updates `warnings`. To do so, this runs
+    /// the scenario in the text.
     pub(super) fn check_focus(&mut self, player: &Player) {
         let text = self.text(player);
         if self.checked.as_ref() != Some(&text) {
@@ -169,7 +169,7 @@ impl State {
     }
 }
 
-/// The text before any changes.
+/// The text without the visitor's edits: the text of the open scenario, or `INITIAL_TEXT` if none is open.
 fn original_text(player: &Player) -> Rc<str> {
     player.reading().text().map_or_else(|| INITIAL_TEXT.into(), Rc::clone)
 }

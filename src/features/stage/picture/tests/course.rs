@@ -19,7 +19,7 @@ fn words(page: &Page) -> String {
     texts([Some(stage), desk(&page.player).or(logs)].into_iter().flatten().collect()).join(" ")
 }
 
-/// The words at each step of a lesson.
+/// For each step of the lesson `name`, all text in the picture of the cluster and in the logs.
 pub(super) fn steps(name: &str) -> Vec<String> {
     let mut steps = Vec::new();
     each_step(name, |page, _| steps.push(words(page)));
