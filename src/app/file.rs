@@ -25,7 +25,7 @@ pub(crate) fn pick(on: &Callback<Command>) {
         open_all(files_in(chosen.files()), &on);
     });
     for end in ["change", "cancel"] {
-        // This never fails for an element.
+        // Ignore the result, because adding an event listener to an element never fails.
         let _ = input.add_event_listener_with_callback(end, chosen.unchecked_ref());
     }
     // On iPhones, the input only receives the chosen file if it is attached to the document.

@@ -100,7 +100,8 @@ fn for_picture(name: &'static str, label: &'static str) -> Item {
     (name, html! { <button type="button" data-for-picture={name}>{ label }</button> })
 }
 
-/// A menu item that opens *Details*. It is needed because on a phone the *Details* button is labeled *What happened*.
+/// A menu item that opens the *Details* view with its tools. On a phone, the button for that view is labeled *What happened*, so this item
+/// offers the view under its usual name.
 fn open_tools(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
     let command = look::Command::ShowTools;
     let has_tools =
@@ -160,7 +161,8 @@ pub(super) fn named_by_host(cx: &ViewContext, on: &Callback<Command>) -> Option<
     (!named.is_empty()).then(|| named.into_iter().map(|(_, control)| control).collect())
 }
 
-/// Renders the *More* menu. `heading` has the breadcrumbs and the title, if the bar has no room for them.
+/// Renders the *More* menu. If the top bar has no room for the breadcrumbs and the title, they are passed in `heading` and shown in the
+/// menu.
 pub(super) fn more(cx: &ViewContext, heading: Html, on: &Callback<Command>) -> Html {
     let group = |mut items: Vec<Item>| {
         items.retain(|(id, _)| !cx.keeps_button(id));

@@ -9,7 +9,8 @@ use crate::features::shared::plan::Plan;
 /// The lesson's precomputed layout (`Plan`), as CSS custom properties for the `style` of the `.frame` element.
 pub(super) fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
     let player = cx.player;
-    // When the logs are shown from one server's point of view, they have a different footer, whose height isn't precomputed in `Plan`.
+    // `Plan` has the precomputed height of the usual footer below the logs. If the logs show only what one server knows, the footer is
+    // different, so compute its height here.
     let foot_lines = if player.inspection.sight.is_some() {
         logs::foot_lines(cx)
     } else {

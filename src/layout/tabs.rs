@@ -9,7 +9,7 @@ use crate::features::shared::draw;
 use crate::features::{look, scenarios};
 use crate::ui::{memo, menu};
 
-/// The id of the element with the open tool.
+/// The id of the element that contains the open tool's panel.
 pub(super) const PANEL: &str = "panel";
 
 /// The command that opens *Catch the bug*, which is a page inside the scenario panel.
@@ -62,7 +62,7 @@ pub(super) fn tools(cx: &ViewContext) -> Vec<Tool> {
     let chosen = chosen(cx);
     let mut tools = Vec::new();
     for (index, (tab, command, purpose)) in TOOLS.into_iter().enumerate() {
-        // The open tool is listed even if its tab is locked.
+        // Always list the tool that is currently open, even if the command that opens it is hidden from the visitor.
         let is_allowed = || command == chosen || cx.availability(&command) != Availability::Hidden;
         if visible.shows(Panel::Tab(tab)) && is_allowed() {
             let place = match index {
@@ -103,16 +103,16 @@ pub(super) fn tabs(cx: &ViewContext, tools: Vec<Tool>, on: &Callback<Command>) -
 struct Row {
     tools: Vec<Tool>,
     chosen: Command,
-    /// Whether the logs are the open tool. Only phones offer the logs as a tool; `None` if the logs aren't offered.
+    /// Whether the open tool is the log table. `None` if the log table isn't offered as a tool; only phones offer it as one.
     logs: Option<bool>,
-    /// Whether the selected item's card is open. The card takes space away from the open tool.
+    /// Whether a card with details about the selected item, such as a server, is open. The card takes space away from the open tool.
     has_card: bool,
     on: Callback<Command>,
 }
 
 impl Row {
-    /// Returns the click handler that opens a tool. The handler first closes the selected item's card, unless the tool
-    /// shows more about that item.
+    /// Returns the click handler that opens a tool. If a card with details about the selected item is open, the handler closes the card
+    /// first. The card stays open if the tool shows more about the same item.
     fn choose(&self, command: &Command) -> Callback<MouseEvent> {
         const ABOUT_SELECTION: [Tab; 5] = [Tab::Why, Tab::WhyNot, Tab::SpaceTime, Tab::FigureTwo, Tab::Logs];
         let closes_card = self.has_card && !ABOUT_SELECTION.map(open).contains(command);

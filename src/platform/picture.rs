@@ -58,7 +58,8 @@ fn offprint(
     finish: fn(&str, &JsValue) -> Result<(), JsValue>,
 ) -> SideEffect {
     SideEffect::of_part(move |root, notify| {
-        // Render outside the playground's layout, because the styles inside that layout depend on the screen.
+        // Render the picture in a new element outside the playground's layout. Inside that layout, the styles depend on the visitor's
+        // screen, so the saved picture would too.
         let Some(place) =
             create::<Element>("div").filter(|place| root.get_root_node().append_child(place).is_ok())
         else {

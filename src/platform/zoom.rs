@@ -1,4 +1,4 @@
-//! The pointer's position under the CSS property `zoom`.
+//! Corrects mouse and touch coordinates for elements that are scaled with the CSS property `zoom`.
 
 use std::iter::successors;
 

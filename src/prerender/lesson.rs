@@ -100,7 +100,8 @@ impl Transcript {
             };
             play(&mut page, commands);
         }
-        // If the transcript still lacks the answer to a question, a task has settled that question, so add the answer here.
+        // If the transcript still has a question without an answer, the answer was only revealed by the lesson's task. Add that answer
+        // here.
         if let Some(question) = reader.asked.and_then(|line| page.player.run.director().question_of(line)) {
             reader.add(answer(&page, &Quiz { question, stage: QuizStage::Decided, given: None }));
         }
@@ -185,7 +186,8 @@ impl Reader<'_> {
                 <div class="question">
                     <p><b>{ lesson_line(question.text.as_str()) }</b></p>
                     { lesson::desk::in_words(&page.player).map(|words| html! { <p>{ words }</p> }) }
-                    // If the answer is typed or is a set of servers, "None" is the only option with a button, so don't list the options.
+                    // List the options only if there are several. If the reader types the answer or selects a set of servers, the only
+                    // option with a button is "None".
                     if options.len() > 1 {
                         <ul>{ for options.into_iter().map(|option| html! { <li>{ option }</li> }) }</ul>
                     }

@@ -117,7 +117,7 @@ pub fn glossary() -> String {
             let link = format!("[{}](../scenarios/{}.raft)", lesson_line(lesson.title()), lesson.name);
             format!("{}{}{link}", gap(), translated("Lesson: "))
         });
-        // Names from the paper keep their spelling.
+        // Capitalize the name unless it already contains a capital letter. Identifiers from the Raft paper must keep their spelling.
         let name =
             if word.name.contains(char::is_uppercase) { word.name.to_owned() } else { capitalize(word.name) };
         let name = if translated(word.name) == word.name { name } else { name_of(word) };

@@ -25,8 +25,8 @@ pub struct Experiment<W = Watchers> {
     /// The events that the most recent step produced.
     pub(crate) happened: Vec<Event>,
     pub(crate) pending_seek: Option<Seek>,
-    /// For each branch, a copy of the timeline and of the `Extension`. The copy is taken whenever the cursor leaves the end of
-    /// that branch.
+    /// For each branch, the timeline and the attached `Extension` as they are at the end of that branch. Both are copied whenever the
+    /// cursor leaves the end of the branch.
     ends: Vec<BranchEnd>,
 }
 
@@ -454,7 +454,8 @@ impl<W: Watch> Experiment<W> {
         Ok(())
     }
 
-    /// The scenario's next action, unless it is already in the history.
+    /// The action that the scenario wants to perform next. `None` while the history is being replayed, because the history already contains
+    /// the action.
     fn wanted(&self) -> Option<&Action> {
         let is_unrecorded = |_: &&Action| self.moment().events == self.end().events;
         self.history.observer().wants().filter(is_unrecorded)

@@ -49,7 +49,8 @@ enum Promise {
 
 impl Checker<'_> {
     fn check_all(&mut self, scenario: Scenario) {
-        // The page shows the first step of an `again` block at the end of the task, before the replay begins.
+        // An `again` block replays a task with other settings. The page shows the block's first step at the end of the task, before the
+        // replay begins. So check that step at the end of the main run, and skip it in the other runs.
         let offer = scenario.lines.last().and_then(|line| match &line.statement {
             scenario::Statement::Again(_, block) => Some(block.0.first()?.number),
             _ => None,
@@ -113,7 +114,8 @@ impl Checker<'_> {
         }
     }
 
-    /// The length of the longest log that this step draws with a `ghost` comment. The step may refer to the entries of that log.
+    /// A `ghost` comment draws an imaginary log, whose entries the lesson step may refer to. Returns the length of the longest such log at
+    /// `step`.
     fn length_of_ghost(&self, step: u32) -> u64 {
         let length = |comment: &Comment| match &comment.focus {
             Focus::Mark(Mark::Ghost(_, terms), _) => terms.len() as u64,

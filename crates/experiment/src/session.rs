@@ -47,7 +47,7 @@ struct SavedBranch {
 pub enum SessionError {
     /// The text does not start like a session.
     NotASession,
-    /// The session has a different format, with this number.
+    /// The session was saved in a different format. The field is that format's number.
     OtherFormat(u32),
     /// The text is longer than [`Session::MAX_BYTES`].
     TooLong,
@@ -57,10 +57,10 @@ pub enum SessionError {
     Unknown(ScenarioErrors),
     /// The text is intact, but has an unknown session line.
     UnknownLine(u32),
-    /// The action on this line is impossible in this version. An action that the world merely refuses is skipped, and doesn't
-    /// cause this error.
+    /// The action on the given line of the session is impossible in this version of the playground. This error isn't raised for an action
+    /// that the simulated world only refuses in its current state. Such an action is skipped.
     CannotDo(u32),
-    /// The run has far more events than the session says.
+    /// Replaying the session produces far more events than the session's text says it should.
     LeadsElsewhere,
     /// The session has too many events.
     TakesTooLong(u64),
@@ -171,7 +171,7 @@ impl Display for Session {
 const MAGIC: &str = "raft-session";
 /// The first word of the checksum line.
 const CHECKSUM: &str = "sum";
-/// The suffix of a digest that only covers observable state.
+/// The suffix that follows the digest (a hash of the world) in a session's text. It marks a digest that covers only observable state.
 const OBSERVED: &str = " observed";
 
 /// The CRC-32 that Ethernet and ZIP use. It detects every error that is confined to 32 consecutive bits.

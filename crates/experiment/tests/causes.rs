@@ -77,14 +77,15 @@ impl Record {
                     assert_eq!(cause, Some(Connection { moment, message: Some(*id), from, to }));
                     let back = experiment.consequences(self.sent[id]);
                     let forth = Connection { moment: Some(here), message: Some(*id), from, to };
-                    // `back` is empty if the sending step is too old to be kept. The message's cause is still known in that case.
+                    // `back` holds the consequences of the step that sent the message. It is empty if that step is so old that it was
+                    // dropped. The message's cause is still known in that case.
                     assert!(back.is_empty() || back.contains(&forth), "{back:?} {forth:?}");
                     self.checked += usize::from(!back.is_empty());
                 }
                 EventKind::Synced { server, mark } => {
                     let endpoint = Endpoint::Server(*server);
-                    // A `Mark` is the sequence number of a write. If one step writes twice, only the second number was
-                    // recorded, so take the first recorded number from `mark` on.
+                    // Find the step that started the disk write with the sequence number `mark`. If a step writes twice, `self.wrote` only
+                    // has the second write's number, so look for the first recorded number that is at least `mark`.
                     let mut from_here_on = self.wrote.range((*server, *mark)..);
                     let moment = from_here_on.next().map(|(_, moment)| *moment);
                     let link = cause.expect("a write was asked for");
@@ -239,7 +240,7 @@ fn a_second_cursor_shows_the_same_time_on_another_branch() {
         assert!(second.told_since(parted).all(|item| parted < item.moment()));
         let crash = experiment.told_since(parted).last().expect("it crashed").sentence();
         assert_eq!(crash.expect("that is told").headline, "S1 crashes");
-        // The second cursor can be moved again, as it must be to follow the first cursor.
+        // `second` shows the other branch at the time of the main cursor. To follow the main cursor, `second` must be able to seek again.
         second.set_out(Destination::Time(Time::from_micros(350_000))).expect("it was there");
         while second.go_on(100) != Arrival::There {}
         assert_eq!(second.world().now(), Time::from_micros(350_000));

@@ -212,7 +212,8 @@ fn moving_the_cursor_changes_nothing() {
             1 => Destination::Time(time),
             2 => Destination::Beginning,
             3 => Destination::End,
-            // Search only for manual actions, which never lie past the end. A search for another landmark could extend the branch.
+            // When searching forward, look only for manual actions, which never lie past the end of the branch. A forward search for any
+            // other kind of landmark could simulate new events and so extend the branch.
             4 => Destination::Next(Landmark::Action),
             _ => Destination::Previous(landmark),
         };
@@ -222,7 +223,8 @@ fn moving_the_cursor_changes_nothing() {
     assert_eq!(known(&experiment), before);
 }
 
-/// Whether the last step reached this kind of landmark, computed independently from the experiment's full state.
+/// Whether the latest step reached a `landmark` (a notable kind of moment, such as an election). This test oracle computes the answer
+/// independently, from the experiment's full state.
 fn is_there(landmark: Landmark, experiment: &Experiment, seen: &mut Seen) -> bool {
     let reasons = |is: fn(&Reason) -> bool| {
         let mut happened = experiment.happened().iter();

@@ -85,7 +85,7 @@ fn a_rerun_repeats_actions_at_the_same_moments() {
     assert_eq!((compared.difference, compared.gave_up), (None, false));
 }
 
-/// If the cursor is in the middle of the original branch, it ends up at the same time on the new branch.
+/// If the cursor is in the middle of the original branch, a rerun without flaws leaves the cursor at the same time on the new branch.
 #[test]
 fn a_rerun_ends_at_the_time_of_the_cursor() {
     let text = include_str!("../../../scenarios/regressions/forgotten-vote.raft");

@@ -4,15 +4,16 @@ use check::{Judges, Unjudged};
 use sim::{Event, EventKind, Key, Setup, World};
 use trace::Run;
 
-/// How much of a run from a log was checked. Further things that weren't checked may be listed in the remarks of the `Run` itself.
+/// How thoroughly a run that was imported from a log file was checked. `Run::remarks` may list further things that weren't checked.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct TraceCoverage {
-    /// The verdict if no mistake was found.
+    /// The result to show if the check found no mistake, such as *every decision follows Raft*.
     pub verdict: String,
     /// Whether everything was checked.
     pub is_complete: bool,
-    /// What wasn't checked, and why: *the rules that need fields that no event has: log*.
+    /// One phrase for each thing that wasn't checked, with the reason. For example, a phrase lists the fields that some rules need, but
+    /// that no event in the log file has.
     pub unchecked: Vec<String>,
 }
 

@@ -94,8 +94,7 @@ pub enum Mistake {
     },
     /// The server refused a repeated RequestVote from the candidate that it had already voted for.
     RefusedVoteAgain { candidate: ServerId, term: Term },
-    /// The server refused an AppendEntries but still changed its log, although the request shows no conflict with the changed
-    /// entries.
+    /// The server refused an AppendEntries but still changed entries in its log. Nothing in the request conflicts with those entries.
     ChangedLogOnRefusal { leader: ServerId, from: LogIndex },
     /// The server correctly refused a vote, but recorded the vote as granted.
     RecordedRefusedVote { candidate: ServerId, term: Term, because: Refusal },
@@ -142,16 +141,17 @@ pub enum Excuse {
     UnsentReply { line: u32 },
     /// The server logged a state at `line`, but crashed before it saved that state or told any other server about it.
     UnsavedState { line: u32 },
-    /// An event of this server is missing after the line `since`. Adding sequence numbers to the log file would be enough to rule
-    /// that out.
+    /// The log file lacks an event of `server` after line `since`. If the log file had sequence numbers, they would show whether an event
+    /// is really missing.
     MissingEvent { server: ServerId, since: u32 },
-    /// More servers had voted or stored the entry than the log file shows, or the cluster has other members. Adding sequence numbers
-    /// to the log file would be enough to rule that out.
+    /// More servers had voted or stored the entry than the log file shows, or the cluster has other members. If the log file had sequence
+    /// numbers, they would be enough to rule out this explanation.
     MissingSupport,
-    /// Like `MissingEvent` if `since` is set, and otherwise like `MissingSupport`. Sequence numbers alone wouldn't rule this out,
-    /// because the log file has these `gaps`.
+    /// The log file may be incomplete, as in `MissingEvent` if `since` is set, or as in `MissingSupport` if it isn't. Adding sequence
+    /// numbers wouldn't be enough to rule out this explanation, because the log file omits other information too. `gaps` lists what it
+    /// omits.
     Incomplete { server: ServerId, since: Option<u32>, gaps: Gaps },
-    /// The server logs only the entries that follow its snapshot, although no line mentions a snapshot.
+    /// The server has a snapshot that the log file never mentions, and the log file shows only the entries after that snapshot.
     HiddenSnapshot,
 }
 

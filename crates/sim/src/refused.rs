@@ -67,7 +67,8 @@ pub enum Refused {
     NoSuchMembership(ServerId),
     /// The servers can't work with this setting.
     BadSetting(SetupError),
-    /// All servers must apply each entry under the same value of this setting, so it can't change once any server has a log entry.
+    /// The settings for client sessions can't change once any server has a log entry, because all servers must apply each entry in the same
+    /// way.
     TooLate,
     /// The maximum number of branches is reached.
     TooManyBranches,

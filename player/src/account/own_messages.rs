@@ -1,5 +1,5 @@
-//! Counts the messages that belong to a write or to an election. Heartbeats belong to neither. A reply still counts if it is sent after the
-//! episode has ended.
+//! Counts the messages that belong to a client's write or to an election. Heartbeats belong to neither. A reply counts even if it is sent
+//! after the episode (the part of the run that is about that write or election) has ended.
 
 use std::sync::Arc;
 
@@ -9,7 +9,8 @@ use sim::{EventKind, Packet, Setup, World};
 
 use super::{Account, Copies, Episode, Kind};
 
-/// The log index of this episode's write, if `message` is an AppendEntries that carries the write's entry.
+/// If `episode` is about a client's write, and `message` is an AppendEntries that carries the write's log entry, returns the index of that
+/// entry.
 fn index_of_write(episode: &Episode, message: &Message) -> Option<LogIndex> {
     let Body::AppendEntries(request) = &message.body else { return None };
     let receipt = &episode.request()?.receipt;
@@ -83,8 +84,8 @@ impl Account {
         }
     }
 
-    /// Calls `change` on the `Copies` of each request. An episode is only cloned if its `Copies` change, so keyframes keep sharing the
-    /// other episodes.
+    /// Calls `change` on the `Copies` (the record of replication messages) of each episode that is about a client request. Episodes are
+    /// shared with keyframes (saved copies of the state), so an episode is only cloned if `change` really modifies its `Copies`.
     fn update_copies(&mut self, change: &dyn Fn(&Episode, &mut Copies)) {
         for episode in &mut self.episodes {
             let Some(before) = episode.request().map(|request| request.copies) else { continue };

@@ -15,7 +15,7 @@ use super::{NUMBER, released_number};
 const RELEASES: &str = "tests/released/releases.txt";
 const PAST_LESSONS: &str = "crates/homework/past-lessons.txt";
 const FIRST_WORDINGS: &str = "crates/homework/first-wordings.txt";
-/// The releases whose variants have [`Naming::BySeed`].
+/// The releases that generate each student's variant of a lesson with [`Naming::BySeed`].
 const NAMED_BY_SEED: [&str; 3] = ["c4e93200", "4c5fc951", "b932b577"];
 
 /// A lesson as it was released: a line of `tests/released/lessons-COMMIT.tsv`.
@@ -74,7 +74,7 @@ fn read(file: &str) -> String {
     fs::read_to_string(path(file)).expect(file)
 }
 
-/// The names and texts in a list of earlier lessons.
+/// Parses `list`, a file of earlier lesson texts such as `PAST_LESSONS`. Returns the name and the text of each lesson in the file.
 fn texts_in(list: &str) -> impl Iterator<Item = (&str, &str)> {
     list.split("=== ").filter_map(|entry| entry.split_once('\n'))
 }
@@ -137,8 +137,9 @@ fn points(code: &Code, past: &str) -> Option<String> {
     Some(format!("{}/{}", checked.points(), checked.most_points()))
 }
 
-/// For each recorded completion code that the checker rejects, adds the lesson's released text to `PAST_LESSONS`. Also removes the
-/// entries of `FIRST_WORDINGS` that no longer match their lesson, because students don't need them any more.
+/// Makes sure that completion codes (which students hand in as homework) from earlier releases stay valid. If the checker rejects a
+/// recorded code, adds the released text of that code's lesson to `PAST_LESSONS`. Also removes the entries of `FIRST_WORDINGS` that no
+/// longer match their lesson, because students don't need them any more.
 fn keep_released_texts(records: &[Record]) {
     let mut past = read(PAST_LESSONS);
     for record in records {
@@ -217,7 +218,8 @@ fn a_lesson_that_does_what_it_did_gives_a_student_who_has_begun_it_the_same_vari
 #[ignore = "slow"]
 fn in_each_lesson_a_code_from_before_a_change_of_its_actions_is_refused_unless_the_old_text_is_kept() {
     for lesson in LESSONS {
-        // The checker has the current texts built in, so the test swaps the roles: the modified text acts as the released text.
+        // Simulate a lesson that has changed since its release. The test can't change the current text, which is built into the homework
+        // checker. So it modifies a copy of the text, and treats that copy as the released version.
         let released = format!("{}timers spread\n", lesson.text());
         let code = best_code(lesson.name, &released, Naming::default());
         assert_eq!(points(&code, ""), None, "{}", lesson.name);
@@ -228,8 +230,8 @@ fn in_each_lesson_a_code_from_before_a_change_of_its_actions_is_refused_unless_t
 #[test]
 fn each_released_line_of_a_lesson_keeps_its_moment() {
     let past = read(PAST_LESSONS);
-    // Earlier releases have no record, so their texts come from `PAST_LESSONS`. That list is in chronological order, and line numbers
-    // are only guaranteed to be stable from the entry `read-you-answer` onward.
+    // The earliest releases have no `Record`, so take their lesson texts from `PAST_LESSONS`. That list is in chronological order. Skip the
+    // entries before `read-you-answer`, because their line numbers aren't guaranteed to be stable.
     let unrecorded = texts_in(&past).skip_while(|(name, _)| *name != "read-you-answer");
     let unrecorded = unrecorded.map(|(name, text)| (name.to_owned(), moments(text)));
     let recorded = Record::all().into_iter().map(|record| (record.code.lesson, record.moments));

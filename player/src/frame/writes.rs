@@ -40,9 +40,10 @@ impl OwnWrites {
 }
 
 impl Player {
-    /// On the start page, the virtual time up to which one animation frame may run without skipping past the next automatic write.
+    /// The virtual time at which the current animation frame must stop simulating, so that it doesn't skip past the next automatic write.
+    /// `None` except on the start page.
     pub(super) fn write_horizon(&self) -> Option<Time> {
-        // A write that isn't scheduled yet can't become due earlier than `REST` from the current time.
+        // If no write is scheduled yet, at least `REST` will pass before the next write is due.
         (self.scene == Scene::Welcome).then(|| self.next_write().unwrap_or(self.world().now() + REST))
     }
 

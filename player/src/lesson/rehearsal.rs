@@ -6,7 +6,8 @@ use scenario::Scenario;
 use crate::Player;
 use crate::reading::OpenScenario;
 
-/// A very long scenario must still open quickly, so its rehearsal ends after this many events or steps. Our lessons need far fewer.
+/// The limits for a rehearsal (a hidden run that plans the page's layout): `MAX_EVENTS` events and `MAX_STOPS` lesson steps. The limits let
+/// even a very long scenario open quickly. The built-in lessons stay far below them.
 const MAX_EVENTS: u64 = 30_000;
 const MAX_STOPS: usize = 200;
 
@@ -17,13 +18,13 @@ struct Budget {
 }
 
 impl Player {
-    /// Calls `visit` at each step of the open scenario, and at its end. This includes the steps in the solution, in the detours for wrong
-    /// answers, and in the task's replay.
+    /// Plays the open scenario in a hidden player, and calls `visit` at each step and at the end. This includes the steps of the task's
+    /// solution, of the task's replay, and of the runs that show the consequences of wrong answers.
     pub fn rehearse(&self, visit: &mut dyn FnMut(&Player)) {
         let Some(whole) = self.whole_scenario() else { return };
         let scenario =
             Scenario { setup: self.lesson_run().scenario().setup.clone(), ..Scenario::clone(whole) };
-        // Remove the homework attempt, because it would stop the rehearsal at the first unanswered question.
+        // Leave out the student's homework attempt. With an attempt, the hidden player would stop at the first unanswered question.
         let opened = self.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
         let mut budget = Budget { events: MAX_EVENTS, stops: MAX_STOPS };
         let mut understudy = Player::new(scenario.setup.clone());

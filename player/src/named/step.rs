@@ -1,4 +1,4 @@
-//! Selects the texts that determine what the picture focuses on at each step, question and answer.
+//! Decides which lines of a scenario determine what the picture of the cluster emphasizes at each step, question and answer.
 
 use raft::ServerSet;
 use scenario::focus::{Comment, Focus, Keyword};
@@ -9,7 +9,8 @@ use super::{Named, Target};
 use crate::Player;
 use crate::reading::Prompt;
 
-/// The functions that only scenarios need. They are called through pointers so that they can be linked in separately.
+/// The functions that are only needed while a scenario is open. They are called through function pointers, so that their code can be in a
+/// lazily loaded chunk.
 #[derive(Clone, Copy)]
 struct StepReader {
     named: fn(&Player, Prompt) -> Named,
@@ -19,12 +20,14 @@ struct StepReader {
 crate::linked! {
     static READ_STEP: StepReader = StepReader { named: Player::named_by, argument: Player::work_out_argument };
     fn step_reader();
-    /// Links in the code that finds what a step mentions. Free play doesn't need that code, because it has no steps.
+    /// Registers the lazily loaded functions that find the servers and entries that a lesson step mentions. Free play doesn't need these
+    /// functions, because it has no steps.
     pub fn link_steps();
 }
 
 impl Player {
-    /// What the current step and its question mention. The step's mentions no longer apply while playback moves on from the step.
+    /// The servers, entries and other things that the current lesson step and its question mention. Once playback moves on from the step,
+    /// the things that the step mentions are no longer included.
     pub fn named(&self) -> Named {
         if self.has_guests() && !self.is_moving() {
             return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
@@ -41,7 +44,8 @@ impl Player {
         step_reader().map(|reader| (reader.argument)(self)).unwrap_or_default()
     }
 
-    /// What the latest step mentions. Unlike `named`, this still applies while playback moves on from the step.
+    /// The servers, entries and other things that the latest lesson step mentions. Unlike `named`, this still returns them after playback
+    /// has moved on from the step.
     pub fn named_by_latest_step(&self) -> Named {
         let prompt = if self.is_at_question() { Prompt::StepBefore } else { Prompt::Step };
         step_reader().map(|reader| (reader.named)(self, prompt)).unwrap_or_default()
@@ -63,7 +67,8 @@ impl Player {
             }
         }
         if !self.is_at_step() {
-            // A label on a server or a message is only true at the moment of its step.
+            // Playback has left the step's moment, so the author's labels on servers and messages may no longer be true. Remove those
+            // labels.
             named.callouts.retain(|callout| matches!(callout.target, Target::Cluster | Target::Duration(_)));
         }
         if prompt == Prompt::StepBefore
@@ -115,8 +120,9 @@ impl Player {
         steps.into_iter().flatten().collect()
     }
 
-    /// The lines that determine the focus when an answer is revealed. If the next sentence is at the same moment, it explains the
-    /// answer, so it comes first. The question's own `# focus` comments aren't used, because they were written for an earlier moment.
+    /// The scenario lines that determine what the picture emphasizes when an answer is revealed. If the next sentence is at the same moment
+    /// as the answer, that sentence explains the answer, so it is listed first. The question's own `# focus` comments aren't used, because
+    /// they were written for an earlier moment.
     fn steps_of_answer<'a>(&'a self, answer: &'a Line) -> Vec<&'a Line> {
         let question = self.stops().take_while(|line| line.number < answer.number).last();
         if self.is_question_the_step() {
@@ -132,8 +138,8 @@ impl Player {
         [explanation, Some(answer), question.filter(|line| !has_focus(line))].into_iter().flatten().collect()
     }
 
-    /// The sentence directly before the current step, if any. Returns `None` if the reader answers in the role of a server, because
-    /// then only the question, and later the reason for its answer, determine the focus.
+    /// The sentence (`say` line) directly before the current step, if any. Returns `None` if the reader answers a question in the role of a
+    /// server. In that case, the picture only emphasizes what the question mentions, and later what the explanation of the answer mentions.
     fn premise(&self) -> Option<&Line> {
         let before = self.stops().nth(self.current_stop()?.checked_sub(1)?)?;
         (is_sentence(before) && !self.is_question_the_step()).then_some(before)
@@ -157,7 +163,8 @@ impl Player {
             .lines
             .iter()
             .flat_map(|line| [line].into_iter().chain(line.statement.block().unwrap_or_default()));
-        // Match by statement first. The detour for a wrong answer is a separate scenario, so its steps may have different line numbers.
+        // Find the step in the scenario's text by its statement, and use the line number only to break ties. The consequences of a wrong
+        // answer are played in a separate scenario, whose steps may have different line numbers.
         let number = self.line_in_text(step.number);
         let written =
             all.filter(|line| line.statement == step.statement).min_by_key(|line| line.number != number);
@@ -207,8 +214,8 @@ impl Player {
         self.servers_named_in(&code)
     }
 
-    /// Whether only the messages of the mentioned servers get labels. False during a task, and while the reader has to choose among all
-    /// servers.
+    /// Whether labels are limited to the messages of the servers that the lesson step mentions. False during a task, and while a question
+    /// asks the reader to choose among all servers.
     pub fn narrows_focus(&self) -> bool {
         let is_choice = |kind| matches!(kind, AnswerKind::Server | AnswerKind::Servers);
         !self.is_hands_on_task() && !self.open_question().is_some_and(|question| is_choice(question.kind))

@@ -29,8 +29,8 @@ struct Explained {
     event: Event,
 }
 
-/// Compares two runs of the reader's actions in a task: `replay`, which uses the settings of the task's `again` block, and a run without
-/// those settings. `replay` must be at its first step.
+/// After a task, the task's `again` block replays the reader's actions with other settings. This function compares that `replay` with a run
+/// of the same actions without those settings. `replay` must be at its first step.
 pub(super) fn task(task: &Scenario, replay: &Experiment) -> Option<Replay> {
     let mut unchanged = task.clone();
     let Statement::Again(settings, block) = &mut unchanged.lines.last_mut()?.statement else { return None };
@@ -40,7 +40,7 @@ pub(super) fn task(task: &Scenario, replay: &Experiment) -> Option<Replay> {
             flaws.set(flaw, true);
         }
     }
-    // `Scenario::replay` gives the reader's actions the line number of the block's first line.
+    // Find the reader's actions by their line number. `Scenario::replay` gives all of them the number of the `again` block's first line.
     let number = block.0.first()?.number;
     let as_move = |pair: &[Line]| match (&pair[0].statement, &pair[1].statement) {
         (Statement::Wait(pause), Statement::Try(what)) if pair[1].number == number => {
@@ -51,16 +51,18 @@ pub(super) fn task(task: &Scenario, replay: &Experiment) -> Option<Replay> {
     let played: Vec<_> = replay.scenario().lines.windows(2).filter_map(as_move).collect();
     let (mut with, mut without) = (replay.clone(), Experiment::at_first_step(unchanged.replay(&played)?)?);
     let (start, other_start) = (with.world().now(), without.world().now());
-    // Stop comparing at the replay's next sentence, because from there on the author's text explains what happens.
+    // Stop comparing when the replay reaches the scenario's next sentence (`say` line), because from there on the author's text explains
+    // what happens.
     let is_told = |run: &Experiment| {
         run.last(Landmark::Sentence) != replay.last(Landmark::Sentence) || run.director().has_ended()
     };
     let own = Record::of(&mut with, Time::from_micros(u64::MAX), &is_told)?;
-    // Simulate the run without the rule a little longer, so that a decision that is merely delayed doesn't count as a difference.
+    // Let the run that lacks the Raft rule continue a little longer than the replay, so that a decision that is merely delayed doesn't
+    // count as a difference.
     let until = other_start + with.world().now().since(start) + Scenario::MAX_PAUSE;
     let other = Record::of(&mut without, until, &|_| false)?;
-    // If the rule makes timeouts random, any server may start the first election. The difference that matters is that the candidate
-    // gets a vote.
+    // If the replay differs by having random election timeouts, any server may start its first election. So the identity of the candidate
+    // isn't a meaningful difference. Look for the first granted vote instead.
     let breaks_ties = has_fixed_timeout(&without)
         && !has_fixed_timeout(&with)
         && other.decisions.iter().any(Explained::is_election);
@@ -78,8 +80,8 @@ fn has_fixed_timeout(run: &Experiment) -> bool {
     config.election_timeout_min == config.election_timeout_max
 }
 
-/// Compares the branch that `redo` has just created with the original branch. Returns `None` if there is nothing to report, or if there
-/// are too many events to compare.
+/// `redo` has just rerun a branch without its flaws (deliberate bugs). Compares the new branch with the original branch. Returns `None` if
+/// there is nothing to report, or if there are too many events to compare.
 pub(crate) fn branches(run: &Experiment, redo: &Redo) -> Option<Rerun> {
     let (mut with, mut without) = (run.clone(), run.clone());
     without.switch_to(redo.of()).ok()?;
@@ -144,16 +146,17 @@ impl Record {
         self.steps.extend(actor.map(|server| (moment, server, kinds.collect())));
     }
 
-    /// The first decision that doesn't occur in `other` because one of `flaws` directly prevents it there. Other decisions aren't
-    /// considered, because they may differ only through a shifted timer.
+    /// The first decision of this run that is missing from the run `other` because one of `flaws` (deliberate bugs) directly prevents the
+    /// decision there. Other missing decisions are ignored, because their only cause may be that a timer fired at a different time.
     fn first_by_rule(&self, other: &Record, flaws: Flaws) -> Option<&Explained> {
         let made =
             self.first_new(other, &|decision| flaws.iter().any(|flaw| prevents(flaw, decision.reason)));
         made.into_iter().chain(self.first_wait_for_majority(other)).min_by_key(|decision| decision.moment)
     }
 
-    /// The first decision that satisfies `counts` and doesn't occur in `other`. Decisions are matched only by server, kind and term,
-    /// because a rule also shifts times and indexes.
+    /// The first decision of this run for which `counts` returns true and that is missing from the run `other`. Two decisions count as the
+    /// same if they have the same server, kind and term. Times and log indexes are ignored, because switching a Raft rule on also shifts
+    /// them.
     fn first_new(&self, other: &Record, counts: &dyn Fn(&Explained) -> bool) -> Option<&Explained> {
         let key = |decision: &Explained| (decision.server, ReasonKind::of(&decision.reason), decision.term);
         let known: Vec<_> = other.decisions.iter().filter(|decision| counts(decision)).map(key).collect();
@@ -174,8 +177,8 @@ impl Record {
         self.decisions.iter().find(appends).filter(|_| self.decisions.iter().find_map(alone).is_none())
     }
 
-    /// Finds the first step that differs between the two runs. This is for rules that produce no `Reason`, such as rules about disk
-    /// writes. The two branches are identical up to that step.
+    /// Finds the first simulation step that differs between this run and `other`. The runs are identical up to that step. This is needed
+    /// for Raft rules whose effect isn't recorded as a decision with a `Reason`, such as the rules about disk writes.
     fn first_other_step(&self, other: &Record, flaws: Flaws) -> Option<TurningPoint> {
         let mut pairs = self.steps.iter().zip(&other.steps);
         let ((moment, server, _), (other_moment, other_server, _)) =

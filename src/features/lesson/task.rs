@@ -38,7 +38,8 @@ pub(crate) fn progress(player: &Player) -> Html {
             TaskState::Kept => ("is-met", tr!("so far")),
             TaskState::Broken => ("broken", tr!("broken")),
         };
-        // Sighted readers get the state from the item's symbol, so the state's text is hidden from them unless it is a count.
+        // The item's symbol already shows sighted readers whether a goal or rule is met. So the text for that state, such as *done*, is
+        // only for screen readers. If the text is a count, it is visible to everyone.
         html! { <li {class}><span>{ words }</span>{ " " }<b class={(!is_count).then_some("unseen")}>{ state }</b></li> }
     };
     let is_shown = |line: &TaskLine| {

@@ -17,12 +17,12 @@ pub(super) const CHOSEN_ID: &str = "chosen-cell";
 /// The maximum number of stripes in a cell that collapses several entries. Each stripe has the color of one of the latest terms.
 const MAX_STRIPES: usize = 8;
 
-/// A tight column (`Column::is_tight`) only has the full header *entry 5* if the table is at most this many narrow columns wide. In a wider
-/// table, a small embed has no room for the word.
+/// The widest table, measured in narrow columns, in which a tight column (`Column::is_tight`) has the header *entry 5* rather than *5*. If
+/// the table is wider, a small embedded playground has no room for the word *entry*.
 const MAX_WIDTH_WITH_WORD: u64 = 10;
 
-/// The maximum length of a cell's label for which the term may be abbreviated, as in *t2*. Next to a longer label, *t2* would make the text
-/// look like code.
+/// A cell shows its entry's term next to its command. The term may be abbreviated, as in *t2*, only if the command's label has at most this
+/// many letters. Next to a longer label, *t2* would make the text look like source code.
 const MAX_LETTERS_BESIDE_SHORT_TERM: usize = 6;
 
 /// Highlighted entries have an outline around them. Draws the section of that outline that lies in this column. Returns `None` if the
@@ -33,18 +33,20 @@ fn frame(row: &Row, column: Column) -> Option<Html> {
     (is(column.to) && !column.is_fold()).then(|| html! { <u {class} /> })
 }
 
-/// Draws the header row with the log indexes. The outlines around the highlighted entries of the `first` row start in this header.
+/// Draws the header row with the log indexes. `first` is the top row of logs. If entries in that row are highlighted, the outline around
+/// them starts in this header.
 pub(super) fn indexes(
     columns: &[Column],
     first: Option<&Rc<Row>>,
     has_room: bool,
     key: Option<&str>,
 ) -> Html {
-    // Omit the word *entry* above tight columns if the table also has the *match* and *next* headers. The word would wrap, and the taller
-    // header would take the space of the last row.
+    // If the table also has the *match* and *next* headers, omit the word *entry* above tight columns (the narrowest columns that show a
+    // command). The word would wrap, and the taller header would leave no room for the table's last row.
     let has_indexes = first.and_then(|row| row.known.as_ref()).is_some_and(|known| known.has_indexes);
     let tight_has_room = width_of(columns) <= MAX_WIDTH_WITH_WORD && !has_indexes;
-    // With ten or more columns, a wide column only has room for the word *entry* if the index has a single digit.
+    // The header includes the word *entry* only for indexes below `word_below`. With ten or more columns, the word only fits next to a
+    // single digit.
     let word_below = if columns.len() < 10 { 1_000 } else { 10 };
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
@@ -124,7 +126,8 @@ fn snapshot_label(row: &Row, width: u64, total_width: u64) -> Html {
         (_, 3..) => tr!("snapshot"),
         _ => String::new(),
     };
-    // Split off the value, so that a row with room for only one line hides the whole value instead of a part of it.
+    // Split a label such as *snapshot (x=10)* before the parenthesis. If the row has room for only one line of text, the value is then
+    // hidden completely instead of being cut off in the middle.
     let (name, value) = words.split_at(words.find(['(', '（']).unwrap_or(words.len()));
     let last = if width >= 6 { tr!("term {term}") } else { format!("t{term}") };
     html! { <div role="img" aria-label={tr!("{}: {}", row.server, title)} {title}><span>{ name }{ value }</span><b class={term_class(term)}>{ last }</b></div> }
@@ -189,8 +192,8 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         1 => term.to_string(),
         _ => tr!("term {term}"),
     };
-    // With many columns, a phone only has room for the short form of the term (*t2*) next to a command. There, the full form (*term 2*)
-    // wraps onto a hidden line.
+    // If there are many columns, a phone only has room for the short form of the term (*t2*) next to a command. The full form (*term 2*)
+    // doesn't fit on such a screen, so it wraps onto a second line, which is hidden.
     let full = (!row.is_plain).then(|| words.replace(' ', "\u{a0}"));
     let has_room = width_of(columns) < 11 && known.is_none();
     let is_full =

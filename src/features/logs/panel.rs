@@ -126,7 +126,7 @@ fn legend(table: &Table) -> Html {
             if cells.clone().any(|cell| cell.committed.is_none()) {
                 <li><b>{ "? " }</b>{ translated("may or may not be committed") }</li>
             }
-            // Only shown while paused, because this item would flicker during playback.
+            // The legend lists *not on disk* only while playback is paused, because the item would flicker during playback.
             if table.is_paused && cells.any(|cell| !cell.on_disk) {
                 <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
             }

@@ -22,13 +22,14 @@ use crate::features::prelude::*;
 use crate::ui::style;
 use crate::words;
 
-/// The maximum number of entries that show their commands. `MAX_WIDE_UNFOLDED` applies instead if no entries are collapsed.
+/// The maximum number of columns that are wide enough to show an entry's command. If no entries are collapsed into a shared column, the
+/// limit is `MAX_WIDE_UNFOLDED` instead.
 const MAX_WIDE: usize = 4;
 const MAX_WIDE_UNFOLDED: usize = 6;
 /// If the table is wider than this many narrow columns, entries from old terms collapse into one column.
 const ROOM: u64 = 16;
-/// The number of characters to reserve next to a row if the logs show only what one server knows. The space holds either matchIndex and
-/// nextIndex, or the label of a compared cell.
+/// The width, in characters, to reserve next to each log when the table shows only what one server knows. This space holds either
+/// matchIndex and nextIndex, or the label of a cell that is being compared.
 const SIGHT_LETTERS: usize = 9;
 
 /// The logs at one moment.
@@ -37,14 +38,15 @@ pub(crate) struct StillLogs {
     sides: Vec<ServerSet>,
     /// Whether the picture of the cluster has a line between the sides of a partition.
     is_torn: bool,
-    /// Whether a link is cut without splitting the cluster.
+    /// Whether some network link is cut, although the cluster isn't partitioned.
     has_cut_link: bool,
     /// The log indexes that the current lesson step mentions.
     named: Vec<u64>,
     /// The highlighted cells, each as a set of servers and an index in their logs.
     cells: Vec<(ServerSet, u64)>,
     pointers: Vec<Pointer>,
-    /// The annotations of a scenario's step. A recorded run has none, and shows the lists of voters and the deleted entries instead.
+    /// The annotations that a scenario's author wrote for this step. `None` for a recorded run, whose figure shows the lists of voters and
+    /// the deleted entries instead.
     argument: Option<Argument>,
     roster: Option<Roster>,
     /// What one server knows, if the step shows the logs from that server's point of view.
@@ -60,8 +62,8 @@ struct Log {
     /// One cell for each entry after the snapshot.
     cells: Vec<Cell>,
     progress: Option<FollowerProgress>,
-    /// The entries that the live page shows as deleted. A figure normally finds deletions by comparing consecutive steps, so it only uses
-    /// this field if it has a single step.
+    /// The entries that the interactive page marks as deleted at this moment. Only a figure with a single step uses this field. Other
+    /// figures find the deleted entries by comparing consecutive steps.
     marked: Option<Deletion>,
 }
 
@@ -76,7 +78,8 @@ pub(crate) struct StillTables {
 impl Log {
     fn of(host: &Host, sight: Option<&Sight>, player: &Player) -> Log {
         let world = player.world();
-        // Lessons show matchIndex and nextIndex with labeled pointers instead of the small ticks that `progress` draws in the cells.
+        // `progress` makes the cells show matchIndex and nextIndex as small tick marks. Omit those marks in lessons, which show both
+        // variables with labels that point into the log.
         let has_indexes = player.shows(Symbol::Indexes) && player.current_lesson().is_none();
         let progress = table::progress(world, host.id()).filter(|_| has_indexes);
         let MarkedLog { base, mut marks, .. } = table::marked(host, progress, player, false);
@@ -227,8 +230,8 @@ impl StillLogs {
     ) -> Html {
         let columns = shared_columns(steps);
         let mut rows: Vec<_> = shown.clone().flat_map(|step| rows(steps, step, &columns, is_alone)).collect();
-        // In a figure without logs, omit the symbols that the picture might not use: a crash may be shown as a word, and a single server
-        // may have no leader star.
+        // If a figure shows only the cluster and no logs, the legend omits the symbols that might not appear. The cluster may show a crash
+        // as a word instead of a symbol, and may draw no leader's star if there is only one server.
         let is_signed = |status: &Status| {
             rows.iter().any(|row| row.status == *status)
                 && (has_logs || *status == Status::Leader && shown.len() < rows.len())
@@ -302,7 +305,8 @@ impl StillLogs {
         if is_alone { !self.cuts().is_empty() } else { self.is_torn }
     }
 
-    /// How many of the last `rows` have a line of pointers.
+    /// Counts the logs that need an extra line for pointers (labels such as *nextIndex 4* that point at an entry). Only the bottom `rows`
+    /// logs of the table are counted.
     fn pointer_lines(&self, rows: usize) -> usize {
         let has_line = |log: &&Log| self.pointers.iter().any(|pointer| pointer.server == log.host.id());
         self.logs.iter().rev().take(rows).filter(has_line).count()
@@ -312,8 +316,8 @@ impl StillLogs {
         self.sides.iter().position(|side| side.contains(log.host.id()))
     }
 
-    /// For each line between two sides of a partition, the number of rows below that line. The result is empty unless the rows of each side
-    /// are adjacent.
+    /// Finds where to draw the lines that separate the sides of a partition. Each line is given as the number of table rows below it.
+    /// Returns an empty list if the servers of some side aren't in adjacent rows.
     fn cuts(&self) -> Vec<usize> {
         let is_cut = |row: &usize| self.side(&self.logs[row - 1]) != self.side(&self.logs[*row]);
         let cuts: Vec<usize> = (1..self.logs.len()).filter(is_cut).map(|row| self.logs.len() - row).collect();
@@ -336,8 +340,8 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
         let terms = || logs().filter_map(|log| log.term(*index));
         terms().min() != terms().max()
     };
-    // Each entry matters in a lesson, and in logs that a scenario sets up directly, as in the Raft paper's figures. So allow more entries
-    // there before collapsing any. Logs that were set up directly are recognized by having no commands.
+    // Every entry matters in a lesson, and in logs that a scenario sets up directly, as in the Raft paper's figures. In both cases, the
+    // logs may grow longer before entries are collapsed. Logs that were set up directly are recognized by their entries having no commands.
     let is_told = steps.iter().any(|step| step.is_lesson) || !has_label(&start);
     let is_unfolded = last < start + if is_told { MAX_UNFOLDED } else { MIN_COLUMNS };
     let is_news = |index: &u64| {
@@ -399,7 +403,8 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
                 Some(peer) => peer.role.unwrap_or(Status::Follower),
                 None => host.status(),
             },
-            // If the figure has a picture of the cluster, the values are shown next to its servers instead.
+            // Show a state machine's value in the table only if the figure has no picture of the cluster. That picture shows the values
+            // next to the servers.
             machine: Some(value.filter(|_| is_alone).map(|value| value.words.clone()).unwrap_or_default()),
             named: subject::in_log(&now.cells, host.id()),
             deleted: deleted_in(log),

@@ -7,7 +7,8 @@ use crate::features::{Page, cluster, console, embed, figure, look, scenarios, sh
 impl Page {
     /// Asks the command's feature whether the command is available, and then disables the command if it would reveal a homework answer.
     pub(super) fn availability_in_lesson(&self, command: &Command) -> Availability {
-        // Starting a presentation would reveal answers, because *Next* shows the answer there.
+        // Starting a presentation would reveal homework answers, because in a presentation the *Next* button shows the answer to a
+        // question.
         let presents = matches!(command, Command::Look(look::Command::Present));
         let gives_away = self.player.has_open_homework() && (copies_lesson(command) || presents)
             || self.player.owes_answer() && looks_ahead(command, &self.player);
@@ -35,7 +36,8 @@ fn copies_lesson(command: &Command) -> bool {
 /// Whether a command can make the cluster go past a question without stopping there.
 fn looks_ahead(command: &Command, player: &Player) -> bool {
     match command {
-        // A question can come at the same moment as the step before it, so even a single event could go past the question.
+        // A question can come at the same moment as the lesson step before it. So at a step, simulating even one new event could skip the
+        // question.
         Command::Time(time::Command::NextEvent) => player.run.is_at_end() && player.is_at_step(),
         Command::Time(time::Command::Scrub(time)) => player.run.end().at < *time,
         Command::Time(time::Command::To(time::Step::Next(_)) | time::Command::NextDecision)
@@ -72,7 +74,8 @@ mod tests {
             console::Command::SaveWhatIDid.into(),
             cluster::Command::NewSeed.into(),
         ];
-        // Give one wrong answer, because its consequences are played out in a separate run, which must be protected too.
+        // Give one wrong answer. The lesson plays the consequences of a wrong answer in a separate run, and that run must not reveal the
+        // answers either.
         let mut wrong = Some(lesson::Command::Answer(QuizAnswer::Choice(0)));
         for _ in 0..100 {
             let is_open = page.player.completion_code().is_none();

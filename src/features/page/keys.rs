@@ -20,9 +20,9 @@ impl Page {
         if is_digit && player.shows.to_class && player.waits_for_answer() {
             return Some(lesson::Command::CountHands(key.to_owned()).into());
         }
-        // In presentations, the arrow keys move by lesson steps, because some presentation remotes send arrow keys. They also move by steps
-        // in lessons on our own site, while the tools are closed. In an embedded playground they move by events, because the host page may
-        // have told its readers so.
+        // The arrow keys move either by lesson steps or by simulation events. In presentations they move by steps, because some
+        // presentation remotes send arrow keys. They also move by steps in lessons on our own site, while the tool panels are closed. In an
+        // embedded playground they move by events, because the host page's instructions may rely on that.
         let has_remote = player.shows.to_class && player.has_scenario();
         let is_our_lesson = self.screen.location.site.is_some()
             && self.screen.detail(player) != Detail::Tools
@@ -49,7 +49,8 @@ impl Page {
             match self.availability(&command) {
                 Availability::Enabled => {
                     return Some(match command {
-                        // `Open` is for a click on a tab, which leaves the focus on the tab. A shortcut needs `OpenByKey` instead.
+                        // Replace `Open` with `OpenByKey`, which also moves the focus to the panel. `Open` is meant for a click on a tab,
+                        // and leaves the focus on the tab.
                         Command::Look(look::Command::Open(tab)) => look::Command::OpenByKey(tab).into(),
                         command => command,
                     });
@@ -58,7 +59,8 @@ impl Page {
                 Availability::Hidden => {}
             }
         }
-        // Give no reason if another command for this key is locked. For example, “Crash it first” doesn't help if crashing is locked.
+        // Returning a disabled command makes the page tell the visitor why the command is disabled. Don't return it if the host page has
+        // locked another command with the same key. For example, the advice “Crash it first” doesn't help if crashing is locked.
         refused.filter(|_| !is_locked)
     }
 

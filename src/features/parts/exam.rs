@@ -22,7 +22,8 @@ pub struct State {
     verdict: Verdict,
     outlooks: Vec<Outlook>,
     pen: Pen,
-    /// The grid cell that is the tab stop, as the zero-based indexes of its server and its entry.
+    /// The cell of the log grid that gets the focus when the visitor tabs into the grid. The pair holds the zero-based index of the server,
+    /// and then of the entry.
     cursor: (usize, usize),
     quiz: Option<Quiz>,
     /// The number of practice questions asked so far.
@@ -92,7 +93,8 @@ impl Feature for State {
     }
 
     fn sync(&mut self, player: &mut Player, _: &mut Screen) {
-        // Discard the practice question, so that a link from the lessons back to this page opens the editor.
+        // The visitor has gone to the list of lessons. Discard the practice question, so that a link back to this page opens the log editor
+        // instead of the question.
         if player.scene == Scene::Lessons {
             self.quiz = None;
         }

@@ -63,7 +63,7 @@ pub struct State {
 /// A task for the background worker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Job {
-    /// Measure something in many runs.
+    /// Take the measurement that the visitor has chosen, over many runs.
     Measure,
     /// Search random runs for a violation.
     Search,

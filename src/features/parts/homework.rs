@@ -38,7 +38,7 @@ fn check_codes(
         class.set_assignment(assignment);
     }
     class.show_titles(Past::new(&texts));
-    // These numbers must match those in `www/write/sandbox/grading.js`.
+    // Each verdict arrives as a number. The meanings of the numbers must match those in `www/write/sandbox/grading.js`.
     class.take_verdicts(passes.iter().map(|verdict| match verdict {
         0 => RunVerdict::Fails,
         2 => RunVerdict::PassedEarlier,

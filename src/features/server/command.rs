@@ -23,10 +23,10 @@ commands! {
         /// Heal all links of the selected server.
         Reconnect = button("reconnect", "Heal links", "Heal its links")
             .help("Heal all links between it and the other servers").keys(&["x"]);
-        /// Send the request to the selected server.
+        /// Send a client request to the selected server. The request is the text in the request field.
         Request = button("request", "Request", "Send the request")
             .help("Send the request to this server. In free play, it is sent only once, and arrives immediately if the run is paused").keys(&["r"]);
-        /// Read the value of the request's key from the selected server.
+        /// Read a value from the selected server. The key to read is taken from the text in the request field.
         Read = button("read", "Read", "Read the value")
             .help("Read the value of the request's key. A read adds no entry to the log (§8)").keys(&["g"]);
         /// Transfer leadership to the selected server.
@@ -44,7 +44,7 @@ commands! {
         Offer(Vec<Statement>);
         /// Edit the text in the input field of a server setting.
         Type(ServerSetting, String);
-        /// Edit the request.
+        /// Edit the text of the client request that the visitor can send.
         TypeRequest(String);
     }
 }
@@ -136,7 +136,8 @@ const VALUES: &[(ServerSetting, Control)] = &[
 ];
 
 impl Command {
-    /// The command of the button for this kind of action, ignoring the action's parameters.
+    /// Finds the button that performs the same kind of action as `action`, and returns the button's command. The action's parameters are
+    /// ignored.
     pub(crate) fn like(action: &ServerAction) -> Option<Command> {
         let is_like =
             |known: &&ServerAction| std::mem::discriminant(*known) == std::mem::discriminant(action);
@@ -165,8 +166,8 @@ impl Command {
             Command::HandOver => {
                 Ok(sim::Action::Cluster(ClusterAction::TransferLeadership { via: None, to: server()? }))
             }
-            // These have no single action: settings are applied by the code of the *World* panel, and a task's button can run several
-            // actions.
+            // These commands don't correspond to a single simulator action. Settings are applied by the same code as in the *World* panel,
+            // and a task's button can run several actions.
             Command::Set(_) | Command::Offer(_) | Command::Type(..) | Command::TypeRequest(_) => {
                 server().and(Err(NOT_TYPED.into()))
             }
@@ -234,8 +235,8 @@ impl CommandHandler<State> for Command {
             (Command::TypeRequest(request), _) => player.request.text = request,
             (command, _) => _ = player.act_if_possible(command.action(player)),
         }
-        // In a task with its own buttons, the main button isn't *Play*, so resume playback here. While paused, an action would have no
-        // visible consequences.
+        // In a task with its own buttons, the page's main button isn't *Play*, so resume playback automatically. If playback stayed paused,
+        // the reader wouldn't see the consequences of the action.
         if !has_tools && !player.task_buttons().is_empty() {
             player.set_playing(player.replay_offer().is_none());
         }

@@ -10,8 +10,8 @@ use crate::features::shared::route::page_href;
 use crate::ui::{Select, input_value};
 
 impl ViewContext<'_> {
-    /// Renders the note that says who made the translation. The note links to the manual, except in the builds that don't include
-    /// one: the single file, the npm package's page and a bundled playground.
+    /// Renders the note that says who made the translation. The note links to the manual if this build includes the manual. The single-file
+    /// build, the npm package's page and a bundled playground don't include it.
     pub(crate) fn translation(&self) -> Html {
         let (root, location) = (self.screen.root(), &self.screen.location);
         let has_manual = root.is_some() || location.site.is_some() == location.address.is_empty();
@@ -44,9 +44,9 @@ impl ViewContext<'_> {
         })
     }
 
-    /// Whether a control gets its own button instead of a menu item. It does if the host page has allowed the control by its id, because
-    /// the host page's text may refer to the button. The *Write Raft* page is an exception, because it lists every allowed control by id,
-    /// so an id there doesn't single out a button. A presentation is an exception too, because it has no room for the buttons.
+    /// Whether the control `id` gets its own button instead of a menu item. A control gets a button if the host page has allowed it by its
+    /// id, because the host page's text may refer to the button. There are two exceptions. The *Write Raft* page lists all allowed controls
+    /// by id, so being listed there is nothing special. A presentation has no room for the buttons.
     pub(crate) fn keeps_button(&self, id: &str) -> bool {
         self.screen.allowed.names(id) && !self.player.shows.to_class && !self.player.has_guests()
     }
@@ -91,15 +91,16 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
         (None, Some(key)) => tr!("{} ({key})", translated(control.about())),
         (None, None) => translated(control.about()).to_owned(),
     };
-    // A symbol needs an accessible name; a word does not.
+    // If the button's label is a symbol rather than a word, screen readers need an `aria-label` that names the button.
     let is_word = control.label.is_ascii() && 1 < control.label.len();
     let label = (!is_word).then_some(translated(control.name));
     // The `aria-description` below stays fixed, while the title changes to the reason why the button is unavailable. Otherwise a
     // screen reader would announce that reason right after a successful click. The button uses `aria-disabled`, because the
     // `disabled` attribute would take the focus away from a button that was just pressed.
     let disabled = refusal.map(|_| "true");
-    // The focus returns to a lesson's main button after every answer. If that button had a description, a screen reader would read
-    // it before the verdict each time. The description is a space, because otherwise the title would be read in its place.
+    // Give a lesson's main button no description. The focus returns to that button after every answer, so a screen reader would read the
+    // description each time, before saying whether the answer was right. Use a space rather than an empty string, because otherwise the
+    // screen reader would read the `title` instead.
     let is_main_button = matches!(control.id, "next-sentence" | "show-answer");
     let description = if is_main_button { " " } else { translated(control.about()) };
     html! {
@@ -142,7 +143,8 @@ pub(crate) fn labeled_button(
     }
 }
 
-/// Renders an item of a `flags` list: a name, a line to paste into a terminal, and a button that copies the line.
+/// Renders an item for a `<ul class="flags">`. The item shows `name`, a `line` of text to paste into a terminal, and a button that copies
+/// the line.
 pub(crate) fn line_to_copy(name: &str, line: &str, copy: impl Into<Command>, on: &Callback<Command>) -> Html {
     html! {
         <li>
@@ -272,7 +274,8 @@ fn note(manual: Option<String>) -> Html {
     }
 }
 
-/// The `lang` attribute for an element in a translated page: `en` if the element's text `stays` in English, and otherwise `None`.
+/// The `lang` attribute for an element of a translated page. Returns `en` if `stays` is true, which means that the element's text is left
+/// in English. Returns `None` otherwise.
 pub(crate) fn english(stays: bool) -> Option<&'static str> {
     (stays && language::tag() != "en").then_some("en")
 }

@@ -32,7 +32,7 @@ impl ActiveKeys {
     }
 }
 
-/// All commands with a key, in the order of the help.
+/// All commands that have a keyboard shortcut, in the order in which the help lists them.
 pub(crate) fn with_keys() -> Vec<(Command, &'static Control)> {
     let all = all();
     let groups = SECTIONS.iter().flat_map(|title| all.iter().filter(move |group| group.title == *title));
@@ -53,8 +53,8 @@ pub struct HelpLine {
     names: Vec<&'static str>,
 }
 
-/// The shortcuts for the help, by section. Locked ones are left out. Each key has one line, even if it belongs to several
-/// sections.
+/// The keyboard shortcuts that the help lists, grouped by section. Shortcuts that the host page has locked are left out. Each key is listed
+/// only once, even if it has commands in several sections.
 pub fn shortcuts(allowed: &Allowed) -> Vec<(&'static str, Vec<HelpLine>)> {
     let all = all();
     let mut sections: Vec<(&str, Vec<HelpLine>)> = Vec::new();
@@ -94,7 +94,7 @@ fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first:
     }
 }
 
-/// The text in the help for the key of a control.
+/// The description that the help shows next to the keyboard shortcut of `control`.
 fn help_text(control: &Control) -> &'static str {
     if control.id == "close" { translatable("Close, cancel, or leave a text field") } else { control.name }
 }

@@ -6,7 +6,7 @@ use lessons::Chapter;
 /// The page that the library shows while the search field is empty.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum LibraryPage {
-    /// All chapters.
+    /// The course map, which lists all chapters.
     #[default]
     Map,
     /// A chapter's introduction and its lessons.
@@ -15,7 +15,7 @@ pub enum LibraryPage {
     Recap(Chapter),
     /// The recaps of all chapters on one page.
     Recaps,
-    /// The introduction to the paper.
+    /// The introduction to the Raft paper.
     Paper,
     /// The last page of a learning path.
     End,
@@ -25,7 +25,7 @@ pub enum LibraryPage {
     Questions,
     /// The questions of the Raft user study.
     Study,
-    /// Only the search.
+    /// A page that shows only the search.
     Search,
 }
 

@@ -1,4 +1,4 @@
-//! The downloads that a command or a view can depend on.
+//! Lazily loaded code and lesson texts that must be downloaded before a command can run or a view can be drawn.
 
 use lessons::Lesson;
 use scenario::Scenario;
@@ -18,20 +18,22 @@ pub enum Need {
 }
 
 impl Need {
-    /// The download that is needed to work out the explanation for an answer.
+    /// The lazily loaded chunk of code that explains why the answer to a question is right.
     pub(crate) const REASONS: Need = Need::Part(Part::Cards);
 
-    /// The download, if any, that is needed to parse this scenario or session.
+    /// The chunk of code that is needed to parse `text`. The text is a scenario or a session, and only needs a chunk if it has `trace`
+    /// lines.
     pub(crate) fn of_text(text: &str) -> Option<Need> {
         Scenario::has_log(text).then_some(Need::Part(Part::Traces))
     }
 
-    /// The download, if any, that is needed to open a host page's scenario. `given` is the name of a lesson or the text of a scenario.
+    /// The lesson text or chunk of code, if any, that must be loaded before a host page's scenario can be opened. `given` is the name of a
+    /// lesson or the text of a scenario.
     pub(crate) fn of_scenario(given: &str) -> Option<Need> {
         Lesson::named(given.trim()).map(Need::Lesson).or_else(|| Need::of_text(given))
     }
 
-    /// Whether this still has to be downloaded.
+    /// Whether the code or lesson text still has to be downloaded.
     pub(crate) fn is_missing(&self) -> bool {
         match self {
             Need::Part(part) => part.constructor().is_none(),

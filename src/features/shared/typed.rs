@@ -31,7 +31,8 @@ impl Typed {
 
     /// Stores the text that is being typed for a setting.
     pub(crate) fn type_in(&mut self, setting: WorldSetting, text: String, player: &Player) {
-        // Typing doesn't bring up an error, but an error that is already shown stays until the text is valid.
+        // Typing never makes a new error appear. If an error is already shown, it is updated on each keystroke, and disappears once the
+        // text is valid.
         let check = |action: &Action| player.world().check(action).map_err(refusal);
         let checked =
             || actions_for(setting, setting.parse(&text), &text, player)?.iter().try_for_each(check);
@@ -39,7 +40,7 @@ impl Typed {
         self.typed = Some((setting, text));
     }
 
-    /// Applies the value at which a slider or a handle was released.
+    /// Applies `value` to a setting when the visitor stops dragging a slider or a handle.
     pub(crate) fn release(&mut self, setting: WorldSetting, value: Option<Value>, player: &mut Player) {
         self.typed = None;
         self.set(setting, Ok(value), &setting.write(value), player);

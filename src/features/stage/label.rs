@@ -16,7 +16,7 @@ const MAX_LABELS: usize = 4;
 const MAX_AT_A_STEP: usize = 3;
 const MAX_ON_A_PHONE: usize = 2;
 const MAX_DIFFERENT: usize = 2;
-/// In em: the distance between two dots of a counter.
+/// The distance between two neighboring dots of a `Counter` (a row with one dot per server), in em.
 const PITCH: f64 = 0.9;
 /// The size of the area around an arrowhead that labels stay out of.
 const ARROWHEAD: Vector = vector(12.0, 12.0);
@@ -156,7 +156,8 @@ impl Label {
             plates.extend(self.forms.iter().map(|words| Plate::line(words, layout).indented(dots)));
         }
         plates.extend(self.forms.iter().map(|words| Plate::line([self.tone.sign(), words].concat(), layout)));
-        // Next to a long log, there may only be room for a bare *No*.
+        // In the column layout, labels share their space with the servers' logs. Next to a long log, a refusal may only have room for the
+        // word *No*.
         if layout.shape == Shape::Column && self.tone == Tone::No && self.anchor.servers().len() == 2 {
             plates.push(Plate::line([self.tone.sign(), translated("No")].concat(), layout));
         }
@@ -201,15 +202,15 @@ pub(crate) struct Placed {
     pub(crate) labels: Vec<Html>,
     /// The labels' arrows, and the short lines that connect labels to their servers.
     pub(crate) lines: Vec<Html>,
-    /// The messages that carry a label.
+    /// The messages in flight that carry a label, each with the label's box and text (`Plate`).
     pub(crate) flights: Vec<(MessageId, Plate)>,
 }
 
 /// How close to other things a label may come.
 #[derive(Clone, Copy, PartialEq)]
 enum Fit {
-    /// The label keeps a margin around itself. A label that isn't on a message's arrow must also stay outside the ring, and must not cover
-    /// a client's line to a server or a partition's zigzag line.
+    /// The label keeps a margin around itself. Unless the label is on a message's arrow, it must also stay outside the ring of servers.
+    /// Such a label must not cover the line from a client to a server, or the zigzag line of a partition.
     Clear,
     /// The label only has to avoid the servers and the other labels.
     Tight,
@@ -232,8 +233,8 @@ pub(super) fn most_at_a_step(layout: Layout) -> usize {
     if layout.is_phone { MAX_ON_A_PHONE } else { MAX_AT_A_STEP }
 }
 
-/// Places labels in order until the limit is reached, and skips any that don't fit. `taken` is the number of labels that the step's
-/// annotations, such as outlines around servers, have already used.
+/// Places labels in order until the maximum number is reached, and skips any that don't fit. The step's annotations, such as outlines
+/// around servers, count toward that maximum. `taken` is the number of labels that the annotations have already used.
 pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &mut Space) -> Placed {
     let layout = space.layout;
     let must_show = reliance != Reliance::None;
@@ -244,18 +245,18 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         Reliance::None => (MAX_LABELS, MAX_DIFFERENT),
     };
     let fits = match (must_show, layout.shape) {
-        // The gaps between the logs are only as high as a label, so there is no room for a margin.
+        // In the column layout, the gap between two servers' logs is only as high as a label, so the label can't keep a margin.
         (_, Shape::Column) => &[Fit::Tight][..],
         (true, _) => &[Fit::Clear, Fit::Tight],
         (false, _) => &[Fit::Clear],
     };
 
     let mut placed = Placed::default();
-    // Each distinct label text, with the version (`Plate`) that was small enough to place. Later labels with the same text reuse that
-    // version.
+    // A label can have several versions of different sizes (`Plate`). For each distinct label text, this list stores the version that
+    // fitted. Later labels with the same text reuse that version.
     let mut different: Vec<(&String, Plate)> = Vec::new();
-    // `crowded` also reserves room for the labels of messages in flight, so that other labels avoid them. `space` doesn't, because those
-    // labels are positioned again in each animation frame.
+    // `crowded` is a copy of `space` in which the labels of messages in flight also take up room, so that other labels avoid them. `space`
+    // reserves no room for those moving labels, because they are positioned again in each animation frame.
     let mut crowded = space.clone();
     for label in labels.iter().filter(|label| label.anchor.is_in(&layout)) {
         let twin =
@@ -265,7 +266,8 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         if is_new && (is_full || different.len() == max_different) {
             continue;
         }
-        // Draw the arrow even if the label limit is reached, because one label explains all arrows that have the same text.
+        // Draw a message's arrow even if the picture already has the maximum number of labels. An earlier label with the same text explains
+        // this arrow too.
         let way = label.anchor.way().filter(|[from, to]| layout.has_way(*from, *to));
         if let (Anchor::Arrow { .. }, Some([from, to])) = (label.anchor, way) {
             placed.lines.push(arrow(label.tone.class(), layout.arrow(from, to)));
@@ -277,8 +279,8 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         }
         let plates =
             if is_full { Vec::new() } else { twin.map_or_else(|| label.plates(layout), |plate| vec![plate]) };
-        // In a column, an arc has no room for a label. A request's label goes in the receiver's row, and a reply's label in the sender's
-        // row.
+        // If the servers are drawn in a column, messages travel on arcs that have no room for a label. So a request's label goes next to
+        // the receiver, and a reply's label goes next to the sender.
         let anchor = match way {
             Some([_, Endpoint::Server(receiver)])
                 if layout.shape == Shape::Column && label.tone == Tone::Neutral =>
@@ -299,7 +301,7 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         let area = Rect::new(at, plate.size);
         space.reserve(area);
         placed.labels.push(label.draw(plate, at, layout.font_size));
-        // If a message's label doesn't fit on its link, the label still points at the link rather than at the sender.
+        // A message's label that doesn't fit on the link is placed next to a server. Its connecting line must still point at the link.
         let link = way.map(|[from, to]| layout.arrow(from, to));
         if let (Anchor::Flight { .. }, Some(link)) = (label.anchor, link) {
             placed.lines.push(arrow(label.tone.class(), link));
@@ -317,7 +319,7 @@ fn pointer(server: ServerId, link: Option<Trajectory>, area: Rect, layout: Layou
     if layout.shape != Shape::Column {
         return Some(html! { <path class="pointer" d={Trajectory::between(start, end, 0.0).path()} /> });
     }
-    // The line runs along the gap between two logs.
+    // In the column layout, the connecting line runs through the gap between two servers' logs.
     let corner = vector(layout.shape.clearance(), area.center.y);
     let path = format!("M{start}L{corner}H{}", px(end.x));
     (area.center.y != position.y).then(|| html! { <path class="pointer" d={path} /> })

@@ -626,7 +626,7 @@ fn a_code_has_the_first_answers_and_the_solution_of_the_reader() {
     }
     act(&mut page, lesson::Command::Answer(QuizAnswer::Number(3)));
     read_through(&mut page);
-    // The lesson has changed an option by now.
+    // Start again at a point where the lesson has already changed one of the cluster's options.
     act(&mut page, cluster::Command::StartAgain);
     read_through(&mut page);
     assert!(

@@ -177,7 +177,8 @@ fn check(name: &str, value: &str) {
         ("panels", "panel names") => {
             for (name, panel, _) in Panels::ALL {
                 assert_eq!(panels_in(name), [name]);
-                // Skip two tabs that never start open: *Compare* has nothing to compare yet, and the logs aren't in the drawer.
+                // Check that the first panel in the list starts open. Skip two panels that never do: *Compare* has nothing to compare yet,
+                // and the logs aren't in the drawer that holds the tool panels.
                 if let Panel::Tab(tab) = panel
                     && !matches!(tab, Tab::Compare | Tab::Logs)
                 {
@@ -218,7 +219,7 @@ fn check_place(route: Route) {
     let page = open(&format!("at={}", route.path()));
     match route {
         Route::Help => assert_ne!(shown(&page), shown(&open("at="))),
-        // This panel is open by default, so `route` would report the plain playground.
+        // The `Why` panel is open by default, so `route` would return the route of the plain playground. Check the panel's content instead.
         Route::Tool(Tab::Why) => assert!(page.screen.lists_events(&page.player)),
         _ => assert_eq!(page.screen.route(&page.player), route),
     }
@@ -246,7 +247,7 @@ fn is_drawn(list: &str, name: &str) -> bool {
     let [with, without] = [list.to_owned(), format!("{list}+-{name}")].map(|list| {
         let mut page = open(&format!("start=1s&panels={list}"));
         update(&mut page, look::Command::Select(S2));
-        // The action starts a branch to compare with.
+        // Go back one event and act there. That creates a second branch, which the *Compare* panel needs.
         update(&mut page, time::Command::PreviousEvent);
         arrive(&mut page);
         page.act(sim::Action::Server(S2, ServerAction::Crash));
@@ -262,7 +263,8 @@ fn panels_in(list: &str) -> Vec<&'static str> {
     Panels::ALL.iter().map(|(name, ..)| *name).filter(|name| is_drawn(list, name)).collect()
 }
 
-/// Allows each id and each group on its own, or locks it if `sign` is `-`. Each time, checks which controls are locked.
+/// Tests the setting that allows or locks controls, with one control id or one group name at a time. `sign` is put before the name: `-`
+/// locks the named controls, and an empty string allows them. After each setting, checks which controls are locked.
 fn check_controls(sign: &str) {
     let commands = one_of_each();
     let mut names = controls::ids();

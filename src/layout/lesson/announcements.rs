@@ -27,8 +27,9 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
         return Html::default();
     }
     let world = player.world();
-    // An announcement is compared with the previous one about the same subject, so add the run's number to each subject. Otherwise, opening
-    // a new lesson would be announced as a restart of the previous lesson's servers.
+    // A screen reader announcement is compared with the previous one about the same subject, such as server S1. Add the run's number to
+    // each subject, so that different runs aren't compared. Otherwise, opening a new lesson would be announced as a restart of the previous
+    // lesson's servers.
     let say = |subject: &str, due, words: &str| {
         announcement(player, &format!("{subject} {}", player.runs()), due, words)
     };
@@ -51,7 +52,8 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
     html! {
         <>
             { say("playing", Due::AsNews, waiting) }
-            // If the narrator is loaded, it has already announced the reader's own crashes and cut links, so don't repeat them.
+            // The narrator (lazily loaded code that describes events for screen readers) announces the crashes and cut links that the
+            // reader causes. If the narrator is loaded, don't repeat those announcements here.
             if !player.has_changed_run() || cx.narrator.is_none() {
                 { for world.hosts().iter().map(server) }
                 { links }

@@ -103,8 +103,8 @@ impl Clients {
             Answer::NoSession | Answer::Refused if attempts <= 1 => {
                 self.history.withdraw(client, serial, operation, event)
             }
-            // Other attempts of this call may have taken effect. With the session gone, they may even have taken effect more than
-            // once.
+            // The server rejected this attempt, but the client sent the same call more than once, and another attempt may have taken
+            // effect. If the client's session has ended, the call may even have taken effect more than once. So stop checking the key.
             _ => {
                 self.history.give_up(operation.key(), Unjudged::SessionEnded);
                 None

@@ -84,7 +84,7 @@ pub(super) fn describe(action: &Action) -> Sentence {
             tr!("From here on, the servers follow Raft"),
             translatable("They keep their terms, votes and logs, and the messages in flight."),
         ),
-        // Actions that have no sentence above are shown in the scenario language.
+        // The remaining actions have no sentence of their own, so the headline shows them as statements of the scenario language.
         action => (None, Instruction::from(action).to_string(), ""),
     };
     Sentence { server, ..plain(headline, translated(detail)) }

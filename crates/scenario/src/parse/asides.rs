@@ -7,7 +7,7 @@ use super::words::{Parsed, Word, Words};
 use crate::{Block, Instruction, QuizLine, Scenario, Statement};
 
 impl Words<'_> {
-    /// The rest of a `button` line: `Power outage: crash all; wait 50ms; restart all`.
+    /// Parses the text after the keyword `button`, such as `Power outage: crash all; wait 50ms; restart all`.
     pub(super) fn button(&mut self) -> Parsed<Statement> {
         let label = self.part_before(&[':', '：']).text()?;
         self.colon()?;
@@ -19,7 +19,7 @@ impl Words<'_> {
         Ok(Statement::Button(label, actions))
     }
 
-    /// The rest of an `again` line: `flaw vote-twice off; option sessions on`.
+    /// Parses the text after the keyword `again`, such as `flaw vote-twice off; option sessions on`.
     pub(super) fn again(&mut self) -> Parsed<Statement> {
         let expected =
             translatable("expected a flaw or an option for all servers, such as flaw vote-twice off");
@@ -52,7 +52,8 @@ impl Words<'_> {
 pub(super) struct OpenBlock {
     /// The index of the `if` or `again` line in `Parser::lines`.
     index: usize,
-    /// The number of open blocks that need an `end` line. An `if` block counts itself, but an `again` block has no `end`.
+    /// The number of blocks that were waiting for an `end` line just after this block was opened. The count includes this block if it is an
+    /// `if`. It doesn't include an `again` block, which has no `end` line.
     depth: usize,
 }
 

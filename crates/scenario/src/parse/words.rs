@@ -27,7 +27,7 @@ pub(super) struct Words<'a> {
 /// Something that the parser expected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Expected {
-    /// This word.
+    /// Exactly the given word.
     Word(&'static str),
     /// An existing server.
     Server,
@@ -46,7 +46,7 @@ pub(super) struct Word<'a> {
     column: u32,
 }
 
-/// Operators that end a word without a space. Longer ones come first.
+/// The operators, each of which ends the preceding word even if no space comes before it. Longer operators are listed first.
 const OPERATORS: [&str; 10] = ["<->", "->", "<=", ">=", "<", ">", "=", "|", ":", "："];
 
 impl<'a> Words<'a> {
@@ -101,19 +101,19 @@ impl<'a> Words<'a> {
         found
     }
 
-    /// Records something that would have been allowed here.
+    /// Records that the parser would have accepted `expectation` at the current position.
     pub(super) fn note_expected(&mut self, expectation: Expected) {
         if !self.expectations.contains(&expectation) {
             self.expectations.push(expectation);
         }
     }
 
-    /// Records words that would have been allowed here.
+    /// Records that the parser would have accepted any of `words` at the current position.
     pub(super) fn note_expected_words(&mut self, words: impl IntoIterator<Item = &'static str>) {
         words.into_iter().for_each(|word| self.note_expected(Expected::Word(word)));
     }
 
-    /// Everything recorded as allowed at the current position.
+    /// Everything that the parser would have accepted at the current position, as recorded by `note_expected`.
     pub(super) fn expectations(&self) -> &[Expected] {
         &self.expectations
     }
@@ -139,7 +139,8 @@ impl<'a> Words<'a> {
         prose
     }
 
-    /// Consumes the line up to one of these characters, or to its end, and returns the words of that part.
+    /// Consumes the text before the first of the characters in `ends`, and returns a cursor over that text. If none of those characters
+    /// occurs, consumes the rest of the line.
     pub(super) fn part_before(&mut self, ends: &[char]) -> Words<'a> {
         let length = self.rest.find(ends).unwrap_or(self.rest.len());
         let part = Words { rest: &self.rest[..length], expectations: Vec::new(), ..*self };
@@ -226,7 +227,7 @@ impl<'a> Words<'a> {
 }
 
 impl ScenarioError {
-    /// Adds expected words.
+    /// Adds `words` to the error's list of expected words, and updates the suggestion for the closest match.
     pub(super) fn with_words(mut self, words: &[&'static str]) -> ScenarioError {
         for word in words {
             if !self.words.contains(word) {
@@ -266,7 +267,7 @@ fn word_length(rest: &str) -> usize {
     }
 }
 
-/// The length of the part before the first space or operator.
+/// The length of `text` up to its first space or operator, in bytes.
 pub(crate) fn plain_word_length(text: &str) -> usize {
     let ends = |(at, c): &(usize, char)| ends_word(*c) || *c == '-' && text[*at..].starts_with("->");
     text.char_indices().find(ends).map_or(text.len(), |(at, _)| at)

@@ -22,7 +22,7 @@ pub(super) fn why_not_answered(world: &World, judges: Option<&Judges>, id: Clien
     let mut sentences: Vec<Sentence> = message_in_flight(world, client).into_iter().collect();
     let servers = world.hosts().iter().filter_map(|host| host.server());
     let entries = servers.filter_map(|server| Some((server, entry_of(server.state(), client, call)?)));
-    // Prefer the newest leader's log, then the log with the highest term.
+    // Several servers may have the request's entry in their logs. Prefer a leader, and break ties by the highest current term.
     match entries.max_by_key(|(server, _)| (server.is_leader(), server.state().current_term())) {
         // The entry is applied and the answer is in flight, so there is nothing to add.
         Some((server, index)) if index <= server.state().last_applied() && !sentences.is_empty() => {}

@@ -3,7 +3,7 @@
 use raft::{ClientId, LogIndex, ServerId, Term, Time};
 use sim::MessageId;
 
-/// What a sentence says about the future, if the visitor does nothing and no disk loses data.
+/// A claim about the future that a *why not?* answer makes. The claim assumes that the visitor does nothing and that no disk loses data.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Prediction {
     /// The server can't win an election.
@@ -144,7 +144,7 @@ pub enum Prediction {
         /// The index of an entry from the leader's own term.
         index: LogIndex,
     },
-    /// As long as the leader stays in office, it doesn't commit the entry at `index` before the entry at `with`.
+    /// As long as `leader` stays the leader, the entry at `index` is committed no earlier than the entry at `with`.
     CommitsWith {
         /// The leader.
         leader: ServerId,
@@ -153,7 +153,7 @@ pub enum Prediction {
         /// The index of an entry from the leader's own term.
         with: LogIndex,
     },
-    /// Once the server's log matches the leader's log up to `index`, the server no longer has this entry.
+    /// Once the log of `server` matches the leader's log up to `index`, that server no longer has the entry with this `index` and `term`.
     Replaces {
         /// The leader.
         leader: ServerId,
@@ -182,7 +182,7 @@ pub enum Prediction {
     },
     /// The client gets no answer before it asks again.
     GetsNoAnswer(ClientId),
-    /// The client asks for nothing.
+    /// The client sends no request.
     AsksNothing(ClientId),
     /// Without an answer, the client asks again at this time.
     AsksAgain {

@@ -35,7 +35,7 @@ pub struct Detail {
 /// longer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Thinned {
-    /// All keyframes from this moment on are kept.
+    /// The end of the part in which keyframes (saved copies of the world) were dropped. All keyframes from this moment on are kept.
     pub before: Moment,
     /// The maximum number of events to replay to reach a moment earlier than `before`.
     pub spacing: u64,
@@ -47,7 +47,7 @@ pub(super) struct Keyframes<O> {
     limits: HistoryLimits,
     /// The world at the start of the history.
     first: Arc<Keyframe<O>>,
-    /// The other keyframes in order of creation, at multiples of [`HistoryLimits::spacing`].
+    /// All keyframes except `first`, in order of creation. Their event counts are multiples of [`HistoryLimits::spacing`].
     stored: Vec<Arc<Keyframe<O>>>,
 }
 

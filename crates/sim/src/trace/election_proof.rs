@@ -36,12 +36,13 @@ impl TraceEvidence {
         }
     }
 
-    /// "On conversion to candidate, start election: increment currentTerm" (Figure 2).
+    /// Detects a server that started an election without incrementing its term. This breaks the rule "On conversion to candidate, start
+    /// election: increment currentTerm" (Figure 2).
     fn kept_term(&self, before: &Seen, report: &Report, position: usize) -> Option<Mistake> {
         let Report { server, after, .. } = report;
         let term = after.term.filter(|term| before.term == Some(*term))?;
-        // The server must have been a follower in this term, without having started the term itself. Otherwise, it may have
-        // incremented its term just before it changed its role.
+        // It is only a mistake if the server was already a follower in this term, and another server started the term. Otherwise, the
+        // server may have incremented its term correctly, just before it logged its new role.
         let has_followed = before.role == Some(SeenRole::Follower)
             && before.voted_for.is_some_and(|vote| vote != Some(*server))
             && self.elections.following.get(&(term, *server)).is_some_and(|since| *since < position);
@@ -56,23 +57,26 @@ impl TraceEvidence {
         (has_followed && (asks || wins)).then_some(Mistake::KeptTerm { term })
     }
 
-    /// "votedFor: candidateId that received vote in current term (or null if none)" (Figure 2).
+    /// Detects a follower that entered a new term but kept its vote from the old term. This breaks the definition "votedFor: candidateId
+    /// that received vote in current term (or null if none)" (Figure 2).
     fn kept_vote(&self, before: &Seen, report: &Report, position: usize) -> Option<Mistake> {
         let TraceElections { asking, standing, is_gapless, logs_timeouts, logs_requests, .. } =
             &self.elections;
         let (old, new) = before.term.zip(report.after.term).filter(|(old, new)| old < new)?;
         let candidate = report.after.voted_for?.filter(|vote| before.voted_for == Some(Some(*vote)))?;
         let may_be_new = if candidate == report.server {
-            // The vote may be new, because one line can cover both a timeout and the message that ends the resulting election. But a
-            // timeout raises the term by exactly one, and a leader has no election timeout.
+            // The server may have voted for itself again in the new term. One line of the log file can cover both the election timeout and
+            // the message that ends the resulting election. That explanation requires that the term rose by exactly one, and that the
+            // server wasn't the leader, because a leader has no election timeout.
             !logs_timeouts || before.role != Some(SeenRole::Leader) && new == old.next()
         } else {
-            // Some programs record the sender of a message with a higher term as their vote.
+            // The vote may be new if `candidate` sent the message that raised the term. Some Raft implementations record the sender of any
+            // message with a higher term as their vote.
             *logs_requests != [true; 2] || self.sender(report).is_none_or(|sender| sender == candidate)
         };
-        // The vote may be valid if the candidate runs in the new term. If the server voted for itself, it must actually request
-        // votes. Logging the candidate role isn't enough: the server is a follower here, so it takes that role later, and only to
-        // ask for pre-votes.
+        // The vote may be valid if `candidate` runs for election in the new term. If the server voted for itself, the log file must show
+        // that it really requests votes in that term. A line with the candidate role isn't enough. The server is a follower in this report,
+        // so such a line comes later, and only means that the server asks for pre-votes.
         let stands = asking.contains(&(new, candidate))
             || candidate != report.server && standing.contains(&(new, candidate));
         (is_gapless[position] && !may_be_new && !stands).then_some(Mistake::KeptVote { candidate, old, new })

@@ -19,8 +19,8 @@ impl Trace {
             Some(letter) => letter.shows_entries(),
             None => report.after.missing_fields().next().is_none() && report.after.members.is_none(),
         });
-        // The replay makes up the entries that a snapshot covers. That is harmless if all servers begin with a snapshot up to the
-        // same index.
+        // The trace doesn't show the entries that a snapshot covers, so the replay has to invent them. The invented entries can't cause a
+        // false violation if all servers begin with a snapshot up to the same index.
         let mut snapshots = first_states(reports).map(|first| first.after.log_start());
         let first_snapshot = snapshots.next();
         has_whole_states
@@ -37,8 +37,9 @@ impl Trace {
         if reports.iter().any(|report| report.number.is_some()) {
             let states = reports.iter().zip(gapless(reports)).filter(|(report, _)| report.sent().is_none());
             let after_gaps = states.filter(|(_, is_gapless)| !is_gapless);
-            // A server's first state has no predecessor, so it always counts as following a gap. Events are missing only if there
-            // are more gaps than first states.
+            // `after_gaps` holds the logged states that don't directly follow the same server's previous state. It always includes each
+            // server's first state, which has no predecessor. So events are missing only if `after_gaps` holds more than those first
+            // states.
             return first_states(reports).count() < after_gaps.count();
         }
         let mut letters = reports.iter().filter_map(Report::sent).zip(guessed_sendings(self));

@@ -1,4 +1,5 @@
-//! Tests on the scenarios in `tests/scenes/account`, whose expected episodes are known.
+//! Checks that each scenario in `tests/scenes/account` is divided into the expected episodes. An episode is a part of a run that is about
+//! one thing, such as an election.
 
 use super::played_by_hand;
 use crate::Player;
@@ -29,7 +30,8 @@ fn headlines(name: &str) -> Vec<String> {
     all
 }
 
-/// Lists the kind, start and end of each episode, with times in microseconds. The first election and plain actions are left out.
+/// Lists the kind, start and end of each episode (a part of the run that is about one thing), with times in microseconds. The first
+/// election is left out, and so are episodes of the kind `Kind::Action`.
 fn spans(player: &Player) -> String {
     let span = |episode: &Episode| {
         let end = episode.end.map(|end| end.at.as_micros().to_string()).unwrap_or_default();

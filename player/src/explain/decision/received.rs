@@ -70,7 +70,8 @@ impl ReceivedMessage {
         }
     }
 
-    /// What the sender says, apart from its [`entries`](ReceivedMessage::entries).
+    /// Describes the message in words. Any log entries that it carries are left out, because [`entries`](ReceivedMessage::entries)
+    /// describes them.
     pub fn words(&self, names: Names<'_>) -> String {
         match &self.packet {
             Packet::Raft(message) => self.of_server(message),

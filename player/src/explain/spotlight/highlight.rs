@@ -12,7 +12,8 @@ pub struct Highlight {
     pub numbers: Vec<(ServerId, u32)>,
     /// Messages in flight, each with its number in the chain of causes.
     pub messages: Vec<(MessageId, u32)>,
-    /// Messages that have arrived: sender, receiver, and number in the chain.
+    /// The highlighted messages that have already arrived. Each item holds the sender, the receiver, and the message's number in the chain
+    /// of causes.
     pub arrows: Vec<(Endpoint, Endpoint, u32)>,
 }
 
@@ -25,14 +26,14 @@ impl Highlight {
         arrows: Vec::new(),
     };
 
-    /// The numbers of a server's events in the evidence: *2* or *2 3*.
+    /// The events that prove a violation are numbered. Returns the numbers of those that happened at `server`, such as *2* or *2 3*.
     pub fn numbers_of(&self, server: ServerId) -> String {
         let own = self.numbers.iter().filter(|(owner, _)| *owner == server);
         let numbers: Vec<String> = own.map(|(_, number)| number.to_string()).collect();
         numbers.join(" ")
     }
 
-    /// The number of a message in flight, if it is highlighted.
+    /// The number of `message` in the chain of causes. `None` unless the message is in flight and highlighted.
     pub fn number(&self, message: MessageId) -> Option<u32> {
         self.messages.iter().find(|(id, _)| *id == message).map(|(_, number)| *number)
     }

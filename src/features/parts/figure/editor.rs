@@ -19,7 +19,7 @@ pub(super) struct Editor {
     pub(super) figure: Figure,
     /// The data derived from the run for each step, in the same order as `figure.steps`.
     pub(super) facts: Vec<Facts>,
-    /// The position of the timeline's cursor, as an index into `recording.changes`.
+    /// The position of the timeline's cursor. This is an index into `recording.changes`, the list of moments at which the picture changes.
     pub(super) cursor: usize,
     /// What a step at the cursor would show.
     pub(super) preview: Option<Facts>,
@@ -30,8 +30,8 @@ pub(super) struct Editor {
 }
 
 impl Editor {
-    /// Restores the figure from the draft and proposes steps for what has happened since the draft was written. If the author has paused
-    /// the run (`has_frozen`), the paused moment is proposed too.
+    /// Restores the figure from `draft` (the author's saved edits), and proposes new steps for what has happened in the run since those
+    /// edits. If the author has paused the run (`has_frozen`), the paused moment is proposed as a step too.
     pub(super) fn open(player: &Player, draft: &[String], has_frozen: bool) -> Result<Editor, &'static str> {
         let mut recording = Recording::of(player)?;
         let (mut draft, mut figure) = Draft::read(draft, &mut recording);
@@ -51,8 +51,9 @@ impl Editor {
                 .max()
                 .unwrap_or(recording.opening);
             let room = (MAX_PROPOSED - 1).min(MAX_STEPS.saturating_sub(figure.steps.len()));
-            // Normally, the last change before the author's pause becomes a step. If the author paused after all activity had ended, that
-            // change is just the run's last reply, which the author didn't mean to select. So don't force a step there.
+            // `change` is the latest moment, up to the current one, at which the picture changed. If the author has paused the run, that
+            // moment normally becomes a step of the figure. The exception is a pause after all activity had ended. Then `change` is only
+            // the run's last reply, which the author didn't mean to select, so don't force a step there.
             let change = recording.changes[cursor].moment;
             let is_after_story = cursor + 1 == recording.changes.len() && change < player.run.moment();
             let frozen = (has_frozen && !is_after_story).then_some(change);
@@ -106,7 +107,7 @@ impl Editor {
         })
     }
 
-    /// The step of the scenario that a step of the figure comes from.
+    /// If the figure's `step` was taken from a step that the scenario defines, returns that scenario step.
     pub(super) fn stop(&self, step: &Step) -> Option<&Stop> {
         self.recording.stops.get(step.stop?)
     }

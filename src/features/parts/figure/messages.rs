@@ -18,7 +18,7 @@ use record::Record;
 pub(super) struct Diagram {
     /// For each step, the rows that lead up to it. The first step has no rows.
     stretches: Vec<Stretch>,
-    /// How many servers there are at the end.
+    /// The number of servers at the end of the diagram.
     servers: usize,
     has_clients: bool,
     omits_heartbeats: bool,
@@ -50,7 +50,7 @@ struct Row {
 
 #[derive(Clone, PartialEq, Debug)]
 enum Content {
-    /// The same message to one receiver or several.
+    /// A message from `from` to the receivers in `to`. Identical messages to several receivers share one row.
     Message { from: Endpoint, to: Vec<Endpoint>, ending: Ending },
     /// A note on a server's lifeline about something that the server does or that happens to it.
     Note(ServerId),

@@ -10,7 +10,7 @@ use crate::platform::{self, preferences};
 type Transfer = fn(Option<String>) -> Result<String, String>;
 
 entry! {
-    /// Returns the implementation of the `transfer_progress` export, which is documented in `element`.
+    /// Returns the function that implements the WebAssembly export `transfer_progress`. The export is documented in the `element` module.
     pub(crate) fn transfer() -> Transfer, in files { without_page }
 }
 

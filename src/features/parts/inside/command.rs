@@ -16,7 +16,7 @@ commands! {
         Join(ServerId, ServerSet) = one_of(&["part"]);
         /// Cut or heal the link from one server to another.
         Switch(ServerId, ServerId) = one_of(&["cut"]);
-        /// Show another side of the card.
+        /// Show another page of the server's card, such as the page with its links. A small screen shows only one page at a time.
         Turn(Side);
     }
 }
@@ -48,8 +48,8 @@ impl CommandHandler<State> for Command {
         )
     }
 
-    /// The command is only allowed if its actions would also be allowed as scenario statements. A saved session stores the actions as
-    /// statements, so a locked statement would prevent the session from loading again.
+    /// Allows the command only if the host page also allows its actions as scenario statements. A saved session stores actions as
+    /// statements, and a session that contains a forbidden statement couldn't be loaded again.
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         self.actions(cx.player)
             .iter()

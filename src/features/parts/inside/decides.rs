@@ -144,7 +144,8 @@ fn rule(decision: &Decision) -> Html {
         return html! { <p class="by-rule off">{ link }{ " " }<span>{ tr!("This rule is off: {}.", translated(rule_broken_by(flaw))) }</span></p> };
     }
     let ruling = decision.main();
-    // When a leader counts the copies of an entry after an acknowledgement, it is applying the commit rule.
+    // If the decision includes counting how many servers store an entry, show the leader's commit rule. A leader does this count after an
+    // acknowledgement.
     let counts_copies =
         ruling.checks.iter().any(|check| matches!(check.comparison, Comparison::Copies { .. }));
     let rule = if counts_copies { Some(raft::Rule::Leaders4) } else { decision.rule_of(ruling) };

@@ -32,7 +32,7 @@ pub struct State {
     packing: Option<String>,
     /// Whether the session that is being shared was exported from *Make a figure*.
     is_figure: bool,
-    /// Whether the link is copied as soon as it is ready.
+    /// Whether to copy the share link to the clipboard as soon as the link is ready.
     copies: bool,
 }
 
@@ -59,7 +59,8 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
         Route::Lesson(_) => actions == 0 && player.has_lessons_seed() && player.student().is_none(),
         // A practice question is random, so the short URL would open a different question.
         Route::Practice(_) => false,
-        // The start page sends one request to its cluster automatically, so exactly one action means that the run is unchanged.
+        // The start page sends one request to its cluster automatically, and that request counts as an action. So a run with exactly one
+        // action hasn't been changed by the visitor.
         _ => {
             actions == 1
                 && !player.has_scenario()

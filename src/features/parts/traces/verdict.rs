@@ -75,8 +75,8 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Whether everything in the run was checked. `TraceCoverage` is only needed to tell whether the answers to clients were checked, so it
-/// isn't computed if the log records no faults or client events (`surroundings`).
+/// Whether everything in the run was checked. The last condition computes a `TraceCoverage` to find out whether the answers to clients were
+/// checked. That computation is skipped if the log file records no faults or client events (`surroundings`).
 fn is_all_checked(run: &Run) -> bool {
     let trace = &run.trace;
     trace.has_decisions()
@@ -118,7 +118,8 @@ fn remarks(run: &Run, name_line: impl Fn(u32) -> String) -> Html {
     run.remarks.iter().map(line).collect()
 }
 
-/// The input of `coverage`. `until` is `Some` only if no mistake was found, and holds the text from the `until` function.
+/// The input of the `coverage` function. If no mistake was found, the field `until` holds the prefix for the verdict, such as
+/// “Up to 1 s, ”, which may be empty. Otherwise, `until` is `None`.
 #[derive(PartialEq)]
 struct Checked {
     run: Run,

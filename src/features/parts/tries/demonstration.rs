@@ -6,7 +6,7 @@ use super::recipes::{Step, Who, has_new_leader};
 use crate::features::prelude::*;
 use crate::features::{evidence, look, server, stage, time};
 
-/// The wall-clock time before each press.
+/// How long the demonstration waits before it presses each button, in microseconds of wall-clock time.
 const PRESS_US: u64 = 1_500_000;
 
 pub(super) struct Demonstration {

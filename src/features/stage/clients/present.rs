@@ -11,7 +11,8 @@ use crate::features::prelude::*;
 use crate::features::stage::geometry::{ClientSet, Needs};
 use crate::features::stage::inputs::StageInputs;
 
-/// Adds the clients to the layout's requirements. If any clients have names, the unnamed clients are only used for setup and are omitted.
+/// Adds the clients that must be drawn to `needs`, the requirements for the layout. If the scenario gives names to some clients, only those
+/// clients are drawn, because the unnamed clients only serve to set up the cluster.
 pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     let player = inputs.player;
     let mut clients = ClientSet::default();

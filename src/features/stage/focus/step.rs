@@ -24,7 +24,7 @@ const MAX_IN_FOCUS: usize = 6;
 player::linked! {
     static OF_SENTENCE: fn(&Named, StageInputs<'_>) -> SentenceLabels = sentence::labels;
     fn of_sentence();
-    /// Registers the lazily loaded code for the labels that only a scenario's sentence can request.
+    /// Registers the lazily loaded code that creates certain labels. These labels are only shown when a step of a scenario asks for them.
     pub(crate) fn link_sentences();
 }
 
@@ -47,7 +47,8 @@ pub(super) fn focus_on(named: Named, inputs: StageInputs<'_>) -> StageFocus {
     let mut all = candidates(first, happened, &flights, &named, inputs);
     all.extend(last);
     for label in choose(all, &named) {
-        // A link has room for only one arrow, and the author's labels take priority.
+        // The link between two servers has room for only one labeled arrow. Skip this label if the link already has one. The labels that
+        // the scenario's author wrote were added first, so they take priority.
         let is_twin = |other: &Label| other.anchor.shares_link(label.anchor);
         if !labels.iter().any(is_twin) {
             labels.push(label);
@@ -82,9 +83,9 @@ fn is_asked_for(shown: Shown, named: &Named) -> bool {
     matches!(shown, Shown::Usually(keyword) | Shown::OnlyIf(keyword) if named.has(keyword))
 }
 
-/// Selects the labels to show at a step, and sorts them by priority. Labels with the same `Shown` value are of the same kind. The result
-/// starts with one label of each kind, and the remaining labels follow. Within a kind, a label has a higher priority if the step mentions
-/// the servers that the label is attached to.
+/// Selects the labels to show at a step, and sorts them by priority. The labels are grouped by their `Shown` value. The best label of each
+/// group comes first, followed by all remaining labels. Within a group, a label is better if the step mentions the servers that the label
+/// is attached to.
 fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     candidates.retain(|(shown, _)| match shown {
         Shown::Always => true,
@@ -103,8 +104,8 @@ fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     chosen.into_iter().map(|(_, label)| label).collect()
 }
 
-/// All possible labels, the most informative first. `of_sentence` is inserted after the labels that are always shown. `happened` is
-/// inserted near the end, just before the labels of heartbeats.
+/// Lists all labels that the step could show, the most informative first. The caller supplies two lists of labels. `of_sentence` is
+/// inserted after the labels that are always shown, and `happened` is inserted near the end, just before the labels of heartbeats.
 fn candidates(
     of_sentence: Vec<(Shown, Label)>,
     happened: Vec<(Shown, Label)>,
@@ -162,7 +163,8 @@ fn has_name_of(packet: &Packet, named: &Named) -> bool {
 }
 
 fn when_shown(flight: &Flight, named: &Named, inputs: StageInputs<'_>) -> Shown {
-    // A scenario usually holds a message in order to discuss it. Heartbeats, however, are only held to keep them out of the way.
+    // If a scenario holds back a message, the step is usually about that message, so the message gets a label. This doesn't apply to
+    // heartbeats, which a scenario only holds back to keep them out of the way.
     let is_held_for_step = !named.has_focus && !is_routine(&flight.packet, inputs.run.world());
     let is_held = flight.held.is_some();
     Shown::Usually(match &flight.packet {
@@ -205,8 +207,8 @@ fn flights_in_focus<'a>(named: &Named, inputs: StageInputs<'a>) -> Vec<(MessageI
         |flight: &Flight| Anchor::Arrow { from: flight.packet.from(), to: flight.packet.to() }.servers();
     let named_ends = |flight: &Flight| ends(flight).intersection(named.servers).len();
     let mut flights = visible(inputs);
-    // A sentence such as *S1 asks the others* mentions only the sender. So only require both the sender and the receiver to be mentioned if
-    // some message meets that condition.
+    // Prefer messages whose sender and receiver are both mentioned in the step's text. If there is no such message, one of the two is
+    // enough, because a sentence such as *S1 asks the others* mentions only the sender.
     let most = flights.iter().map(|(_, flight)| named_ends(flight)).fold(1, u32::max);
     let needed = if !named.servers.is_empty() && inputs.player.narrows_focus() { most } else { 0 };
     flights.retain(|(id, flight)| {

@@ -12,8 +12,8 @@ const FACE: f64 = 29.0;
 /// The height of a client's name and status, in em.
 const CLIENT_WORDS: f64 = 2.9;
 
-/// The client whose portrait represents `client` in the picture. All one-shot clients, which don't retry automatically, share the visitor's
-/// portrait.
+/// The client whose portrait represents `client` in the picture. Most clients have their own portrait. Clients that send a request only
+/// once, without retrying, all share the portrait of the visitor's client.
 pub(crate) fn figure_of(client: ClientId) -> ClientId {
     if Client::is_one_shot(client) { World::VISITOR } else { client }
 }
@@ -42,13 +42,13 @@ impl ClientSet {
 pub(crate) enum ClientStyle {
     /// A portrait, with the name and the status below it.
     Figure,
-    /// The name and the status.
+    /// The client's name and status, without a portrait.
     Words,
     /// Only the name.
     Name,
     /// The clients stand side by side, each with the name and the status beside a small portrait.
     Strip,
-    /// The clients are drawn as the buyers in the ticket shop.
+    /// The layout of the lessons about a ticket shop, in which the clients are drawn as customers who want to buy the same seat.
     Shop(Shop),
 }
 
@@ -83,19 +83,20 @@ pub(crate) struct ClientPlace {
     pub(crate) status: Vector,
 }
 
-/// The layout for the ticket shop lessons: the positions of the buyers, their tickets, and the seat that is for sale. `shop.rs` computes
-/// these positions.
+/// The layout for the lessons about a ticket shop, in which two clients (`buyers`) want to buy the same seat. Holds the positions of the
+/// clients, their tickets and the seat. `shop.rs` computes these positions.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Shop {
     pub(crate) seat: Vector,
     pub(crate) tickets: [Vector; 2],
     pub(super) buyers: [ClientPlace; 2],
-    /// The scale of the tickets. `seat_unit` and `disk_unit` are the scales of the seat and the disks. `disk_unit` is 0 if no disks are
-    /// drawn.
+    /// The scale factor for drawing the tickets. Likewise, `seat_unit` is the scale factor for the seat, and `disk_unit` is the one for the
+    /// servers' disks. `disk_unit` is 0 if no disks are drawn.
     pub(crate) unit: f64,
     pub(crate) seat_unit: f64,
     pub(crate) disk_unit: f64,
-    /// Whether a buyer's status and ticket share one position, so that only one of them can be shown.
+    /// Whether space is so tight that a client's status text and the client's ticket share one position. Only one of the two can then be
+    /// shown.
     pub(crate) is_tight: bool,
     /// Whether the servers in the lower half of the ring have their disks below them instead of beside them.
     pub(super) has_disks_below: bool,

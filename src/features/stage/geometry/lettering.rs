@@ -2,7 +2,7 @@
 
 use crate::ui::point::{Vector, vector};
 
-/// The height of a line on a plate, in em.
+/// The height of one line of a label's text, in em.
 const LINE_HEIGHT: f64 = 1.2;
 /// The padding between a plate's text and its edge.
 pub(super) const PADDING: Vector = vector(8.0, 5.0);

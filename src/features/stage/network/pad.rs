@@ -99,7 +99,7 @@ fn command_for(stroke: &[Vector], layout: Layout) -> Option<stage::Command> {
     (!crossed.is_empty()).then_some(stage::Command::Stroke(crossed))
 }
 
-/// The largest distance between a click and its link.
+/// A click counts as a click on a network link if it is at most this far from the link.
 const MAX_CLICK_DISTANCE: f64 = 16.0;
 /// A line that ends this close to its start counts as closed.
 const MAX_LOOP_GAP: f64 = 70.0;
@@ -148,7 +148,7 @@ mod tests {
         pairs(layout.servers).filter(|(one, other)| some.contains(*one) != some.contains(*other)).collect()
     }
 
-    /// A stroke through these points, with points in between as a hand draws it.
+    /// Simulates a hand-drawn line through `corners`, by adding evenly spaced points between each corner and the next.
     fn drawn(corners: &[Vector]) -> Vec<Vector> {
         let steps = |pair: &[Vector]| {
             let (from, way) = (pair[0], pair[1] - pair[0]);

@@ -7,7 +7,8 @@ use crate::features::prelude::*;
 /// Draws the reader's progress on their learning path, and the *Continue* button.
 pub(super) fn resume(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
-    // The introductory ticket shop lessons (the story) are counted separately from the rest of the path, as in the header above a lesson.
+    // The course begins with a few lessons about a ticket shop, called the story. Count the progress in those lessons separately from the
+    // progress in the rest of the learning path, as the header above a lesson does.
     let is_story = progress.path == Path::Story || progress.next().is_some_and(Lesson::is_story);
     let lessons = || progress.path.among(LESSONS).filter(|lesson| lesson.is_story() == is_story);
     let name = if is_story {

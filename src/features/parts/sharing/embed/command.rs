@@ -12,9 +12,10 @@ commands! {
         /// Open the dialog.
         Open = button("embed", "Embed", translatable("Embed this playground"))
             .help("Create an HTML tag, an iframe or a link for your own page, with a preview").keys(&["<"]);
-        /// Open the dialog for the text of a scenario, instead of the visitor's run.
+        /// Open the dialog to embed a figure (a recorded run with captions) instead of the visitor's run. The string is the figure's
+        /// scenario text.
         OpenFigure(String);
-        /// Save the text of a scenario as one HTML file.
+        /// Save a figure (a recorded run with captions) as one HTML file. The string is the figure's scenario text.
         SaveFigure(String);
         /// Save what the dialog shows as one HTML file.
         SavePage = button("save-page", "Save HTML file", "Save this playground as one HTML file");
@@ -26,7 +27,7 @@ commands! {
         Note(String);
         /// Close the dialog.
         Close = button("close-embed", "", "Close").icon(icon::CLOSE).always();
-        /// Copy the code to the clipboard.
+        /// Copy the embed code to the clipboard in the given form, such as an HTML tag or a link.
         Copy(Form) => FORMS;
         /// Change the settings.
         SetSettings(Box<EmbedSettings>);
@@ -85,8 +86,8 @@ impl CommandHandler<State> for Command {
             }
             Command::SetSettings(settings) => {
                 let before = std::mem::replace(&mut state.settings, *settings);
-                // The meaning of `Beginning` depends on `has_tools`. If the tool panels are shown, a scenario starts before its first step.
-                // If they are hidden, it starts at its first step.
+                // Search for the starting moment again if `has_tools` changed while the start is `Beginning`. With the tool panels shown, a
+                // scenario begins before its first step. With the panels hidden, the scenario begins at its first step.
                 let is_other_beginning =
                     before.start == StartChoice::Beginning && before.has_tools != state.settings.has_tools;
                 if before.start != state.settings.start || is_other_beginning {

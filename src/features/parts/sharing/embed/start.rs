@@ -16,7 +16,7 @@ pub(super) enum StartSearch {
     /// A separate `Player`, which isn't shown, is seeking to the starting moment. The flag is true if the moment is the scenario's first
     /// step.
     Seeking(Box<Player>, Reproduction, bool),
-    /// The moment was found, and the browser is still creating its link.
+    /// The starting moment was found, and the browser is still encoding the share link for that moment.
     Packing(StartingMoment),
     /// The moment is found, and its link is ready if it needs one.
     Found(StartingMoment),
@@ -24,7 +24,7 @@ pub(super) enum StartSearch {
     Failed(String),
 }
 
-/// A starting moment.
+/// The moment at which an embedded playground starts, and how to reproduce that moment.
 #[derive(Clone)]
 pub(super) struct StartingMoment {
     reproduction: Reproduction,
@@ -65,7 +65,7 @@ impl State {
         }
     }
 
-    /// The snippet for the current settings. `None` until the starting moment and its link are ready, or if the size is invalid.
+    /// The embed code for the current settings. `None` until the starting moment and its share link are ready, or if the size is invalid.
     pub(super) fn snippet(&self, screen: &Screen) -> Option<Snippet> {
         let StartSearch::Found(StartingMoment { reproduction, pin, title }) = self.start_search.as_ref()?
         else {
@@ -112,7 +112,8 @@ impl State {
     }
 }
 
-/// The snippet for a figure, with the default settings. Its link is left empty.
+/// The embed code for a figure (a recorded run with captions) whose scenario is `text`. The code uses the default settings, and its share
+/// link is left empty.
 pub(super) fn figure_snippet(text: String, screen: &Screen) -> Snippet {
     let (probe, _) = Options { text: Some(text.clone()), ..Options::default() }.player(0, Vec::new());
     Snippet {
@@ -125,7 +126,8 @@ pub(super) fn figure_snippet(text: String, screen: &Screen) -> Snippet {
     }
 }
 
-/// Makes a scenario text start at its first step. A lesson needs no such setting, because it opens at its first step by default.
+/// If `reproduction` holds the text of a scenario, adds a setting that starts the scenario at its first step. A built-in lesson needs no
+/// such setting, because it opens at its first step by default.
 fn at_first_step(reproduction: Reproduction) -> Reproduction {
     match reproduction {
         Reproduction::Text { .. } => starting_at(reproduction, "first-step"),
@@ -148,7 +150,7 @@ fn start_here(run: Reproduction, player: &Player, screen: &mut Screen) -> StartS
     describe_start(reproduction, false, player, screen)
 }
 
-/// Creates a second player with the same options as the embedded playground, and makes it seek to `place`.
+/// Creates a hidden `Player` with the same options as the embedded playground, and makes it seek to `place`.
 fn seek_start(reproduction: Reproduction, place: Place, player: &Player, screen: &Screen) -> StartSearch {
     let mut options = match &reproduction {
         Reproduction::Settings(settings) => parse_settings(settings),
@@ -227,15 +229,16 @@ fn settings_of(player: &Player) -> Vec<AttributeValue> {
     let setup = player.world().setup();
     let seed = ("seed", setup.seed.to_string());
     let Some(name) = player.lesson() else {
-        // Always write `load`, even if it is zero. Without this setting, the playground's own page would generate client requests by
-        // default.
+        // Always include the `load` setting (the interval between automatic client requests), even if it is zero. Without this setting, the
+        // playground's own page would send such requests by default.
         let load = setup.load_interval.map_or(0, Duration::as_millis);
         return vec![seed, ("servers", setup.servers.to_string()), ("load", format!("{load}ms"))];
     };
     [("scenario", name.to_owned())].into_iter().chain((!player.has_lessons_seed()).then_some(seed)).collect()
 }
 
-/// Adds a `start` setting to a reproduction. A link is left unchanged, because it already includes its starting moment.
+/// Adds the setting `start` with the value `moment` to `reproduction`. If `reproduction` is a share link, it is left unchanged, because a
+/// link already includes its starting moment.
 fn starting_at(mut reproduction: Reproduction, moment: &str) -> Reproduction {
     if let Reproduction::Settings(settings) | Reproduction::Text { settings, .. } = &mut reproduction {
         settings.push(("start", moment.to_owned()));
