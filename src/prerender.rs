@@ -37,7 +37,7 @@ pub struct Place {
     pub picture: String,
     /// The prerendered cluster in several sizes, by decreasing height.
     pub shapes: Vec<picture::Shape>,
-    /// The text that can be read without the wasm, as HTML.
+    /// The page's static text as HTML, which is readable even if the wasm never loads.
     pub text: String,
 }
 
@@ -118,7 +118,7 @@ impl Site {
         html! { <a href={format!("{}{path}", self.root)}>{ words.into() }</a> }
     }
 
-    /// The links at the end of each text.
+    /// The *More to read* links at the end of each page's prerendered text.
     fn more(&self) -> Html {
         let lists = [LibraryPage::Map, LibraryPage::Paper, LibraryPage::Recaps, LibraryPage::Questions]
             .map(|page| self.link(&Route::Library(page).path(), page.title()));

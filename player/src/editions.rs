@@ -6,8 +6,9 @@ use scenario::{Line, Scenario, Statement};
 /// The prefix of a `# line N` comment, which says that the next line had the number N when the lesson was released.
 const NUMBER: &str = "# line ";
 
-/// Converts `wanted`, a line number in a lesson's current text, to the stable number that host pages use. Lines that only affect the
-/// display aren't counted. Lines that were added before a `# line N` comment all get the number N − 1.
+/// Converts `wanted`, a line number in a lesson's current text, to the stable number by which host pages refer to that line. Lines that
+/// only affect the display aren't counted. A `# line N` comment fixes the number of the next line at N. If lines were added before such a
+/// comment, their numbers are capped at N − 1.
 pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
     let mut number = 1;
     for (at, line) in (1..).zip(text.lines()) {
@@ -31,7 +32,8 @@ pub(crate) fn update(stored: &mut Scenario, mut lesson: Scenario) {
     if !stored.has_solution() {
         lesson.lines.truncate(lesson.solution());
     }
-    // Don't update a student's variant of the lesson. It has a different seed, and its sentences name different servers.
+    // Compare the seeds so that a student's own variant of the lesson isn't updated. A variant has a different seed, and its sentences name
+    // different servers.
     if stored.setup.seed == lesson.setup.seed && actions(&stored.lines).eq(actions(&lesson.lines)) {
         (stored.title, stored.lines) = (lesson.title, lesson.lines);
     }

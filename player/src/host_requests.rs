@@ -12,7 +12,7 @@ use crate::{Player, text};
 
 pub use request::{HostRequest, StatementError, read_statement};
 
-/// The queue of host requests that have no reply yet.
+/// The queue of requests from the host page (the page that embeds the playground) that have no reply yet.
 #[derive(Default)]
 pub(crate) struct HostRequests {
     current: Option<HostRequest>,
@@ -24,8 +24,8 @@ pub(crate) struct HostRequests {
 const MAX_HOST_REQUESTS: usize = 200;
 
 impl HostRequests {
-    /// Returns the next statement to run. Before that, replies to each request that has no statements left, and fails each request whose
-    /// next statement the host page has locked.
+    /// Returns the next statement to run from the host page's requests. While looking for that statement, it replies to each request whose
+    /// statements have all run. It also fails a request whose next statement isn't allowed because the host page has locked that command.
     pub(crate) fn next_statement(&mut self) -> Option<Statement> {
         loop {
             self.current = self.current.take().or_else(|| self.waiting.pop_front());

@@ -15,7 +15,7 @@ pub use review::{ReviewItem, Reviews};
 use experiment::{Feat, Feats};
 use lessons::{LESSONS, Lesson, Path, Practice, Stop};
 
-/// The first line of the stored text, and of a file.
+/// The first line of the progress text in the browser's storage, and of a progress file.
 const FIRST_LINE: &str = "raft-progress 1";
 const DONE: &str = "done ";
 const SHOWN: &str = "shown ";
@@ -29,8 +29,8 @@ pub struct LearningProgress {
     done: Vec<Done>,
     /// The tasks whose solution the visitor has watched. These tasks don't count as done, but the course continues past them.
     shown: Vec<&'static Lesson>,
-    /// The unfinished lesson that was opened most recently. It isn't part of the stored progress text, because a second tab would then
-    /// overwrite that text whenever it opens a lesson.
+    /// The unfinished lesson that was opened most recently. This field is left out of the stored progress text. Otherwise a second browser
+    /// tab would overwrite that text whenever it opens a lesson.
     left: Option<&'static Lesson>,
     /// The path through the course that the visitor has chosen.
     pub path: Path,
@@ -96,8 +96,8 @@ impl LearningProgress {
     /// lesson on their chosen path, counting from the lesson that they finished most recently. Tasks whose solution was shown are skipped.
     pub fn next(&self) -> Option<&'static Lesson> {
         let latest = self.done.last().map(|done| done.lesson);
-        // After a lesson that isn't on the core path, search from the start of its chapter. The core lessons come first in a chapter,
-        // and finishing another lesson is no reason to skip them.
+        // If the latest finished lesson isn't one of the core lessons (`Path::Core`), search from the start of its chapter. The core
+        // lessons come first in a chapter, so searching from the finished lesson would skip them.
         let from = latest.map(|lesson| match lesson.chapter() {
             Some(chapter) if !Path::Core.has(Stop::Lesson(lesson)) => &chapter.lessons[0],
             _ => lesson,
@@ -107,7 +107,7 @@ impl LearningProgress {
         self.left.into_iter().chain(on_path).find(|lesson| self.is_ahead(lesson))
     }
 
-    /// Where *Continue* leads: to the next lesson, or to the end.
+    /// Where *Continue* leads: to the next lesson, or to the end of the course.
     pub fn next_stop(&self) -> Stop {
         self.next().map_or(Stop::End, Stop::Lesson)
     }
@@ -135,8 +135,8 @@ impl LearningProgress {
         )
     }
 
-    /// Merges in the stored text, which other tabs may have changed. Keeps the additions and removals that this tab has made since it
-    /// last read or wrote the text.
+    /// Merges in `stored`, the progress text from the browser's storage, which other tabs may have changed. Keeps the additions and
+    /// removals that this tab has made since it last read or wrote that text.
     pub fn follow(&mut self, stored: &str) {
         if stored == self.stored {
             return;
@@ -161,7 +161,7 @@ impl LearningProgress {
             let results = text.lines().skip(1).filter(|line| !line.starts_with(record::PREFIX));
             results.flat_map(|line| [line, "\n"]).collect()
         };
-        // If the visitor has pressed *Reset*, remove the stored results too.
+        // After the visitor presses *Reset*, this tab has no lesson results. In that case, remove the results from the storage too.
         let is_reset = results_in(&self.text()).is_empty();
         let results = if is_reset { String::new() } else { results_in(&self.stored) };
         let lines = results + &self.tests.lines();
@@ -177,7 +177,7 @@ impl LearningProgress {
         self.left = None;
     }
 
-    /// Clears all the progress that `text` writes out.
+    /// Clears the part of the progress that is stored in the browser, which is everything that the method `text` writes.
     fn clear(&mut self) {
         let (stored, today) = (std::mem::take(&mut self.stored), self.reviews.today);
         *self = LearningProgress { left: self.left, stored, ..Default::default() };
@@ -205,8 +205,8 @@ impl LearningProgress {
             let name = line.strip_suffix(MISSED).unwrap_or(line);
             if let Some(lesson) = Lesson::named(name) {
                 self.finish(lesson, name != line);
-                // Earlier versions stored no dates, and only one result for all questions of a lesson. Treat that result as yesterday's
-                // answer to each question.
+                // Progress that was stored by an older version of the playground has no dates, and only one result for all questions of a
+                // lesson. Treat that result as yesterday's answer to each question.
                 for question in (0..lesson.questions()).map(|index| ReviewItem::Question(lesson, index)) {
                     if !self.reviews.knows(question) {
                         self.reviews.answer(question, name == line, self.reviews.today.saturating_sub(1));

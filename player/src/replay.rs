@@ -10,7 +10,8 @@ use raft::{LogIndex, ServerSet, Time};
 use scenario::{Scenario, Sentence};
 use sim::{BranchId, Moment};
 
-/// The visitor's actions in a replay, and the first decision that changes because the missing Raft rule is switched on.
+/// Describes a replay of the visitor's actions with a previously disabled Raft rule switched on. It holds the actions, and the first
+/// decision that the rule changes.
 pub(crate) struct Replay {
     /// The name of each action, with its time in the replay.
     pub(crate) moves: Vec<(Time, String)>,
@@ -22,12 +23,13 @@ pub struct TurningPoint {
     pub(crate) moment: Moment,
     /// What the server does, and why.
     pub sentence: Sentence,
-    /// The servers that the picture highlights, together with `entry`.
+    /// The servers that the picture highlights. The log entry at index `entry` is highlighted too.
     pub(crate) servers: ServerSet,
     pub(crate) entry: Option<LogIndex>,
 }
 
-/// A replay of the visitor's actions in free play. Unlike a task's replay, it is a section of a branch rather than a separate run.
+/// A replay of the visitor's actions in free play, with a previously disabled Raft rule switched on. It is a section of a branch in the
+/// visitor's own run, whereas the replay of a lesson's task is a separate run.
 pub(crate) struct Rerun {
     pub(crate) branch: BranchId,
     pub(crate) start: Moment,
@@ -42,15 +44,16 @@ crate::linked! {
 }
 
 impl Replay {
-    /// Analyzes the replay of a task. `run` is the replay, and must be at its first step.
+    /// Analyzes the replay of the reader's attempt at the lesson's `task`. `run` is the run that replays the attempt, and must be at its
+    /// first step.
     pub(crate) fn of(task: &Scenario, run: &Experiment) -> Option<Replay> {
         comparer()?(task, run)
     }
 }
 
 impl Rerun {
-    /// The length of the quiet period around `now`, in virtual microseconds. The replay is divided into such periods at its start, at each
-    /// action, at its `TurningPoint` and at its end.
+    /// The virtual time, in microseconds, between the last notable moment at or before `now` and the next one. The notable moments are the
+    /// replay's start, each action, the `TurningPoint` and the replay's end.
     pub(crate) fn pause_us(&self, now: Time) -> u64 {
         let (mut from, mut to) = (self.start.at, self.end.at);
         let turn = self.replay.turning_point.as_ref().map(|point| point.moment.at);

@@ -58,7 +58,7 @@ pub(crate) fn link_steps() {
 pub struct State {
     /// The selected tool.
     pub(super) tool: Option<Tool>,
-    /// The chosen link, with the lower number first.
+    /// The selected link, as the servers at its two ends. The server with the lower number comes first.
     pub(super) link: Option<(ServerId, ServerId)>,
     /// `Some` while the request card of the client *You* is open. It holds the text that the request field had before the card opened.
     composing: Option<String>,
@@ -72,15 +72,15 @@ pub struct State {
     prerendered: Option<(Scene, bool)>,
     /// The size in pixels that the browser has measured. It can be larger than `size` while the prerendered layout is still in use.
     measured: Option<(u32, u32)>,
-    /// How many pixels the open inspector covers at the left of the picture.
+    /// How many pixels at the left of the picture are covered by the inspector (the card of the selected server, message or entry).
     covered: u32,
-    /// The sides of a network partition, by which the servers are ordered in the picture. This field isn't updated while the inspector is
-    /// open.
+    /// The sides of a network partition, which determine the order of the servers in the picture. This field isn't updated while the card
+    /// of a server, message or entry is open in the inspector.
     seated_by: Vec<ServerSet>,
     /// Whether servers glide to their new positions. This is set when a partition reorders the servers, and cleared when the available
     /// space changes.
     glides: bool,
-    /// The message that the visitor dropped last, and on which branch.
+    /// The message that the visitor dropped most recently, and the branch of the run on which they dropped it.
     dropped: Option<(Dropped, BranchId)>,
 }
 
@@ -89,7 +89,8 @@ pub struct State {
 pub enum Tool {
     /// Clicks select the servers of one side of a partition.
     Partition(ServerSet),
-    /// A line cuts the links that it crosses. Selecting two servers cuts the link between them.
+    /// The visitor cuts links, either by drawing a line across them or by selecting the servers at both ends of a link. Holds the first
+    /// selected server, if any.
     Cut(Option<ServerId>),
 }
 
@@ -133,8 +134,9 @@ impl Feature for State {
 }
 
 impl State {
-    /// Closes the request card, and returns whether it was open. While the card is closed, *Send* must send a plain write. So if the
-    /// request field holds anything but a write, the field is reset to the text that it had before the card opened.
+    /// Closes the card in which the visitor types requests, and returns whether the card was open. While the card is closed, the *Send*
+    /// button must send a plain write. So if the request field holds anything but a write, the field is reset to the text that it had
+    /// before the card opened.
     fn close_requests(&mut self, player: &mut Player) -> bool {
         let Some(before) = self.composing.take() else { return false };
         if !matches!(player.request.operation(), Ok(sim::Operation::Set { .. })) {

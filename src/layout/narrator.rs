@@ -17,7 +17,7 @@ use crate::words::{Explained, marked};
 /// How long an outcome is shown, in virtual time, before the narrator suggests what to try next. At the *auto* speed, this takes nine
 /// seconds of wall-clock time.
 const SUGGESTS_AFTER: Duration = Duration::from_millis(180);
-/// If the gray line below the headline is wider than this, it has no room for a suggestion.
+/// If the gray line below the headline is wider than this many letters, it has no room for a *Try this* suggestion.
 const MAX_WIDTH_BESIDE_SUGGESTION: usize = 90;
 
 fn narration(cx: &ViewContext) -> Words {
@@ -83,7 +83,8 @@ fn announce(player: &Player, Words { headline, detail, .. }: &Words) -> Html {
     let is_outcome = |episode: &Episode| {
         !episode.is_open() || episode.is_harm() || episode.outlook(&player.run).is_blocked()
     };
-    // In the ticket shop lessons, the clients have names and announce their own outcomes.
+    // Don't announce the outcome if the clients have names, as in the ticket shop lessons. Such clients have their own screen reader
+    // announcements for their outcomes.
     let outcome = (subject.is_none_or(is_outcome) && !player.names().are_given()).then(|| {
         let repeats_action = subject.is_some_and(|episode| {
             matches!(episode.kind, Kind::Action { .. }) && episode.author() == Some(Author::Visitor)
@@ -117,8 +118,8 @@ fn as_news(player: &Player, headline: &str, detail: &str) -> Html {
 
 /// Returns the headline and the screen reader announcements that describe the selected server or its decision.
 fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
-    // The server's card may cover the list of request outcomes. So if a request's status has changed since the card was opened, the line of
-    // detail begins with that news.
+    // The server's card may cover the list of request outcomes. So if a request's status has changed since the card was opened, report that
+    // change at the start of the gray line below the headline.
     let has_news =
         |episode: &&Episode| episode.request().is_some_and(|request| request.receipt.changed > sight.opened);
     let request = player.subject().filter(has_news).filter(|_| !player.shows_decision());
@@ -145,13 +146,14 @@ fn of_replay(player: &Player) -> Option<(String, String)> {
     }
 }
 
-/// The headline and detail for a run that the visitor didn't create: a learner's servers, an imported log, or an unchanged scenario. While
-/// the tools are open, the text describes the latest event, unless the event list already shows that event.
+/// The headline and the line of detail for a run that the visitor's own actions didn't create. Such a run shows a learner's Raft
+/// implementation, an imported log file, or an unchanged scenario. While the *Details* tools are open, the text describes the latest event,
+/// unless the event list already shows that event.
 fn of_others(cx: &ViewContext) -> Option<(String, String)> {
     let player = cx.player;
     let situation = || Situation::of(player.world());
     if player.has_guests() {
-        // Leave out the detail, because the reason for a mistake is shown beside the learner's code.
+        // Return only a headline. The reason for a mistake is already shown beside the source code of the learner's Raft implementation.
         let mistake =
             player.mistaken_guest().map(|(server, mistake)| scenario::narrate_mistake(server, mistake));
         return Some((
@@ -159,8 +161,8 @@ fn of_others(cx: &ViewContext) -> Option<(String, String)> {
             String::new(),
         ));
     }
-    // The visitor's own run is narrated from its `chronicle`, which doesn't record events replayed from an imported log. A run with an
-    // imported log therefore never counts as the visitor's own.
+    // The text for the visitor's own run is built from the run's `chronicle` (its record of requests and elections). The chronicle doesn't
+    // record events that are replayed from an imported log file, so a run with such a file never counts as the visitor's own.
     let is_own = player.is_free_play() || player.has_changed_run() && player.world().setup().trace.is_none();
     if is_own || cx.screen.detail(player) != Detail::Tools {
         return None;
@@ -197,7 +199,8 @@ fn draw((headline, detail): &(String, String)) -> Html {
     }
 }
 
-/// Renders the headline while the tools are closed. Glossary words aren't underlined, so the only link is the *Try this* suggestion.
+/// Renders the headline while the *Details* tools are closed. Glossary words aren't underlined here, so the only link is the *Try this*
+/// suggestion.
 fn draw_calm(
     (headline, detail, next, on): &(String, String, Option<&'static str>, Callback<Command>),
 ) -> Html {

@@ -31,9 +31,9 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     }
 }
 
-/// The four action buttons of free play, except any that the host page has locked. They are hidden during a *Show me*
-/// demonstration, which has its own buttons. When the run pauses because a client got a wrong result, replay buttons take their
-/// place, and stay during the replay.
+/// Renders the four action buttons of free play, except any that the host page has locked. The buttons are hidden during a *Show me*
+/// demonstration, which has its own buttons. If the run pauses because a client got a wrong result, they are replaced by buttons that
+/// control a replay with the disabled Raft rule switched on. Those buttons stay during the replay.
 pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     if cx.player.is_demonstrating() {
         return Html::default();
@@ -65,8 +65,8 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <div class="actions">{ for all.into_iter().flatten().map(button) }</div> }
 }
 
-/// The command and label of the main button before and during a replay. Returns `None` if the visitor has paused the replay, so that the
-/// usual action buttons are shown again.
+/// The command and label of the main button before and during a replay with the disabled Raft rule switched on. Returns `None` if the
+/// visitor has paused the replay, so that the usual action buttons are shown again.
 fn way_through_replay(player: &Player) -> Option<(Command, &'static str)> {
     if player.is_at_harm() {
         Some((evidence_card::Command::WithoutFlaws.into(), translatable("Replay with the rule")))
@@ -77,7 +77,7 @@ fn way_through_replay(player: &Player) -> Option<(Command, &'static str)> {
     }
 }
 
-/// A command with its icon, its label, and the label for a narrow button.
+/// An action button, as `(command, icon, label, short label)`. The short label is used if the button is narrow.
 type Action = (Command, &'static str, String, String);
 
 fn send(player: &Player) -> Action {
@@ -98,8 +98,9 @@ fn time_out(player: &Player) -> Action {
     )
 }
 
-/// The action that crashes the leader, or another server if there is no leader. If all servers have crashed, the action restarts the first
-/// server. As long as any server is running, *Restart* appears next to each crashed server instead.
+/// The button that crashes the leader, or another running server if there is no leader. If all servers have crashed, the button restarts
+/// the first server instead. In all other cases it doesn't need to offer a restart, because each crashed server has its own *Restart*
+/// button.
 fn crash(player: &Player) -> Option<Action> {
     let world = player.world();
     let has_one_leader = world.servers_where(&|host| host.leading().is_some()).len() == 1;

@@ -23,7 +23,7 @@ pub(crate) async fn pipe(bytes: &[u8], stream: &JsValue, max_bytes: usize) -> Re
         }
         out.extend(read.value().to_vec());
     }
-    // It does not matter whether the stream can be canceled.
+    // The output is too long, so stop the stream. A failure to cancel can be ignored, because the result is an error either way.
     let _ = JsFuture::from(reader.cancel()).await;
     Err(SessionError::TooLong)
 }

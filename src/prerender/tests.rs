@@ -74,8 +74,8 @@ fn reworded(text: &str, change: fn(&str) -> String) -> String {
 /// Plays a scenario. For each step, returns the run's digest and the CSS classes of everything drawn, including the view for beginners. Two
 /// things that depend on the wording are left out: glossary underlines, and whether two answers are short enough to share a line.
 fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
-    // A reworded text isn't recognized as a built-in lesson. Append a comment so that the original text isn't recognized either, and
-    // both are treated alike.
+    // The page only recognizes a built-in lesson by its exact text, so it doesn't recognize a reworded lesson. Append an empty comment so
+    // that it doesn't recognize the original either, and treats both versions alike.
     let mut page =
         Page::new(&Options { text: Some(format!("{text}#\n")), ..Options::default() }, 1, Vec::new());
     let mut steps = Vec::new();
@@ -100,8 +100,8 @@ fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
     }
 }
 
-/// Rewording a lesson never changes its run. It can change the picture, because the picture shows anything that a step's text mentions by
-/// its exact name (`player/src/named.rs`).
+/// Rewording a lesson never changes its run. Rewording can change the picture, though, because the picture shows anything that a step's
+/// text mentions by its exact name (`player/src/named.rs`).
 #[test]
 #[ignore = "slow"]
 fn sweep_no_words_change_the_run_of_a_lesson_and_words_that_name_nothing_change_no_picture() {

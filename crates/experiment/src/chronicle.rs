@@ -1,6 +1,6 @@
-//! The chronicle records the results of a visitor's actions: the outcome of each request and each election, and the feats
-//! (classic Raft situations) achieved so far. It is computed only from events, so it doesn't depend on how the cursor reached a
-//! moment. The limits of the linearizability check don't apply to it.
+//! The chronicle records the results of a visitor's actions: the outcome of each request and each election, and the feats (classic Raft
+//! situations) achieved so far. It is computed only from events, so it is the same whether a moment was reached by playing or by seeking.
+//! The linearizability check has limits beyond which it stops checking, but those limits don't apply to the chronicle.
 
 mod elections;
 mod feat;
@@ -170,8 +170,8 @@ impl Chronicle {
         let (now, mut harm) = (Moment::of(world), None);
         let is_broken = !judges.violations().is_empty();
         for receipt in &mut self.requests.receipts {
-            // Skip a request whose outcome is final. The outcome can only change if Raft is broken, or if the request is in
-            // several log entries and so can be executed again.
+            // Skip a request whose outcome is final. There are two exceptions, in which such an outcome can still change: a safety property
+            // has been violated, or the request is in several log entries and so can be executed again.
             if receipt.fate.is_final() && !is_broken && receipt.entries.len() < 2 {
                 continue;
             }

@@ -148,7 +148,7 @@ impl LimitedCursor {
                 }
             }
         }
-        // A restart only matters between two votes.
+        // Keep a server's restart as evidence only if that server voted both before and after the restart.
         let voted = |server: ServerId, range: &[(ServerId, Witness, bool)]| {
             range.iter().any(|(owner, _, is_vote)| *owner == server && *is_vote)
         };
@@ -185,7 +185,8 @@ fn majority(server: Option<ServerId>, happened: &[Event]) -> Option<(ServerId, S
     })
 }
 
-/// Describes one step of a violation. Uses the event that matches the violation, or else the step's most important sentence.
+/// Describes one of the steps that show a violation. If the step applies or writes the entry that `verdict` is about, describes that event.
+/// Otherwise uses the most important sentence that the narration has for the step's events.
 fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> Option<Witness> {
     let moment = moment_of(happened.first()?);
     let index = |position: usize| verdict.indexes.get(position).or(verdict.indexes.last()).copied();
@@ -222,7 +223,7 @@ fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> O
     };
     let sentences = happened.iter().filter(is_own).filter_map(narrate);
     let Some(sentence) = sentences.max_by_key(|sentence| sentence.weight) else {
-        // No event of the step has a sentence, so use the description of the violation.
+        // None of the step's events has a description, so use the description of the violation instead.
         let headline = scenario::narrate_verdict(verdict).detail;
         let headline = headline.trim_end_matches(['.', '。']).to_owned();
         return Some(Witness { moment, server, headline, detail: String::new() });

@@ -9,7 +9,7 @@ use crate::landmarks::Waypoint;
 use crate::{Landmark, Ran};
 
 impl Experiment {
-    /// How far to search for a landmark past the end of the branch.
+    /// How far a search for the next `Landmark` (such as an election or a commit) may simulate past the end of the recorded branch.
     pub const LOOK_AHEAD: Duration = Duration::from_millis(60_000);
 
     /// Moves the cursor to a destination. Blocks until the seek is finished.
@@ -132,8 +132,9 @@ impl Experiment {
         self.pending_seek = Some(Seek::Next(landmark, SeekSearch { after: here, until, end: self.end() }));
     }
 
-    /// How far ahead to search. If no scenario or background load is running, the search for a server's decision ends after
-    /// `TIMEOUTS` election timeouts. A cluster that has decided nothing for that long is idle.
+    /// How far ahead to search for `waypoint`, in virtual time. The limit is usually `LOOK_AHEAD`. But if no scenario or background load is
+    /// running, the search for a server's decision ends after `TIMEOUTS` election timeouts, because a cluster that has decided nothing for
+    /// that long is idle.
     fn look_ahead(&self, waypoint: Waypoint) -> Duration {
         const TIMEOUTS: u64 = 30;
         let setup = self.world().setup();
@@ -181,7 +182,8 @@ impl Experiment {
         Arrival::Underway
     }
 
-    /// Whether this kind of landmark can still occur, either later on the branch or past its end.
+    /// Whether a moment of the kind `waypoint` can still occur, either later on the recorded branch or when the simulation continues past
+    /// the branch's end.
     fn may_come(&self, waypoint: Waypoint) -> bool {
         let Waypoint::Landmark(landmark) = waypoint else { return true };
         let comes_by_itself = match landmark {

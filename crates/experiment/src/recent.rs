@@ -59,7 +59,8 @@ impl Recent {
         self.deletions.iter().map(Arc::as_ref)
     }
 
-    /// For each pair of servers, the latest response of each kind, oldest first.
+    /// The servers' latest decisions (votes, refusals, snapshot installations and step-downs), oldest first. For each pair of deciding
+    /// server and asking server, only the latest decision of each kind is kept.
     #[must_use]
     pub fn responses(&self) -> &[Response] {
         &self.responses

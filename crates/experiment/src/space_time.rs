@@ -65,7 +65,7 @@ pub struct Passage {
     pub to: Endpoint,
     /// When the message was sent.
     pub sent: Time,
-    /// When the message was due to arrive, as far as the diagram knows. The message may have been delayed later.
+    /// The message's scheduled arrival time, as of the end of the diagram. An action after that point may still delay the message.
     pub due: Time,
     /// Whether the message arrived or was lost. `None` if it was still in flight at the end of the diagram.
     pub end: Option<Ending>,
@@ -138,12 +138,13 @@ pub enum SpaceTimeMarkKind {
         /// Whether the scenario performed the action, rather than the visitor.
         by_scenario: bool,
     },
-    /// A property was broken.
+    /// A safety property was violated.
     Violation(Property),
 }
 
 impl SpaceTime {
-    /// The maximum number of messages to keep. The messages of one step may exceed this limit.
+    /// The maximum number of messages that the diagram keeps. A step is always added in full, so the last step may take the diagram over
+    /// this limit.
     pub const MOST_MESSAGES: usize = 20_000;
     /// The maximum number of event markers to keep.
     pub const MOST_MARKS: usize = 4_000;
@@ -428,14 +429,15 @@ impl SpaceTime {
 }
 
 impl Experiment {
-    /// Moves the cursor to a nearby moment at or before `time`, without replaying the remaining steps.
+    /// Moves the cursor to a nearby moment at or before `time`. This is faster than a full seek, because the steps between that moment and
+    /// `time` aren't replayed.
     fn jump_near(&mut self, time: Time) {
         self.set_out(Destination::Time(time)).expect("a time is on the same branch");
         self.pending_seek = None;
     }
 
-    /// Whether this copy of the experiment can be reused to extend the diagram. Its cursor must be at `moment` or seeking
-    /// there, and its history must reach `until`.
+    /// Whether this copy of the experiment can be reused to extend the diagram up to the time `until`. The copy's cursor must be at
+    /// `moment` or on its way there, and the copy's recorded history must reach `until`.
     fn can_replay(&self, moment: Moment, until: Time) -> bool {
         let is_there = self.pending_seek.is_some() || self.moment().events == moment.events;
         is_there && until <= self.end().at && self.moment().events < self.end().events

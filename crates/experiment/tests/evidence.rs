@@ -1,4 +1,4 @@
-//! Evidence for broken properties.
+//! Tests for the evidence of a violated safety property, which is the list of steps that show the violation.
 
 use check::Property;
 use experiment::{Evidence, Experiment};
@@ -70,7 +70,7 @@ fn the_evidence_for_a_double_execution_includes_the_clients_answer() {
     assert_eq!(described(&answers), ["Client 1 asks to add 1 to x", "Client 1 gets its answer: done"]);
 }
 
-/// Every step of the evidence has a sentence, for all violations in the library.
+/// For every violation in the library of scenarios, each step of the evidence has a description.
 #[test]
 fn every_witness_has_a_sentence() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios");

@@ -10,7 +10,7 @@ use sim::{ServerAction, Setting};
 use crate::{Block, Instruction, Line, QuizAnswer, QuizLine, Scenario, Statement};
 
 impl Statement {
-    /// The lines of an `if` or an `again`.
+    /// The lines inside the block, if this is an `if` or an `again` statement.
     #[must_use]
     pub fn block(&self) -> Option<&[Line]> {
         match self {
@@ -85,9 +85,9 @@ impl Scenario {
         Some(aside)
     }
 
-    /// A scenario that replays the reader's task. The settings in the `again` line apply from the start of the replay. `None`
-    /// if there is no `again` line. `moves` lists the reader's actions, each with the pause before it. These actions are
-    /// inserted after the first line of the `again` block.
+    /// Builds a scenario that replays the reader's attempt at a task, with the settings of the `again` line applied from the start. Returns
+    /// `None` if there is no `again` line. `moves` lists the reader's actions, each with the pause before it. These actions are inserted
+    /// after the first line of the `again` block.
     #[must_use]
     pub fn replay(&self, moves: &[(Duration, Instruction)]) -> Option<Scenario> {
         let Line { number, statement: Statement::Again(settings, Block(block)) } = self.lines.last()? else {
@@ -103,7 +103,7 @@ impl Scenario {
             aside.setup.set(*setting);
         }
         aside.lines.push(first.clone());
-        // The new settings may make some of the reader's actions impossible, so each action becomes a `try` line.
+        // The new settings may make some of the reader's actions impossible. So each action becomes a `try` line, which is allowed to fail.
         let moves = moves.iter().flat_map(|(pause, instruction)| {
             [Statement::Wait(Scenario::MAX_PAUSE.min(*pause)), Statement::Try(instruction.clone())]
         });

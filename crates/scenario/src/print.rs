@@ -68,8 +68,8 @@ impl Scenario {
     }
 }
 
-/// The `trace` lines for a trace. Each line includes its line number from the original log. The number is omitted if it is the
-/// previous number plus one.
+/// Prints a trace (an imported log file) as `trace` statements, one for each line of the file. A statement includes the line's number in
+/// the file, unless that number directly follows the previous one.
 fn trace(trace: &Trace) -> Vec<String> {
     let Some(log) = trace.lines() else {
         return vec!["# The log of this run is too long for a scenario.".to_owned()];
@@ -559,7 +559,7 @@ impl Display for Traits {
     }
 }
 
-/// Writes the corresponding `ServerFact` without its number: `commit` instead of `commit 0`.
+/// Writes the measure like the corresponding `ServerFact`, but without the number to compare with: `commit` instead of `commit 0`.
 impl Display for Measure {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let fact = self.compared(Compare::Equal, 0).to_string();

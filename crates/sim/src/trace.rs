@@ -48,7 +48,7 @@ pub(crate) use slots::slot;
 /// A logged run of another implementation: the reports of all its servers, in order. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Trace {
-    /// An `Arc<Vec<_>>`, because converting to an `Arc<[_]>` would copy all reports once more.
+    /// This is an `Arc<Vec<_>>` rather than an `Arc<[_]>`, because the conversion would copy all reports once more.
     reports: Arc<Vec<Report>>,
     /// The events outside the servers: faults, and the clients' calls and answers.
     surroundings: Arc<[(Time, EventKind)]>,
@@ -56,19 +56,19 @@ pub struct Trace {
     /// For each item of `commands`, the index in `reports` of the report that shows the command.
     command_positions: Arc<[Option<usize>]>,
     lines: Option<Arc<[LogLine]>>,
-    /// For each report, the line numbers that it would have if no two events shared a line. Empty if the reports' own line numbers
-    /// can be used, because each event already has a line of its own.
+    /// One line of a log file can hold several events. For each report, this holds the line numbers that the report would have if every
+    /// event had its own line. Empty if no line holds several events, because the reports' own line numbers can then be used.
     ordinals: Arc<[Ordinals]>,
-    /// See [`Trace::with_short_restart()`]. Holds the index in `reports` of the restart's report, and the number of entries that the
-    /// server lists after the restart.
+    /// Set if a server lists too few log entries after a restart (see [`Trace::with_short_restart()`]). Holds the index in `reports` of the
+    /// restart's report, and the number of entries that the server lists.
     pub(crate) short_restart: Option<(usize, LogIndex)>,
     event_count: usize,
     is_partly_checked: bool,
     pub(crate) code: &'static TraceCode,
 }
 
-/// The values that [`Report::line`] and [`Report::settled`] would have if no two events shared a line. Reports with the same `event`
-/// number come from the same event.
+/// The values that [`Report::line`] and [`Report::settled`] would have if every event had its own line in the log file. Reports with the
+/// same `event` number come from the same event.
 #[derive(Clone, Copy, Debug)]
 struct Ordinals {
     event: u32,
@@ -88,7 +88,7 @@ pub(crate) struct TraceCode {
     pub(crate) is_exact: fn(&Trace) -> bool,
 }
 
-/// A line of the log that a trace was read from.
+/// A line of the log file that a trace was read from.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LogLine {
     /// The line number, starting from 1.
@@ -109,9 +109,10 @@ pub struct Report {
     /// The event's sequence number, if the logged program numbers its events, either per server or across all servers. A skipped
     /// number shows that an event is missing.
     pub number: Option<u64>,
-    /// The line in the log, starting from 1.
+    /// The number of the event's line in the log file, starting from 1.
     pub line: u32,
-    /// The line that shows the server's state after the event. Some logs show that state only with the server's next event.
+    /// The number of the line that shows the server's state after the event. It can differ from `line`, because some log files show that
+    /// state only with the server's next event.
     pub settled: u32,
     /// The server at which the event happened.
     pub server: ServerId,
@@ -168,7 +169,7 @@ pub enum Says {
     /// The results of AppendEntries.
     Appended {
         success: bool,
-        /// The last entry that the request covered.
+        /// The index of the last entry that the AppendEntries request covered.
         last_new: LogIndex,
     },
     /// The arguments of InstallSnapshot.
@@ -223,7 +224,7 @@ pub enum SeenLog {
     Terms(Arc<[Term]>),
     /// The terms of the entries that follow a snapshot.
     Rest {
-        /// The last entry in the snapshot.
+        /// The index of the last entry that the snapshot covers.
         after: LogIndex,
         /// The terms of the entries, starting with index `after + 1`.
         terms: Arc<[Term]>,
@@ -231,7 +232,8 @@ pub enum SeenLog {
 }
 
 impl Report {
-    /// Creates a report without a sequence number. `line` is the line of both the event and the state after it.
+    /// Creates a report without a sequence number. `line` is the number of the log file's line that shows both the event and the server's
+    /// state after it.
     #[must_use]
     pub fn new(at: Time, line: u32, server: ServerId, told: Told, after: Seen) -> Report {
         Report { at, clock: at, settled: line, number: None, line, server, told, after }
@@ -284,7 +286,7 @@ impl Trace {
         &self.surroundings
     }
 
-    /// Sets the commands of the trace's entries.
+    /// Sets the client commands that the Raft log entries in this trace contain.
     #[must_use]
     pub fn with_commands(self, commands: Vec<SeenCommand>) -> Trace {
         let command_positions = commands::positions(&self.reports, &commands).into();
@@ -297,11 +299,11 @@ impl Trace {
         &self.commands
     }
 
-    /// Records that a server's logged list of entries is too short after a restart. The server has lost committed entries, unless
-    /// its list begins after a snapshot that the log file never mentions.
+    /// Records that after a restart, the log file lists too few entries for a server. There are two possible explanations: the server has
+    /// lost committed entries, or the list begins after a snapshot that the log file never mentions.
     ///
-    /// The argument holds the line of the restart and the length of the list. The length is passed here because the restart's own
-    /// report has no Raft log.
+    /// `short_restart` holds the line number of the restart and the number of listed entries. The number of entries is passed here because
+    /// the restart's own report has no Raft log.
     #[must_use]
     pub fn with_short_restart(self, short_restart: Option<(u32, LogIndex)>) -> Trace {
         let short_restart = short_restart.and_then(|(line, kept)| {
@@ -311,9 +313,9 @@ impl Trace {
         Trace { short_restart, ..self }
     }
 
-    /// Sets the real line numbers. The trace must have been built with a separate line number for each event, and `line_of` maps
-    /// those numbers to the real ones. Events that share a real line stay separate events. Call this function after
-    /// [`Trace::with_commands()`] and [`Trace::with_short_restart()`].
+    /// Replaces provisional line numbers with the log file's real ones. The trace must have been built with a different provisional number
+    /// for each event, and `line_of` maps each of those to its real line number. Events that share a real line stay separate events. Call
+    /// this function after [`Trace::with_commands()`] and [`Trace::with_short_restart()`].
     #[must_use]
     pub fn with_line_numbers(mut self, line_of: &dyn Fn(u32) -> u32) -> Trace {
         self.ordinals = (0..self.reports.len()).map(|position| self.ordinals(position)).collect();
@@ -356,7 +358,7 @@ impl Trace {
         self.is_partly_checked
     }
 
-    /// Sets the lines that the trace was read from.
+    /// Stores the lines of the log file that the trace was read from.
     #[must_use]
     pub fn with_lines(self, lines: Vec<LogLine>) -> Trace {
         Trace { lines: Some(lines.into()), ..self }

@@ -10,11 +10,11 @@ pub struct Copies {
     /// The followers that have received the entry, and are yet to reply.
     pub(super) owe_reply: ServerSet,
     pub(super) replied: ServerSet,
-    /// The log index of the write's entry in the counted AppendEntries messages.
+    /// The log index that the write's entry has in the AppendEntries messages that replicated it.
     index: LogIndex,
-    /// Whether any of the counted AppendEntries messages also carried another entry.
+    /// Whether any AppendEntries message that is counted for this write also carried another entry.
     pub is_shared: bool,
-    /// The followers that didn't have the entry yet when an AppendEntries that was carrying it to them got lost.
+    /// The followers for which an AppendEntries with the write's entry was lost before they had received that entry.
     pub(super) lost_to: ServerSet,
     /// Whether a leader sent the write again after an AppendEntries with its entry was lost. On a healthy network, a heartbeat can also
     /// repeat an entry whose reply is still in flight, but that doesn't count as a resend.
@@ -42,8 +42,8 @@ impl Copies {
         }
     }
 
-    /// Whether a follower's reply is the reply to the write's entry. The timing alone doesn't tell, because the follower can send its reply
-    /// to an earlier heartbeat after the entry has arrived.
+    /// Whether the reply `outcome` from `follower` answers the AppendEntries that carried the write's entry. The timing alone doesn't tell,
+    /// because the follower may still reply to an earlier heartbeat after the entry has arrived.
     pub(super) fn is_answered_by(&self, follower: ServerId, outcome: AppendOutcome) -> bool {
         self.owe_reply.contains(follower)
             && match outcome {

@@ -7,8 +7,8 @@ use crate::account::words::{Voice, Words, headline};
 use crate::account::{Account, Episode};
 
 impl Player {
-    /// The summary of the run up to its current moment, as a list of episodes. `None` for a run that replays a trace of another Raft
-    /// implementation.
+    /// The summary of the run up to its current moment, as a list of episodes such as elections and requests. `None` for a run that replays
+    /// a trace of another Raft implementation.
     pub fn account(&self) -> Option<&Account> {
         Account::of(&self.run)
     }
@@ -26,7 +26,8 @@ impl Player {
         self.account()?.last_action()
     }
 
-    /// Jumps to a moment of the episode with this number. The headline describes that episode for as long as the run stays at that moment.
+    /// Jumps to `moment`, which belongs to the episode (such as an election or a request) with this `number`. The headline describes that
+    /// episode for as long as the run stays at that moment.
     pub fn visit_episode(&mut self, number: u64, moment: Moment, opens_decision: bool) {
         self.deselect();
         if opens_decision {
@@ -37,7 +38,8 @@ impl Player {
         self.caption.visited_episode = Some((number, moment.max(self.beginning())));
     }
 
-    /// Undoes the selection made by `visit_episode`, so that the headline's episode is chosen automatically again.
+    /// Undoes the selection made by `visit_episode`, so that the player again chooses automatically which election, request or other
+    /// episode the headline describes.
     pub fn end_visit(&mut self) {
         self.caption.visited_episode = None;
     }
@@ -67,7 +69,7 @@ impl Player {
         Some(&self.subject().filter(|episode| !episode.is_by_page())?.request()?.receipt)
     }
 
-    /// What the headline says now.
+    /// The text of the headline that describes the run at its current moment.
     pub fn narration(&self, voice: Voice) -> Words {
         headline(self.subject(), &self.run, voice)
     }

@@ -34,7 +34,7 @@ fn any_server(world: &World, dice: &mut Dice) -> ServerId {
     pick(&Vec::from_iter(all_servers(world).iter()), dice)
 }
 
-/// A random time for which the visitor watches between two button presses.
+/// A random delay between two button presses of the simulated visitor.
 pub(crate) fn pause(dice: &mut Dice) -> Duration {
     Duration::from_millis(pick(&[0, 15, 40, 120, 350], dice))
 }

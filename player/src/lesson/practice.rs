@@ -32,7 +32,7 @@ impl Player {
     }
 
     pub(super) fn open_practice(&mut self, practice: Practice, reviewed: Vec<ReviewItem>) {
-        // Mix in the date, because the start page has the same seed every day.
+        // Mix the date into the seed. The start page has the same seed every day, so the questions would otherwise repeat.
         let seed =
             Dice::keyed(self.world().setup().seed ^ u64::from(self.progress.reviews.today), &[self.runs])
                 .roll();

@@ -37,12 +37,12 @@ impl Player {
         self.reading.opened.as_ref().is_some_and(|opened| !opened.reviewed.is_empty())
     }
 
-    /// How many questions of this round come after the open scenario.
+    /// How many questions are left in the current review round, not counting those in the open scenario.
     pub fn reviews_left(&self) -> usize {
         if self.is_review() { self.lesson.round.len() } else { 0 }
     }
 
-    /// Opens a new variant of a lesson. If `reviewed` isn't empty, only the questions in it are asked, and the others are skipped.
+    /// Opens a lesson again, as a new variant with a different seed. If `reviewed` isn't empty, only the questions that it lists are asked.
     fn open_again(&mut self, lesson: &'static Lesson, reviewed: Vec<ReviewItem>) {
         let variant = Variant::nth(lesson, u64::from(self.progress.reviews.today) + self.runs + 1);
         let is_skipped =

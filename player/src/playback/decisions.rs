@@ -7,9 +7,9 @@ use sim::Moment;
 use super::motion::{Jump, Motion};
 use crate::Player;
 
-/// The search for the next decision may simulate this many times `MAX_EVENTS_PER_FRAME` extra events before the page is drawn again. An
-/// unsuccessful search runs far ahead, and then returns by replaying from a saved checkpoint. The visitor must not see either movement.
-/// This budget covers a minute of heartbeats between nine servers.
+/// Limits the extra events that the search for the next decision may simulate before the page is drawn again. The limit is this number
+/// multiplied by `MAX_EVENTS_PER_FRAME`. That is enough for a minute of heartbeats between nine servers. An unsuccessful search runs far
+/// ahead, and then returns by replaying from a saved checkpoint. The limit is this high so that the visitor sees neither movement.
 const MAX_SEARCH_FRAMES: usize = 8;
 
 impl Player {
@@ -50,7 +50,8 @@ impl Player {
         matches!(&self.playback.motion, Motion::Jumping(jump) if jump.opens_decision)
     }
 
-    /// The moment of the latest decision, or of the decision before it if the latest decision's card is already open.
+    /// The moment to go to when the visitor steps back. This is the latest decision of any server. If the card for that decision is already
+    /// open, it is the decision before that one.
     pub fn previous_decision(&self) -> Option<Moment> {
         let latest = self.run.last_decision().map(|(moment, _)| moment);
         let previous = if self.shows_decision() { self.run.decision_before_here() } else { latest };

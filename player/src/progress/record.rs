@@ -21,7 +21,7 @@ struct WrittenTest {
 }
 
 impl TestRecord {
-    /// The name of the level in which the visitor's test has to catch all the deliberate bugs.
+    /// The name of the *Catch the bug* level in which the visitor's test has to catch all the deliberate bugs.
     pub const ALL: &str = "all";
 
     /// The stars earned for a level; 0 if the level isn't solved.
@@ -38,7 +38,7 @@ impl TestRecord {
         self.0.iter().rfind(|test| test.name == name)
     }
 
-    /// Whether a level has other tests besides the current test.
+    /// Whether the visitor has more than one test scenario stored for the level `name`.
     pub fn has_others(&self, name: &str) -> bool {
         1 < self.0.iter().filter(|test| test.name == name).count()
     }
@@ -67,7 +67,7 @@ impl TestRecord {
         self.0.push(WrittenTest { name: name.to_owned(), stars, text: text.into() });
     }
 
-    /// The stored form, with a line for each text.
+    /// Serializes the visitor's test scenarios for the browser's storage, one per line.
     pub(super) fn lines(&self) -> String {
         let line = |WrittenTest { name, stars, text }: &WrittenTest| {
             let text = text.replace('\\', "\\\\").replace('\n', "\\n");

@@ -1,4 +1,4 @@
-//! Names the visitor's actions in a replay after the buttons that triggered them.
+//! Labels the visitor's actions in a replay with the names of the buttons that triggered them.
 
 use experiment::Experiment;
 use language::{lesson_line, tr};
@@ -13,8 +13,9 @@ use crate::text;
 /// An action, and the world just before it.
 type Deed<'a> = (&'a Event, World);
 
-/// Groups a task's actions into button presses, each with its time and name. A press gets the label of the button that matches the
-/// longest sequence of upcoming actions. An action that matches no button is listed on its own.
+/// Works out which button presses produced the reader's `actions` in a task, and returns the time and the label of each press. One button
+/// can perform several actions. If several buttons match, the one that accounts for the most actions is chosen. An action that matches no
+/// button is listed on its own.
 pub(super) fn of_task(
     task: &Scenario,
     actions: &[(Moment, Event)],
@@ -80,7 +81,7 @@ fn name(event: &Event) -> Option<String> {
     })
 }
 
-/// How many actions `button` performs, if `deeds` begins with exactly those actions.
+/// If the recorded actions in `deeds` begin with exactly the actions that `button` performs, returns the number of those actions.
 fn count_done(button: &[Statement], deeds: &[Deed<'_>]) -> Option<usize> {
     let is_at = |index: usize, action: Action| {
         deeds.get(index).is_some_and(|(event, _)| event.kind == EventKind::Acted(action))

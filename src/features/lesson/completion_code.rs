@@ -1,4 +1,4 @@
-//! The completion code at the end of a lesson.
+//! Shows the completion code at the end of a lesson. This is a string that a student submits to the lecturer as proof of their homework.
 
 use homework::Task;
 
@@ -9,7 +9,7 @@ pub(crate) fn code(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let shown =
         if cx.player.completed_task() == Some(Task::Shown) { translated(" (solution shown)") } else { "" };
     html! {
-        // If the host page has locked the copy button, the host page collects the codes itself, so show nothing.
+        // If the host page has locked the copy button, the host page collects the completion codes itself, so show nothing.
         if let Some((number, code)) = cx.player.completion_code().filter(|_| cx.availability(CopyCode) == Availability::Enabled) {
             <div class="completion">
                 <span>{ tr!("Completion code for {number}") }{ shown }{ points(cx.player) }</span>

@@ -49,7 +49,8 @@ fn fixed_answers(question: &QuizQuestion, servers: ServerSet) -> Vec<QuizAnswer>
     answers
 }
 
-/// The indexes to offer as answers, if the reader plays a server with a short log and the question asks for an index in that log.
+/// The log indexes to offer as answer buttons. This applies only if the reader acts as one of the servers, that server's log is short, and
+/// the question asks for an index in that log.
 fn own_entries(player: &Player, question: &QuizQuestion) -> Option<RangeInclusive<i64>> {
     const MAX_ENTRIES: i64 = 6;
     let last = i64::try_from(player.world().host(player.you()?)?.log().last_index().0).ok()?;
@@ -66,8 +67,9 @@ fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
     question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
 }
 
-/// The values to offer as buttons. If a basic lesson asks for a value and the logs contain only a few values, each value gets a button.
-/// Other questions get an input field, because the run may produce a value that is in no log yet.
+/// The values to offer as answer buttons. If a lesson for beginners asks for a value and the logs contain only a few values, each value
+/// gets a button. Otherwise the set is empty and the reader types the answer, because the run may produce a value that isn't in any log
+/// yet.
 fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
     const MAX_VALUES: usize = 5;
     let is_value = matches!(question.decision.1, Decision::Number(Quantity::Value(..) | Quantity::Answer(_)));
@@ -80,7 +82,7 @@ fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
         let Operation::Set { value, .. } = Operation::from_bytes(&command.bytes)? else { return None };
         Some(value)
     };
-    // Use `extend`, because `collect` would pull sorting code into the download.
+    // Use `extend`, because `collect` would add sorting code to the wasm bundle.
     let mut values = BTreeSet::new();
     values.extend(entries.filter_map(value));
     if values.len() <= MAX_VALUES { values } else { BTreeSet::new() }
@@ -172,21 +174,22 @@ pub(super) fn has_long_choices(question: &QuizQuestion) -> bool {
     question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
 }
 
-/// Whether there are so many answers that a phone has no room for the full note about the lesson's deliberate bug.
+/// Whether the question has so many choices that a phone needs a shorter version of the note about the lesson's deliberate bug.
 fn has_many_choices(question: &QuizQuestion) -> bool {
     const MAX_FEW: usize = 4;
     MAX_FEW < question.choices.len()
 }
 
-/// A sentence that repeats the reader's answer, or an empty string if the answer turned out to be correct. The lesson's reply follows this
-/// sentence, and may refer to the answer as *that*.
+/// A sentence that repeats the reader's answer (*You said: …*), or an empty string if the answer turned out to be correct. The lesson's
+/// feedback is shown after this sentence, so the feedback can refer to the answer with the word *that*.
 fn given(player: &Player, quiz: &Quiz) -> String {
     let given = quiz.given.filter(|given| Some(*given) != right(quiz));
     let Some(answer) = given.map(|given| quoted(player, &quiz.question, given)) else { return String::new() };
     own_sentence(player, Word::Said, &answer).unwrap_or_else(|| tr!("You said: {}. ", answer))
 }
 
-/// Inserts an answer into the sentence that the scenario's author supplied for `word`, and adds a trailing space.
+/// If the scenario's author supplied their own wording for the fixed text `word`, returns that wording with `answer` inserted and a
+/// trailing space.
 fn own_sentence(player: &Player, word: Word, answer: &str) -> Option<String> {
     const HOLE: &str = "{answer}";
     let words = player.own_word(word)?;
@@ -310,7 +313,8 @@ mod tests {
         }
     }
 
-    /// If the correct value had no button, the reader couldn't give the correct answer.
+    /// A question with value buttons has no input field. So if the correct value had no button, the reader couldn't give the correct
+    /// answer.
     #[test]
     #[ignore = "slow"]
     fn if_values_are_buttons_the_right_one_is_among_them() {

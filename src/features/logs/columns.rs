@@ -73,8 +73,8 @@ pub(super) struct MarkedLog<'a> {
     pub(super) host: &'a Host,
     /// The last index that the server's snapshot covers.
     pub(super) base: u64,
-    /// The indexes after which the cells look different: the commit index, the last index on disk, and the leader's `matchIndex` and
-    /// `nextIndex - 1` for this log.
+    /// The log indexes after which the cells of this log change their appearance. These are the commit index, the last index on disk, and
+    /// the leader's `matchIndex` and `nextIndex - 1` for this server.
     pub(super) marks: Vec<u64>,
 }
 
@@ -96,15 +96,17 @@ impl MarkedLog<'_> {
 pub(super) struct Wanted {
     /// The last index that needs a column, even if no log is that long.
     pub(super) last: u64,
-    /// The indexes that always get a wide column.
+    /// The log indexes that always get a wide column.
     pub(super) focus: Vec<u64>,
-    /// The indexes that are never collapsed, most important first. They get wide columns as long as there is room.
+    /// The log indexes that always get a column of their own, most important first. Their columns are made wide as long as there is room.
     pub(super) single: Vec<u64>,
-    /// Indexes that are never collapsed, like those in `single`, but aren't widened when there is spare room.
+    /// More log indexes that always get a column of their own. Unlike the columns for `single`, these columns stay narrow even if there is
+    /// spare room.
     pub(super) narrow: Vec<u64>,
     /// The available width, as a number of narrow columns.
     pub(super) room: u64,
-    /// Whether `focus` has so many indexes that their columns must shrink to the minimum width for a command.
+    /// Whether `focus` has so many indexes that their wide columns must shrink to the smallest width that can still show an entry's
+    /// command.
     pub(super) is_tight: bool,
 }
 

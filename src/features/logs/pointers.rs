@@ -7,25 +7,26 @@ use super::columns::{Column, width_of};
 use crate::features::prelude::*;
 use crate::ui::style;
 
-/// How many logs have a line of pointers.
+/// How many servers need a line of pointers (labels for Raft variables, such as commitIndex) below their log.
 pub(super) fn lines(pointers: &[Pointer]) -> usize {
     pointers.iter().map(|pointer| pointer.server).collect::<ServerSet>().len() as usize
 }
 
-/// The total height of all lines of pointers, as a multiple of the line height in the table's footer. A line of pointers is taller than a
-/// footer line, because it has a border and an arrow tip.
+/// The total height needed for the pointers (labels for Raft variables) below all logs. The unit is the height of one text line in the
+/// table's footer. Each line of pointers takes 1.5 units, because the labels have a border and an arrow tip.
 pub(super) fn height(pointers: &[Pointer]) -> usize {
     (3 * lines(pointers)).div_ceil(2)
 }
 
-/// Draws the line of pointers below a server's log, if the server has any. Pointers to the same entry share a label.
+/// Draws the pointers (labels for Raft variables, such as commitIndex) in a line below the log of `server`. Returns `None` if the server
+/// has no pointers. Pointers to the same entry share a label.
 pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -> Option<Html> {
     let own = || pointers.iter().filter(|pointer| pointer.server == server);
     own().next()?;
     let total = width_of(columns).max(1);
     let mut labels = Vec::new();
     let (mut last_percent, mut last_letters) = (0, 0);
-    // The style sheet centers a label on its entry, as far as its neighbors and the edges allow.
+    // The style sheet centers each label below its log entry, unless a neighboring label or the table's edge is in the way.
     let mut label = |percent: u64, is_here: &dyn Fn(u64) -> bool| {
         let here = own().filter(|pointer| is_here(pointer.index.unwrap_or(0)));
         let words = here.map(|pointer| pointer.words.as_str()).collect::<Vec<_>>().join(translated(", "));
@@ -63,7 +64,7 @@ pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -
     })
 }
 
-/// Describes a pointer in a sentence, for screen readers.
+/// Describes a pointer (a label for a Raft variable below a log) in a sentence, for screen readers.
 pub(super) fn in_words(pointer: &Pointer) -> String {
     tr!("{}.", tr!("{}: {}", pointer.server, pointer.words))
 }

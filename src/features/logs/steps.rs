@@ -1,5 +1,5 @@
-//! The parts of the log table that only the steps of a scenario need. Their code is downloaded with the lessons, so free play doesn't load
-//! it.
+//! The parts of the log table that are only needed to illustrate the steps of a scenario. They are in the same lazily loaded chunk as the
+//! lessons, so free play doesn't load them.
 
 use player::Pointer;
 use player::argument::Argument;
@@ -35,8 +35,8 @@ player::linked! {
     pub(crate) fn link_steps();
 }
 
-/// The current step's pointers (labels such as commitIndex). There are none while the logs show only what one server knows, because the
-/// margin then shows the leader's matchIndex and nextIndex.
+/// The labels for Raft variables, such as commitIndex, that the current step shows below the logs. There are no such labels while the table
+/// shows only what one server knows, because the table's margin then shows the leader's matchIndex and nextIndex.
 pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
     let parts = parts().filter(|_| cx.player.inspection.sight.is_none());
     parts.map(|parts| (parts.pointers)(cx.player)).unwrap_or_default()

@@ -52,8 +52,8 @@ pub(crate) fn common_actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The card of server `id` can have a button for cutting each of its links. Returns the servers at the other end of those links. The
-/// buttons only appear in a task that requires cutting a link, because links can't be tapped on a phone while the logs are shown.
+/// The servers for which the card of server `id` shows a button that cuts the link to them. These buttons only appear in a task that
+/// requires cutting a link. They are needed because on a phone, the links can't be tapped while the logs are shown.
 fn cuttable(cx: &ViewContext, id: ServerId) -> ServerSet {
     let is_needed = cx.is_task_with(stage::Command::Cut) && !cx.player.has_own_buttons();
     let is_offered =

@@ -1,4 +1,4 @@
-//! What a leader knows about its followers, and how it sends to them.
+//! Shows what a leader knows about each follower's log, and the state of the replication to that follower.
 
 use raft::{Leader, Pace, Progress};
 
@@ -32,7 +32,8 @@ pub(super) fn table(leader: &Leader, local: Time) -> Html {
 
 fn row(server: ServerId, progress: &Progress, local: Time) -> Html {
     let (pace, in_flight) = match &progress.pace {
-        // Without pipelining, a healthy follower is also in the `Probe` state, so check whether its log matches.
+        // Without pipelining, even a healthy follower stays in the `Probe` state. So the state alone doesn't say whether the follower's log
+        // matches, and the indexes have to be compared.
         Pace::Probe { awaiting } => {
             let matches = progress.next_index == progress.match_index.next();
             (

@@ -4,20 +4,22 @@ use lessons::Chapter;
 use player::Audience;
 use yew::prelude::*;
 
-/// A shape in a picture of 128 by 72 units. A position is given as the x and y of the shape's center. If a shape has a Raft term, the
-/// term is its first field.
+/// A shape in a picture of 128 by 72 units. The fields `x` and `y` give the shape's center. The field `term` is a Raft term, which selects
+/// the shape's color.
 #[derive(Clone, Copy)]
 enum Shape {
-    /// A server: its term, its position, and the symbol drawn on it. A star marks the leader.
+    /// A server, with the fields `(term, x, y, symbol)`. The symbol is drawn on the server, and a star marks the leader.
     Server(u8, u8, u8, &'static str),
     Crashed(u8, u8),
-    /// Entries side by side, with the term of each.
+    /// A row of log entries, with the fields `(x, y, terms)`. `x` and `y` give the center of the first entry, and `terms` holds the term of
+    /// each entry.
     Log(u8, u8, &'static [u8]),
-    /// A message or a ticket: its term or 0, its position, its width and its text.
+    /// A box with text, such as a message or a ticket. The fields are `(term, x, y, width, text)`. A term of 0 gives a box without a term's
+    /// color.
     Note(u8, u8, u8, u8, &'static str),
-    /// Lines, as the data of an SVG path.
+    /// Plain lines, such as links or arrows. The field is the `d` attribute of an SVG path.
     Lines(&'static str),
-    /// The outline of a group of servers, as the data of an SVG path.
+    /// The outline around a group of servers, with the fields `(term, path)`. `path` is the `d` attribute of an SVG path.
     Group(u8, &'static str),
 }
 
@@ -86,7 +88,7 @@ fn draw(shape: &Shape) -> Html {
     }
 }
 
-/// The site's logo, which also marks the reader's current position. `www/site/mark.js` contains the same SVG paths.
+/// The site's logo, which is also used as the *You are here* marker. `www/site/mark.js` contains the same SVG paths.
 pub(crate) fn raft() -> Html {
     html! {
         <svg viewBox="0 0 32 26" aria-hidden="true">

@@ -13,10 +13,10 @@ use crate::features::{Command, LazyFeature, Page};
 pub(crate) struct ViewContext<'a> {
     pub(crate) player: &'a Player,
     pub(crate) screen: &'a Screen,
-    /// How much of a list is drawn.
+    /// Whether lists are rendered in full, or only their visible rows.
     pub(crate) extent: Extent,
-    /// The narrator's code is downloaded with the views of free play. So this is `Some` only in the context for the guide, the text and
-    /// buttons beside the cluster picture.
+    /// The functions that describe the run in words. They are lazily loaded together with the views of free play. So this field is only
+    /// `Some` in the context that renders the guide (the text and buttons beside the cluster picture).
     pub(crate) narrator: Option<Narrator>,
     pub(super) page: &'a Page,
 }
@@ -38,7 +38,7 @@ pub(crate) struct FeatureContext<'a, S> {
     pub(crate) view: ViewContext<'a>,
 }
 
-/// Finds a feature's state in the page. `features!` implements it for each `State`.
+/// Gives access to one feature's state within the `Page`. The `features!` macro implements this trait for each feature's `State`.
 pub(crate) trait FeatureState {
     fn of(page: &Page) -> &Self;
 }
@@ -114,12 +114,12 @@ impl<'a> ViewContext<'a> {
         self.page.lock(&command.into()).is_some()
     }
 
-    /// A command, with the reason if it is not available.
+    /// Pairs `command` with the reason why it is unavailable, if there is one.
     pub(crate) fn checked(&self, command: impl Into<Command>) -> CheckedCommand {
         self.page.checked(command.into())
     }
 
-    /// A command, with the reason if it is disabled; `None` if it is hidden.
+    /// Pairs `command` with the reason why it is disabled, if there is one. Returns `None` if the command is hidden.
     pub(crate) fn checked_if_visible(&self, command: impl Into<Command>) -> Option<CheckedCommand> {
         let command = command.into();
         match self.availability(&command) {

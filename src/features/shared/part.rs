@@ -35,7 +35,7 @@ impl<T> PartialEq for SharedValue<T> {
     }
 }
 
-/// A download has failed.
+/// A lazily loaded chunk of code, or a lesson's text, could not be downloaded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DownloadError;
 
@@ -49,7 +49,8 @@ impl From<wasm_split_helpers::SplitLoaderError> for DownloadError {
 /// A function that creates a feature's state. Each lazily loaded chunk has one, which returns `None` for features of other chunks.
 pub(crate) type Constructor = fn(LazyFeature) -> Option<Box<dyn Loaded>>;
 
-/// The state of a lazy feature that has loaded, with a type-erased `CommandHandler`. The methods ignore other features' commands.
+/// The state of a lazily loaded feature, once the feature has loaded. This trait is a type-erased version of `CommandHandler`: its methods
+/// accept any command, and ignore the commands of other features.
 pub(crate) trait Loaded: Feature + Any {
     fn availability(&self, command: &Command, cx: &ViewContext) -> Availability;
     fn missing(&self, command: &Command, cx: &ViewContext) -> Option<&'static str>;

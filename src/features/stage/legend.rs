@@ -44,7 +44,7 @@ pub(crate) fn symbols() -> Html {
 }
 
 fn drawn() -> Vec<(Html, &'static str)> {
-    /// An upper bound on the number of events until every symbol has appeared.
+    /// The most events to simulate while waiting for the example cluster to show every symbol of the legend.
     const MAX_EVENTS: usize = 400;
     let mut player =
         Player::new(Setup { seed: 1, load_interval: Some(Duration::from_millis(50)), ..Setup::default() });
@@ -65,7 +65,8 @@ fn drawn() -> Vec<(Html, &'static str)> {
     found.filter_map(|(drawing, (meaning, _))| Some((drawing?, meaning))).collect()
 }
 
-/// A follower, if the cluster has a leader and no server has crashed yet.
+/// The follower to crash so that the legend gets an example of a crashed server. `None` if the cluster has no leader yet, or if a server
+/// has already crashed.
 fn follower_to_crash(player: &Player) -> Option<ServerId> {
     let find = |status| player.world().hosts().iter().find(|host| host.status() == status).map(Host::id);
     if find(Status::Leader).is_some() && find(Status::Crashed).is_none() {
@@ -115,7 +116,7 @@ fn draw_flight(player: &Player, kind: Kind) -> Option<Html> {
     Some(drawing(draw_message(&(view, Callback::noop()))))
 }
 
-/// An inert SVG that shows what is around the origin.
+/// Wraps a symbol that is centered on the origin in a small, non-interactive SVG.
 fn drawing(content: Html) -> Html {
     html! { <span class="symbol" inert=true><svg viewBox="-58 -60 116 112" font-size="17">{ content }</svg></span> }
 }

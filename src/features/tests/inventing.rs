@@ -1,5 +1,5 @@
-//! Tests for the lessons in which the reader breaks a rule or plays a server. They cover replays, and wrong answers whose consequences are
-//! played out. They also check properties that every lesson on the core path must have.
+//! Tests for the lessons in which the reader breaks a Raft rule or acts as one of the servers. They cover the replay of a task, and the
+//! extra runs that show the consequences of a wrong answer. They also check properties that every core lesson (`Path::Core`) must have.
 
 mod fair_tasks;
 
@@ -15,7 +15,7 @@ use crate::features::{Page, lesson};
 const A: QuizAnswer = QuizAnswer::Choice(0);
 const B: QuizAnswer = QuizAnswer::Choice(1);
 
-/// The lessons on the core path that come after the ticket shop lessons and before the last challenge.
+/// The core lessons (`Path::Core`), except for the introductory story about a ticket shop and the final challenge.
 pub(super) fn path() -> impl Iterator<Item = &'static Lesson> {
     Path::Core.among(LESSONS).filter(|lesson| !lesson.is_story() && lesson.next().is_some())
 }

@@ -1,4 +1,5 @@
-//! Setting a server's state by hand resets the checkers. This module summarizes the entries that exist at that moment.
+//! Summarizes the log entries that exist when a server's state is set by hand. Setting the state resets the property checkers, so they have
+//! no other record of these entries.
 
 use raft::{LogIndex, Term};
 use sim::{Host, HostLog, World};

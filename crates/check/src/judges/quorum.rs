@@ -9,8 +9,9 @@ use super::known_servers::KnownServers;
 use super::witness::{Now, Verdicts};
 use crate::{Gap, Property};
 
-/// Checks that each committed entry is on a majority of disks (Commit Quorum). A server is excused if an action such as `WipeDisk`
-/// removed its data. `forgiven` pairs each such server with a term: the server may have lost entries of that term and earlier terms.
+/// Checks that each committed entry is on a majority of disks (Commit Quorum). If an action such as `WipeDisk` removed a server's data, the
+/// entries that the server lost don't count as a violation. `forgiven` pairs each such server with a term: the server may have lost entries
+/// of that term and earlier terms.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Quorum {
     forgiven: Vec<(ServerId, Term)>,

@@ -34,21 +34,24 @@ impl Verdicts {
         &self.gaps
     }
 
-    /// Records that a check was skipped, or that a later check may need data that has been dropped.
+    /// Records a part of the run that isn't fully checked (`gap`). Either a check was skipped, or the checkers dropped data that a later
+    /// check may need.
     pub(super) fn skipped(&mut self, gap: Gap) {
         if !self.gaps.contains(&gap) {
             self.gaps.push(gap);
         }
     }
 
-    /// Drops all violations except those about client answers, because the others may depend on state that a replay has guessed.
-    /// Also clears the recorded gaps, because [`Gap::Replay`] covers all of them.
+    /// Drops all violations except those about client answers. The other violations may depend on server state that the replay of an
+    /// imported log file had to guess. Also clears the list of unchecked parts of the run (`gaps`), because [`Gap::Replay`] covers all of
+    /// them.
     pub(super) fn withdraw_guesses(&mut self) {
         self.list.retain(|verdict| verdict.misplaced.is_some());
         self.gaps.clear();
     }
 
-    /// Records that the server in `now` broke `property`. `against` lists the earlier events that prove the violation.
+    /// Records a violation of `property` by the server that acts in the current event (`now`). `against` lists the earlier events that
+    /// prove the violation.
     pub(super) fn broken(
         &mut self,
         property: Property,
@@ -64,7 +67,7 @@ impl Verdicts {
         self.add(Verdict { property, at: now.at, events, servers, term, indexes, misplaced: None });
     }
 
-    /// Records a violation of `property` that involves both the server in `now` and the server `to`.
+    /// Records a violation of `property` that involves two servers: the server that acts in the current event (`now`), and the server `to`.
     pub(super) fn broken_between(
         &mut self,
         property: Property,

@@ -92,7 +92,8 @@ pub struct RequestEntry {
 }
 
 impl RequestEntry {
-    /// Whether a server's log contains this entry. The log doesn't show which entries a snapshot has replaced.
+    /// Whether the log of `host` contains this entry. Entries before the last entry of the server's snapshot aren't found, because the log
+    /// no longer has their terms.
     #[must_use]
     pub fn is_in(self, host: &Host) -> bool {
         let is_other_request = |entry: &raft::Entry| matches!(&entry.command, raft::Command::Client(command) if self.origin.is_some_and(|origin| origin != (command.client, command.serial)));
@@ -100,9 +101,9 @@ impl RequestEntry {
             && !host.log().entry(self.index).is_some_and(is_other_request)
     }
 
-    /// Whether this entry can no longer be committed, given the latest [commit](super::Chronicle::committed). That is the case
-    /// if a different entry is committed at this index. It is also the case if an entry of a later term is committed at a lower
-    /// index. Until then, this entry can come back, even if only one crashed server still stores it.
+    /// Whether this entry can no longer be committed, given the term and index of the latest [commit](super::Chronicle::committed). That is
+    /// the case if a different entry is committed at this entry's index, or if an entry of a later term is committed at a lower index.
+    /// Until one of these happens, the entry can still be replicated and committed, even if its only copy is on a crashed server.
     #[must_use]
     pub fn is_superseded(self, (term, index): (Term, LogIndex)) -> bool {
         !self.is_committed && (self.index <= index || self.term < term)
@@ -240,8 +241,8 @@ impl Receipt {
             return feats;
         }
         let was_deleted = self.entries.iter().any(|entry| !entry.deleted_by.is_empty());
-        // Writes by `World::VISITOR` don't count, because the page itself sends writes as that client before the visitor does
-        // anything.
+        // Writes by the client `World::VISITOR` don't earn `Feat::Commit`, because the page automatically sends writes as that client
+        // before the visitor does anything.
         feats.insert_if(
             Feat::Commit,
             self.fate == Fate::Done && 0 < self.runs() && self.client != World::VISITOR,

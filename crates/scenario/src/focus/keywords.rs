@@ -1,6 +1,6 @@
 //! The fixed words of `# focus` comments.
 
-/// Defines an enum whose variants are words of the language.
+/// Defines an enum in which each variant stands for one fixed word of `# focus` comments.
 macro_rules! keywords {
     ($(#[$doc:meta])* $name:ident { $($(#[$about:meta])* $variant:ident = $word:literal,)* }) => {
         $(#[$doc])*
@@ -37,7 +37,7 @@ keywords! {
         Vote = "vote",
         /// The vote requests and vote counts of candidates.
         Candidate = "candidate",
-        /// The refusals.
+        /// Labels the refusals, such as a denied vote or a rejected AppendEntries.
         Refuse = "refuse",
         /// Entries that are in flight or were just replicated, and the replies to them.
         Send = "send",
@@ -49,9 +49,9 @@ keywords! {
         Client = "client",
         /// Lost messages and values.
         Lost = "lost",
-        /// The messages that are held.
+        /// Labels the messages that are held back in the network.
         Delay = "delay",
-        /// A snapshot that is sent.
+        /// Labels a snapshot that a leader sends to a follower.
         Snapshot = "snapshot",
         /// The servers that have restarted.
         Restart = "restart",
@@ -65,11 +65,11 @@ keywords! {
         Split = "split",
         /// The servers that store the entry named in the comment. They are drawn as a group.
         Majority = "majority",
-        /// The same as `majority`.
+        /// A synonym of `majority`: groups the servers that store the entry named in the comment.
         Committed = "committed",
-        /// The same as `majority`.
+        /// A synonym of `majority`: groups the servers that store the entry named in the comment.
         Copies = "copies",
-        /// The same as `majority`.
+        /// A synonym of `majority`: groups the servers that store the entry named in the comment.
         Stored = "stored",
         /// The range of election timeouts.
         ElectionTimeout = "election-timeout",
@@ -141,7 +141,8 @@ keywords! {
 }
 
 keywords! {
-    /// Fixed words that the page adds to a scenario. A comment such as `# focus word yes: Ja` replaces one of them.
+    /// A fixed text that the page shows along with a scenario, such as the label of the *Yes* button. A scenario can supply its own wording
+    /// with a comment such as `# focus word yes: Ja`.
     Word {
         /// The answer *Yes*.
         Yes = "yes",
@@ -153,9 +154,9 @@ keywords! {
         Right = "right",
         /// *Not quite*, which starts the feedback on a wrong answer.
         Wrong = "wrong",
-        /// *The answer is {answer}.*
+        /// The sentence that reveals the correct answer: *The answer is {answer}.*
         Answer = "answer",
-        /// *You said: {answer}.*
+        /// The sentence that repeats the reader's answer: *You said: {answer}.*
         Said = "said",
         /// *You now know*, before the closing summary.
         Summary = "summary",
@@ -165,8 +166,8 @@ keywords! {
 keywords! {
     /// What the reader must be able to see for a sentence to make sense.
     Need {
-        /// The interactive page. The sentence tells the reader what to do, or mentions something that the pictures of a figure
-        /// never show.
+        /// The sentence needs the interactive page. It either tells the reader what to do, or mentions something that never appears in the
+        /// static pictures of a figure (a recorded run with captions).
         Page = "page",
         /// The picture of the cluster.
         Cluster = "cluster",
@@ -175,7 +176,7 @@ keywords! {
     }
 }
 
-/// The words that can begin a comment, each with an example.
+/// The words that can begin a `# focus` comment, each with an example of its use.
 pub(super) const FORMS: [(&str, &str); 6] = [
     ("group", "group voted S3: {count} voted"),
     ("compare", "compare last S1 S3"),

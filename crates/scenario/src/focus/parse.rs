@@ -12,7 +12,7 @@ use super::{
     Owner, PREFIX, Target, Word,
 };
 
-/// The maximum number of entries in a `ghost` log. A longer row would wrap in the picture.
+/// The maximum number of entries in a `ghost` row, which shows a log that no server has. A longer row would wrap in the picture.
 const MAX_GHOST: usize = 14;
 
 impl Comments {
@@ -133,7 +133,7 @@ fn group(words: &[&str]) -> Option<Group> {
     Some(Group { members, of, half })
 }
 
-/// Indexes and terms begin at 1.
+/// Parses a log index or a term. Rejects 0, because indexes and terms begin at 1.
 fn index_of(word: &str) -> Option<u64> {
     word.parse().ok().filter(|index| *index > 0)
 }
@@ -184,8 +184,8 @@ fn target(word: &str) -> Option<Target> {
     }
 }
 
-/// Parses a list of names and keywords. A variable or an entry belongs to the servers named before it, unless a comma comes in
-/// between.
+/// Parses a list of names and keywords. A Raft variable or a log entry is attributed to the servers that are named before it. A comma ends
+/// that attribution.
 fn subjects(words: &[&str], mistakes: &mut Vec<Mistake>) -> Vec<Focus> {
     let mut names = Names::default();
     let mut keywords = Vec::new();

@@ -5,7 +5,7 @@ use raft::{ElectionCause, LogIndex, Refusal, ServerId, Term};
 
 use super::words::{list, millis};
 
-/// What a starting server finds on its disk.
+/// A sentence that says what a server finds on its disk when it starts.
 pub(super) fn disk(term: Term, voted_for: Option<ServerId>, last_index: LogIndex) -> String {
     if (term, voted_for, last_index) == (Term::ZERO, None, LogIndex::ZERO) {
         return tr!("Its disk is empty.");

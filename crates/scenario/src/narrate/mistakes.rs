@@ -15,8 +15,8 @@ type Wording = fn(ServerId, Mistake) -> (String, String);
 
 static LINKED: OnceLock<Wording> = OnceLock::new();
 
-/// Makes the texts about mistakes available. Only a replayed trace contains mistakes, so with the Cargo feature `split`, these
-/// texts are only linked into the code that replays traces.
+/// Registers the function that describes a server's mistakes. Mistakes only occur in a replayed trace (the log of another Raft
+/// implementation). So with the Cargo feature `split`, the descriptions are only linked into the lazily loaded chunk that replays traces.
 pub(crate) fn link_mistakes() {
     LINKED.get_or_init(|| text);
 }

@@ -107,7 +107,8 @@ impl Statement {
     }
 }
 
-/// Whether a line of text is an [annotation](Statement::is_annotation).
+/// Whether a line of text is an [annotation](Statement::is_annotation): a statement such as `show` or `label`, which doesn't change the
+/// run.
 #[must_use]
 pub fn is_annotation(line: &str) -> bool {
     // Check the first word before parsing, because parsing every line of a lesson would be slow.
@@ -147,8 +148,8 @@ pub(crate) struct Continuations {
     pub(crate) expectations: Vec<Expected>,
 }
 
-/// Finds what can follow a partial line, by appending an invalid word and parsing the result. `in_setup` tells whether the line
-/// is in the setup.
+/// Finds what can follow the partial line `beginning`, by appending an invalid word and parsing the result. `in_setup` tells whether the
+/// line is among the setup lines at the top of the scenario.
 pub(crate) fn continuations(beginning: &str, in_setup: bool) -> Continuations {
     let line = format!("{beginning}{}", char::REPLACEMENT_CHARACTER);
     let mut reader = Parser::default();
@@ -253,7 +254,7 @@ impl Parser {
             late = questions::check(&self.lines);
             late.extend(self.header.finish_log());
         }
-        // Insert each error at its position, because calling `sort` would add 3 KB to the download.
+        // Keep the errors sorted by inserting each one at its position, because calling `sort` would add 3 KB to the wasm bundle.
         for error in late {
             let index = self.errors.partition_point(|known| known.line <= error.line);
             self.errors.insert(index, error);
@@ -300,7 +301,8 @@ impl Words<'_> {
             "expect" => Statement::Expect(self.condition()?),
             "never" => {
                 let condition = self.condition()?;
-                // `never` rarely has a colon, so use `take_char`, which doesn't add the colon to the suggestions.
+                // A `never` statement rarely continues with a colon. So check for the colon with `take_char`, which doesn't add it to the
+                // autocomplete suggestions.
                 if self.take_char(':') || self.take_char('：') {
                     Statement::DeadEnd(condition, self.text()?)
                 } else {

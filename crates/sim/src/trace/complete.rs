@@ -1,5 +1,5 @@
-//! Finds out whether a log file shows everything that a server has seen. Two things are needed: sequence numbers, which show that no
-//! event is missing, and evidence that the program logs every kind of event.
+//! Finds out whether a log file shows every event that a server has seen. That requires two things. The events must have sequence numbers,
+//! which prove that no line is missing. And there must be evidence that the logged program logs every kind of event.
 
 use raft::{LogIndex, ServerId, ServerSet, Term};
 
@@ -33,8 +33,9 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
     complete
 }
 
-/// Whether each server that sends or receives a message also reports its state. If not, some of the named servers may not be
-/// members. A log file that begins in the middle of a run may name a server that has already left, or a server's old address.
+/// Whether each server that appears as a sender or receiver also logs its own state. If not, some of those servers may not be members of
+/// the cluster. For example, a log file that begins in the middle of a run may name a server that has already left, or a server's old
+/// address.
 pub(super) fn all_named_report(reports: &[Report]) -> bool {
     let ends = |report: &Report| report.sent().map(|letter| [report.server, letter.to]);
     let named: ServerSet = reports.iter().filter_map(ends).flatten().collect();
@@ -97,8 +98,8 @@ pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
 struct ServerLines<'a> {
     last: Option<&'a Report>,
     awaited: Option<AwaitedSnapshot>,
-    /// The server's first report, if the server was already a candidate or leader there. The server may have counted replies before
-    /// the log file begins. Cleared once the server becomes a follower or enters a later term.
+    /// The server's first report, if it shows the server as already being a candidate or leader. Such a server may have counted replies
+    /// that arrived before the log file begins. This field is cleared once the server becomes a follower or enters a later term.
     inherited: Option<&'a Report>,
 }
 
@@ -112,13 +113,14 @@ struct AwaitedSnapshot {
 }
 
 impl<'a> ServerLines<'a> {
-    /// Whether the server currently knows something that its lines don't show. Later lines may close that gap.
+    /// Whether the server may currently have state that the log file doesn't show: a received snapshot that isn't logged as installed yet,
+    /// or replies from before the file begins. Later lines of the file can resolve both cases.
     fn is_waiting(&self) -> bool {
         self.awaited.is_some() || self.inherited.is_some()
     }
 
-    /// Adds the server's next event, and calls `found` for each gap in that event. `names_only_members` is the result of
-    /// [`all_named_report`].
+    /// Processes the server's next event, and calls `found` for each piece of information (`Gap`) that the log file lacks about it.
+    /// `names_only_members` is the result of [`all_named_report`].
     fn add(
         &mut self,
         report: &'a Report,
@@ -209,8 +211,8 @@ impl Numbers {
     }
 }
 
-/// The gaps that concern the whole trace. Some kinds of events occur in every run of Raft, and each such kind that the trace lacks
-/// is a gap. A membership that may change is another gap.
+/// The information (`Gaps`) that is missing from the trace as a whole. Some kinds of messages occur in every run of Raft, so each such kind
+/// that the trace lacks counts as a gap. It also counts as a gap if the membership may change during the trace.
 pub(super) fn missing_kinds(reports: &[Report]) -> Gaps {
     let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
     let mut gaps = Gaps::default();
@@ -236,7 +238,8 @@ pub(super) fn missing_kinds(reports: &[Report]) -> Gaps {
     gaps
 }
 
-/// The message that a server handles in this report.
+/// The message that the server receives and processes in `report`, if any. `messages` holds all messages in the order in which they were
+/// sent.
 pub(super) fn handled<'a>(report: &Report, messages: &[&'a Letter]) -> Option<&'a Letter> {
     let Told::Handle { message, .. } = report.told else { return None };
     messages.get((message.0 as usize).checked_sub(1)?).copied()
@@ -260,8 +263,8 @@ impl Says {
 }
 
 impl Letter {
-    /// What the log file lacks about this message, if anything. It may lack a field that matters to the receiver, or the receiver's
-    /// reply.
+    /// The information that the log file lacks about this message, if any. The file may lack a field that matters to the receiver, or it
+    /// may lack the receiver's reply.
     fn gap(&self, handling: &Report) -> Option<Gap> {
         let is_answered = matches!(handling.told, Told::Handle { grants: Some(_), .. });
         match &self.says {
@@ -291,9 +294,9 @@ impl Seen {
         self.term > Some(Term::ZERO) || self.log.as_ref().is_some_and(|log| LogIndex::ZERO < log.last_index())
     }
 
-    /// Whether a server can get from this state to `next` by handling `message`. Without a message, the possible causes are a
-    /// timeout, a won election, a new command, a snapshot and a step-down. False means that some other message is missing from the
-    /// trace.
+    /// Whether processing `message` can take a server from this state to the state `next`. If `message` is `None`, the change must be
+    /// explained by a timeout, a won election, a new command, a snapshot or a step-down. A result of false means that some other message
+    /// must have caused the change, and that this message is missing from the trace.
     fn may_become(&self, next: &Seen, message: Option<&Letter>) -> bool {
         // "Each server takes snapshots independently, covering just the committed entries in its log" (§7).
         let has_own_snapshot = next.log_start() <= self.committed();
@@ -303,8 +306,8 @@ impl Seen {
         };
         match message.map(|letter| &letter.says) {
             Some(Says::Vote { pre_vote: true, .. }) => is_same(),
-            // No message makes a server a candidate in a later term. So the logged state must also include the effect of a timeout
-            // that isn't logged separately.
+            // Receiving a message can't make a server a candidate in a later term. So an election timeout must have fired too, and the log
+            // file doesn't show that timeout as a separate event.
             Some(_) if next.role == Some(SeenRole::Candidate) && self.term < next.term => false,
             Some(Says::AppendEntries { prev_log_index, prev_log_term, entries, .. }) => {
                 has_own_snapshot
@@ -316,7 +319,8 @@ impl Seen {
             None => match next.role {
                 Some(SeenRole::Leader) => self.role != Some(SeenRole::Follower) && self.term == next.term,
                 Some(SeenRole::Candidate) => is_same(),
-                // The cause of a step-down doesn't matter, because the server then forgets the replies that it has counted.
+                // In this case, the server may have just stepped down. It doesn't matter if the trace lacks the cause of a step-down,
+                // because a server that steps down forgets the replies that it has counted.
                 _ => self.term <= next.term && is_same(),
             },
         }

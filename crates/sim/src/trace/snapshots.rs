@@ -8,7 +8,7 @@ use super::complete::first_states;
 use super::slots::{Slot, slot};
 use super::{Letter, Report, Says, Seen, SeenLog, SeenRole};
 
-/// An index of a trace's snapshots.
+/// Lookup tables for the snapshots that occur in a trace.
 #[derive(Debug, Default)]
 pub(super) struct TraceSnapshots {
     /// The term of each snapshot's last entry, keyed by that entry's index, or `None` if no line shows the term. The entry is
@@ -22,14 +22,15 @@ pub(super) struct TraceSnapshots {
 }
 
 impl TraceSnapshots {
-    /// `handled` returns the message that a report handles.
+    /// Collects the snapshots that `reports` show. For a given report, `handled` returns the message that the server processes in it.
     pub(super) fn of<'a>(
         reports: &[Report],
         handled: impl Fn(&Report) -> Option<&'a Letter>,
     ) -> TraceSnapshots {
         let mut snapshots = TraceSnapshots::default();
         let starts = reports.iter().map(|report| report.after.log_start());
-        // A server that logs only its last index may begin with a snapshot, too.
+        // If a server logs only its last index, the trace doesn't show where its Raft log starts. So if all entries in the server's first
+        // logged state are committed, they may be in a snapshot too.
         let first_ends = first_states(reports).filter_map(|first| match first.after.log {
             Some(SeenLog::Last(last)) if last <= first.after.committed() => Some(last),
             _ => None,
@@ -74,7 +75,7 @@ impl TraceSnapshots {
         else {
             return;
         };
-        // Within its term, a candidate or leader replaces no entry.
+        // A candidate or leader never replaces entries in its own log during its term.
         let keeps_entries = matches!(sender.role, Some(SeenRole::Candidate | SeenRole::Leader))
             && sender.term == Some(letter.term);
         if keeps_entries && !letter.partial && index <= sender.committed() {

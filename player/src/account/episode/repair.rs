@@ -37,7 +37,8 @@ pub struct Repair {
 }
 
 impl Repair {
-    /// Updates the repair with one decision of the follower. Returns whether that decision is a key moment.
+    /// Updates the repair with one decision of the follower. Returns whether the decision is important enough to list as a `KeyMoment` of
+    /// the repair: the first rejection, a deletion, or the installation of a snapshot.
     fn note(&mut self, reason: Reason) -> bool {
         let extend = |range: &mut Option<RangeInclusive<LogIndex>>, first: LogIndex, last: LogIndex| {
             let earlier = range.take().unwrap_or(first..=last);
@@ -76,8 +77,8 @@ impl Account {
         let is_same_leader = before.heard == self.leaders.heard;
         let newly_reached =
             if is_same_leader { self.leaders.peers.difference(before.peers) } else { self.leaders.peers };
-        // A repair can also be needed after a lost message, or when a new entry conflicts with an old entry. Only the follower's decision
-        // reveals these cases.
+        // A repair can also be needed if a message was lost, or if a new entry conflicts with an old entry. These cases only become visible
+        // when the follower rejects entries, deletes entries or installs a snapshot.
         for (server, reason) in reasons(step) {
             if matches!(
                 reason,
@@ -103,8 +104,8 @@ impl Account {
         }
     }
 
-    /// Begins a repair if the follower lacks the leader's last entry, or if `is_under_way` is set, which means that the follower has just
-    /// rejected or replaced entries.
+    /// Begins a repair if the follower lacks the leader's last entry, or if `is_under_way` is true. `is_under_way` means that the follower
+    /// has just rejected or replaced entries.
     fn begin_repair(&mut self, follower: ServerId, cause: Cause, is_under_way: bool, world: &World) {
         let Some((leader, leader_term)) = self.leaders.heard else { return };
         let Some((source, host)) = world.host(leader).zip(world.host(follower)) else { return };

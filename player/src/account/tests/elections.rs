@@ -42,7 +42,7 @@ fn is_awake(host: &Host) -> bool {
     host.server().is_some() && !host.is_paused()
 }
 
-/// The latest leader whose next heartbeat a majority would get and accept.
+/// Among the leaders whose next heartbeat a majority would receive and accept, returns the leader with the highest term.
 pub(super) fn accepted_leader(world: &World) -> Option<&Host> {
     let mut leaders: Vec<&Host> =
         world.hosts().iter().filter(|host| is_awake(host) && host.status() == Status::Leader).collect();
@@ -61,7 +61,7 @@ fn read(steps: &[Step]) -> Vec<Summary> {
         let [before, step] = pair else { unreachable!() };
         let now = step.moment;
         if let Some(election) = open.as_mut().filter(|_| accepted_leader(&before.world).is_none()) {
-            // The page's clock shows whole milliseconds.
+            // Round both times down to whole milliseconds before subtracting, because that is how the page's clock shows them.
             election.leaderless_millis += now.at.as_micros() / 1_000 - before.moment.at.as_micros() / 1_000;
         }
         let mut close = |election: Summary, outcome| {

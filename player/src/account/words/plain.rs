@@ -1,4 +1,5 @@
-//! Simplified text about episodes, for beginners and for the start page. It doesn't mention term numbers, logs or durations.
+//! Simplified descriptions of episodes (such as an election or a request), for beginners and for the start page. They don't mention term
+//! numbers, logs or durations.
 
 use experiment::Fate;
 use language::tr;

@@ -14,28 +14,28 @@ use crate::account::{
 };
 use crate::text::{duration, operation, thousands};
 
-/// If at least this many settings change at once, they are treated as a preset and get a single row.
+/// If at least this many settings change at once, the list assumes that the visitor chose a preset, and shows the changes in a single row.
 const MIN_PRESET: usize = 3;
 
 /// When a row's event happened, relative to the cursor (the run's current moment).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum When {
-    /// At this moment, which is at or before the cursor.
+    /// The event happened at this moment, which is the run's current moment or earlier.
     Past(Moment),
-    /// The row's episode is still in progress at the cursor.
+    /// What the row describes is still in progress at the run's current moment.
     Now,
-    /// At this moment after the cursor. The visitor has rewound the run.
+    /// The event happens at this moment, which is after the run's current moment because the visitor has rewound the run.
     Later(Moment),
 }
 
 /// A row of the *What happened* list.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Row<'a> {
-    /// The episode that the row belongs to.
+    /// The episode (such as an election or a request) that the row describes.
     pub episode: &'a Episode,
     /// The row's index among the rows of the same episode.
     pub part: usize,
-    /// The index of the entry, if the row is about a retry.
+    /// If the row is about the retry of a write, the index of the log entry that the retry created.
     retry: Option<LogIndex>,
     /// When the row's event happened.
     pub when: When,
@@ -48,8 +48,8 @@ pub struct Row<'a> {
 }
 
 impl Row<'_> {
-    /// The key moments of the episode that belong to this row. The row of a retry gets only the key moments about the retry's own log
-    /// entry.
+    /// The important steps (`KeyMoment`) to list under this row. If the row is about the retry of a write, these are only the steps that
+    /// concern the retry's own log entry. Any other row gets the remaining steps of its episode.
     pub fn key_moments(&self) -> impl Iterator<Item = &KeyMoment> {
         let retries = self.episode.request().map_or(&[][..], |request| &request.retries);
         let retry_of = move |key: &KeyMoment| match key.milestone {
@@ -111,7 +111,7 @@ fn row(episode: &Episode, when: When, words: Words) -> Row<'_> {
     }
 }
 
-/// The rows for what has happened in an episode by the end of the branch.
+/// The rows for the outcomes that `episode` has reached by the end of the current branch. Each of these rows has a time.
 fn dated_rows<'a>(episode: &'a Episode, run: &Experiment) -> Vec<Row<'a>> {
     let when = |moment| if moment <= run.moment() { When::Past(moment) } else { When::Later(moment) };
     if let Some(request) = episode.request().filter(|request| request.commit.is_some()) {
@@ -119,7 +119,8 @@ fn dated_rows<'a>(episode: &'a Episode, run: &Experiment) -> Vec<Row<'a>> {
     }
     let Some(end) = episode.end else { return Vec::new() };
     let mut words = match &episode.kind {
-        // The details of a violation aren't available until the cursor reaches it, so a later violation gets a generic text.
+        // The details of a violation are only available once the run has reached it. So a violation after the current moment gets a generic
+        // text.
         Kind::Violation { .. } if end > run.moment() => Words::new(tr!("A guarantee breaks."), String::new()),
         _ => episode.words(run, Voice::Visitor),
     };
@@ -227,8 +228,8 @@ fn row_for_now<'a>(episode: &'a Episode, run: &Experiment) -> Row<'a> {
     Row { numbers, ..row(episode, When::Now, episode.words(run, Voice::Visitor)) }
 }
 
-/// The headline for an episode that begins after the cursor and hasn't ended. It describes only the beginning, because the state of an open
-/// episode can only be computed at the cursor.
+/// The headline for an unfinished episode that begins after the run's current moment. The headline describes only the beginning, because
+/// the state of an unfinished episode can only be computed for the current moment.
 fn beginning_of(episode: &Episode) -> String {
     match &episode.kind {
         Kind::Request(request) if request.receipt.operation.is_read() => tr!("A read is sent."),

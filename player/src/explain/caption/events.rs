@@ -25,7 +25,7 @@ pub(crate) fn sentence_at(feed: &Feed, moment: Moment, to: Option<Endpoint>) -> 
     items.filter_map(text::sentence).max_by_key(|sentence| sentence.weight)
 }
 
-/// The receiver, if the sentence is about sending.
+/// If `item` says that a leader sent a message, returns the receiver of that message.
 fn receiver(item: &Item) -> Option<ServerId> {
     match item.news {
         News::Explained(

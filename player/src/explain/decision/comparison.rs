@@ -9,7 +9,7 @@ use crate::explain::variables::{EntryId, Value};
 use crate::servers::halves;
 use crate::text;
 
-/// A comparison that a rule asks for.
+/// A check that a Raft rule requires a server to make, such as comparing two terms.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Check {
     /// The values that are compared.
@@ -25,7 +25,7 @@ pub struct Check {
 pub enum Comparison {
     /// Is the sender's term at least my own (§5.1)?
     Terms { sender: ServerId, theirs: Term, own: Term },
-    /// Have I not voted yet in the candidate's term, or already voted for this candidate (§5.2)?
+    /// Is my vote in the candidate's term either still free or already given to this candidate (§5.2)?
     Vote { sender: ServerId, own: Option<ServerId> },
     /// Is the candidate's log at least as up-to-date as mine (§5.4.1)?
     LastEntries { sender: ServerId, theirs: EntryId, own: EntryId },
@@ -231,7 +231,8 @@ fn sign(order: Ordering) -> char {
     }
 }
 
-/// Formats a count, as in *2 of 5, needs 3*. In a joint configuration, the old and the new voters are counted separately (§6).
+/// Formats how many of the voters are in `servers`, as in *2 of 5, needs 3*. In a joint configuration, the old and the new voters are
+/// counted separately (§6).
 fn share(servers: ServerSet, members: Membership) -> String {
     let some = servers.intersection(members.voters).len();
     let all = members.voters.len();

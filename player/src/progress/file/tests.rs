@@ -102,8 +102,8 @@ fn half_a_character_does_not_cost_the_code_around_it() {
     assert!(file_of(&stored).ends_with("write {\"task\":\"2\",\"text\":\"b\"}\n"));
 }
 
-/// Generates the storage of a browser. It draws from only a few lessons, tasks and texts, so that two generated browsers often
-/// conflict.
+/// Generates random contents for a browser's storage. The contents use only a few lessons, tasks and texts, so that two generated storages
+/// often conflict.
 fn a_browser() -> impl Strategy<Value = Stored> {
     let lines = "((done basics-(1-crash|2-majority)( missed)?|shown basics-8-your-turn|path [13]0|review off\
         |review basics-1-crash 0 [12] [16] [012] 250|catch (all|vote-twice) [0-3] [abc])\n){0,8}";
@@ -186,7 +186,8 @@ proptest! {
 
 const HOMEWORK: &str = "raft-playground homework election-first log-figure-8 task-new-leader";
 
-/// A browser in which student 4711 has given these first answers in one lesson after another. The last lesson is unfinished.
+/// A browser's storage with the homework of student 4711. Each item of `lessons` holds the student's first answers in one lesson. The last
+/// lesson is unfinished.
 fn with_homework(lessons: &[String]) -> Stored {
     let (unfinished, finished) = lessons.split_last().unwrap();
     let code = |answers: &String| {
@@ -246,8 +247,8 @@ fn a_file_continues_homework_but_never_replaces_a_first_answer() {
         for ours in &all {
             let mut stored = with_homework(ours);
             let news = load_with(usize::MAX, &file, &mut stored).unwrap();
-            // Finished lessons stay as they are. For the unfinished lesson and later ones, the file's answers are used if they agree
-            // with this browser's answers.
+            // Loading the file doesn't change the finished lessons. From the unfinished lesson onward, the file's answers are used if they
+            // begin with the answers that were already given in this browser.
             let open = ours.len() - 1;
             let rest = theirs.get(open..).unwrap_or_default();
             let continues = !rest.is_empty() && given(rest).starts_with(&given(&ours[open..]));

@@ -37,7 +37,8 @@ fn each_step(lesson: &str, mut check: impl FnMut(&Page)) {
     }
 }
 
-/// Lists the pointers as "server: label", where the server is the one whose log is pointed into.
+/// Lists the labels for Raft variables that are drawn below the logs. Each item reads "server: label", and names the server whose log the
+/// label points into.
 fn pointed(page: &Page) -> Vec<String> {
     table(page).pointers.iter().map(|pointer| format!("{}: {}", pointer.server, pointer.words)).collect()
 }
@@ -107,7 +108,7 @@ fn a_lesson_that_asks_for_match_index_hides_it_until_the_answer() {
     assert_eq!(seen[..2], ["S2: S1's matchIndex ?", "S2: S1's matchIndex 0"]);
 }
 
-/// The correct values for a pointer to the variable `name` in this server's row.
+/// The values of the Raft variable `name` that would be correct in a label below the log of `host`.
 fn true_values(name: &str, host: &Host, world: &World) -> Vec<u64> {
     let state = host.server().map(raft::Server::state);
     let leaders = world.hosts().iter().filter_map(Host::leading);
@@ -167,8 +168,8 @@ fn each_variable_that_a_step_of_any_lesson_names_has_a_pointer_with_its_true_val
             let table = table(page);
             let Some(line) = player.current_line() else { return };
             let place = format!("{}:{}", lesson.name, line.number);
-            // Skip steps with a `# focus` comment, which overrides what the sentence names. Also skip questions, which may mention a leader
-            // that hasn't been elected yet.
+            // Skip steps with a `# focus` comment, because that comment, rather than the step's sentence, decides what is highlighted. Also
+            // skip questions, because they may mention a leader that hasn't been elected yet.
             let is_plain_step = matches!(line.statement, Statement::Say(_)) && !player.named().has_focus;
             let sentence = line.statement.prose().filter(|_| is_plain_step).map_or("", |text| text.as_str());
             for name in variables_in(sentence) {

@@ -1,5 +1,5 @@
-//! The run from which a figure is made. It is a copy of the visitor's run in which all actions, including the scenario's, are replayed as
-//! if the author had performed them.
+//! Records the run from which a figure (a series of pictures with captions) is made. The recording is a copy of the visitor's run. All
+//! actions in the copy, including those of the scenario, are replayed as if the figure's author had performed them.
 
 use experiment::{Destination, News};
 use player::account::words::Voice;
@@ -53,7 +53,7 @@ pub(super) struct Recording {
     /// values changed or an action was performed.
     look: Vec<(Status, (Term, LogIndex))>,
     pub(super) last_visible_change: Moment,
-    /// The moments after `opening` that are important enough for a step, in chronological order.
+    /// The moments after `opening` that are important enough to become steps of the figure, in chronological order.
     pub(super) outcomes: Vec<Outcome>,
     /// The moment just before the author's first action. Actions that only set up the run don't count.
     pub(super) opening: Moment,
@@ -73,7 +73,8 @@ pub(super) struct Stop {
     pub(super) line: Line,
     /// The line number in the scenario's text.
     pub(super) line_in_text: u32,
-    /// The picture with the highlights from the step's `# focus` comments. `None` if the picture is taken from the recorded run instead.
+    /// The step's picture, with the highlights that its `# focus` comments ask for. `None` if the picture is instead drawn from the
+    /// recorded run.
     pub(super) still: Option<Still>,
     /// Whether the step's `# focus` comments highlight the heartbeats.
     pub(super) has_heartbeats: bool,
@@ -92,11 +93,12 @@ pub(super) struct Deed {
 pub(super) struct Outcome {
     pub(super) moment: Moment,
     pub(super) sentence: String,
-    /// Whether the outcome changes the leader or what is committed. Later pictures would be confusing if such an outcome weren't mentioned.
+    /// Whether this outcome changes who is leader or what is committed. The figure's later pictures would be confusing if no caption
+    /// mentioned such an outcome.
     pub(super) is_lasting: bool,
 }
 
-/// A moment on the editor's timeline. Its picture differs from the picture of the previous moment on that timeline.
+/// A moment on the figure editor's timeline. The cluster looks different at this moment than at the previous moment on the timeline.
 pub(super) struct Change {
     pub(super) moment: Moment,
     pub(super) leader: Option<(ServerId, Term)>,
@@ -121,8 +123,8 @@ impl Recording {
         let mut places = StillPlaces::default();
         let comments = reader.reading().comments().cloned().unwrap_or_default();
         let text = reader.reading().text().cloned().unwrap_or_default();
-        // When an exported figure is edited again, its pictures are taken from the recorded run, so that they look the same as the first
-        // time.
+        // A scenario's steps normally bring their own pictures. The exception is an exported figure that is opened for editing again. Its
+        // pictures are drawn from the recorded run, so that they look the same as when the figure was first made.
         let has_own_pictures =
             reader.stops().next().is_some() && (!reader.is_figure() || !comments.of_steps.is_empty());
         if has_own_pictures {
@@ -221,8 +223,8 @@ impl Recording {
         if self.is_step(moment) { Decision::latest(&self.at(moment).run) } else { None }
     }
 
-    /// The hash of the simulation state at `moment`, or `None` if the run has no such moment. Results are cached, because the draft
-    /// contains these hashes and is rewritten on every keystroke.
+    /// The hash of the simulation state at `moment`, or `None` if the run has no such moment. Results are cached, because the figure's
+    /// saved draft contains these hashes and is rewritten on every keystroke.
     pub(super) fn digest_at(&mut self, moment: Moment) -> Option<u64> {
         if let Some((_, digest)) = self.digests.iter().find(|(known, _)| *known == moment) {
             return Some(*digest);
@@ -238,14 +240,15 @@ impl Recording {
         !self.stops.is_empty() && self.deeds.iter().all(|deed| deed.timed.was_wanted)
     }
 
-    /// Whether a client sends a request at or after `opening`.
+    /// Whether a client sends a request once the run is set up, that is, at or after the moment `opening`.
     pub(super) fn has_clients(&self) -> bool {
         self.deeds
             .iter()
             .any(|deed| deed.timed.moment >= self.opening && matches!(deed.told, Some(Told::Requests { .. })))
     }
 
-    /// The index in `changes` of the last change at or before `moment`. Moments with the same index look the same.
+    /// The index in `changes` of the last timeline moment at or before `moment`. If two moments give the same index, their pictures look
+    /// the same.
     pub(super) fn change_at(&self, moment: Moment) -> usize {
         self.changes.partition_point(|change| change.moment <= moment).saturating_sub(1)
     }
@@ -257,7 +260,8 @@ impl Recording {
         &self.deeds[index(from)..index(until)]
     }
 
-    /// Lays out the pictures for the end of the run. Servers and clients are never removed, so the last picture needs the most space.
+    /// Makes the layout that all pictures share large enough for the end of the run. Servers and clients are never removed, so the last
+    /// picture needs the most space.
     fn find_places(&mut self) {
         self.at(self.end);
         self.places.include(&self.player);
@@ -282,7 +286,7 @@ impl Recording {
         let sets_scene = |deed: &&Deed| match deed.timed.action {
             // Switching on a flaw (a deliberate bug) counts as setup, because the first caption already mentions the flaw.
             Action::Set(Flaw(..)) | Action::Server(_, ServerAction::Set(Flaw(..))) => true,
-            // Free play starts with writes that the page sends automatically.
+            // The writes that the page sends automatically at the start of free play also count as setup.
             Action::Cluster(
                 Request { client: World::VISITOR | World::START_PAGE, .. } | GiveUp(World::START_PAGE),
             ) => self.source.lines.is_empty(),
@@ -354,8 +358,8 @@ impl Recording {
     }
 }
 
-/// Whether the latest simulation step belongs on the editor's timeline. It does if the *Step* button would stop there, or if it is a key
-/// moment of an `Episode`, such as an election or a request.
+/// Whether the latest simulation step belongs on the figure editor's timeline. That is the case if the *Step* button would stop there, or
+/// if the step is one of the important steps (`KeyMoment`) of an election, a request or another `Episode`.
 fn has_something_to_see(run: &Experiment) -> bool {
     let now = run.moment();
     let is_key_moment = |account: &Account| {

@@ -21,13 +21,14 @@ commands! {
         OnlyProgress(Box<Command>) = one_of(FILES);
         /// Save all of the learner's work as a file.
         SaveProgress;
-        /// Stop reading the large log of a cluster.
+        /// Stop importing a large log file from a real cluster.
         StopReading;
-        /// Map the log's field at this index to a known name, or to none.
+        /// Say what a field of the imported log file means. The first value is the field's index. The second is the field name that the
+        /// playground knows it by, or `None` if there is no such name.
         MapField(usize, Option<&'static str>) = one_of(FILES);
-        /// Open the log with the field names that the visitor has mapped.
+        /// Open the imported log file, using the visitor's mapping of its fields to the names that the playground knows.
         OpenWithNames = button("open-fields", "Open the log", "Open the log with these fields").always();
-        /// Copy the header line that declares the field names.
+        /// Copy the header line that declares the visitor's field mapping, so that they can add the line to their log file.
         CopyNames = button("copy-fields", "Copy", "Copy this line").always();
         /// Close the dialog for mapping fields.
         CloseFields = button("close-fields", "", "Close").icon(icon::CLOSE).always();

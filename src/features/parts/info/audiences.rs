@@ -28,19 +28,19 @@ impl Feature for State {
 /// A feature that is offered to an audience: its name, its description and where its link or button leads.
 type AudienceEntry = (&'static str, &'static str, Target);
 
-/// Where an entry leads.
+/// What the link or button of an entry on a landing page does.
 enum Target {
-    /// To a route within the playground.
+    /// Opens a route within the playground.
     Place(Route),
-    /// To free play, or to a figure that the visitor has edited.
+    /// Opens free play. The entry also lists the figures (recorded runs with captions) that the visitor has edited before.
     Figures,
-    /// To a command of the playground.
+    /// Runs a command of the playground.
     Runs(AnyCommand),
-    /// To another page of the same site.
+    /// Opens another page of the same site.
     Link(&'static str),
-    /// To *Write Raft*.
+    /// Opens *Write Raft*, where a learner implements their own Raft server.
     WriteRaft,
-    /// To a shell command, which is shown as text.
+    /// Shows a shell command as text.
     Terminal(&'static str),
 }
 
@@ -274,7 +274,7 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
     html! { <li>{ way }<p>{ about }</p>{ more }</li> }
 }
 
-/// Returns the link or button of an entry, and any extra content to show below the entry's description.
+/// Returns the link or button for an entry on a landing page, and any extra content to show below the entry's description.
 fn way_to(
     name: &'static str,
     target: Target,

@@ -76,8 +76,8 @@ fn variables(host: &Host, player: &Player) -> Html {
     }
 }
 
-/// Draws a variable's row. Returns `None` if the lesson hasn't introduced the variable yet, or if the server runs the visitor's own code
-/// and doesn't report the variable.
+/// Draws the row for one of a server's state variables. Returns `None` if the lesson hasn't introduced the variable yet, or if the server
+/// runs the visitor's own Raft implementation, which doesn't report this variable.
 fn row(word: String, variable: Variable, host: &Host, player: &Player) -> Option<Html> {
     let is_shown = match variable {
         Variable::Leader | Variable::LastApplied if player.has_guests() => false,
@@ -89,7 +89,7 @@ fn row(word: String, variable: Variable, host: &Host, player: &Player) -> Option
         Variable::CommitIndex => Value::Number(player::Commits::of(&player.run).known_at(host).0),
         _ => variable.of(host)?,
     };
-    // Only say "saving" if a disk write is in progress, because a flaw can prevent a value from ever being saved.
+    // Only say "saving" if a disk write is in progress, because a flaw (a deliberate bug) can prevent a value from ever being saved.
     let state = if host.disk().writing() > 0 { translated("saving") } else { translated("not saved") };
     let note = if variable.is_unsaved(host) {
         html! { <small class="unsaved">{ state }</small> }

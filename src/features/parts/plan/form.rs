@@ -69,8 +69,8 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         ("region", PlanForm::MOST_CLIENTS)
     };
     let all = &*REGIONS;
-    // The visitor may have entered a city or a region of another cloud, which the planner maps to an Azure region. Keep the entered name,
-    // so that the report can show this mapping.
+    // The visitor may have entered a name that isn't an Azure region, such as a city or another cloud's region. The planner maps such a
+    // name to an Azure region. Keep the entered name, so that the report can show this mapping.
     let mut list = state.form.list(field);
     for (region, entered) in list.iter_mut().zip(state.form.names(field)) {
         if !region.replace(' ', "").eq_ignore_ascii_case(&entered.replace(' ', "")) {
@@ -102,7 +102,8 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         let onclick = is_possible.then(|| click(command, on));
         html! { <button type="button" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ words }</button> }
     };
-    // The entered round-trip times can imply more members than the form lists, so prefer the number from the forecast.
+    // The round-trip times that the visitor entered can imply more members than the form lists. So if the form is valid, take the number of
+    // members from the computed plan (`forecast`).
     let number = state
         .forecast
         .as_ref()

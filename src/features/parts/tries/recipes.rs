@@ -10,10 +10,10 @@ use crate::features::prelude::*;
 /// Identifies a server by its role in the recipe.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Who {
-    /// The server whose number is this much higher than the first leader's, wrapping around from S5 to S1. `First(0)` is the
-    /// first leader itself.
+    /// A server identified relative to the demonstration's first leader. `First(0)` is that leader, `First(1)` is the server with the next
+    /// higher number, and so on. After S5, the count wraps around to S1.
     First(u8),
-    /// The second leader.
+    /// The server that became leader after the demonstration's first leader.
     Second,
 }
 

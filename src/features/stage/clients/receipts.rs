@@ -57,7 +57,7 @@ pub(super) fn fate_class(receipt: &Receipt, harm: Option<Harm>) -> &'static str 
     }
 }
 
-/// The button that covers the client *You*, and opens the card with all requests.
+/// A button that lies on top of the visitor's own client (labeled *You*) in the picture. It opens the card that lists all requests.
 #[derive(Clone, PartialEq)]
 pub(crate) struct YouButton {
     /// The latest request and its result, for screen readers.

@@ -12,7 +12,8 @@ use crate::features::shared::timer_arc::timeout;
 use crate::features::stage::facts::Fact;
 use crate::features::stage::inputs::StageInputs;
 
-/// The maximum number of facts. More rows would leave too little room for the cluster.
+/// The maximum number of rows (durations, options and notes) shown below the cluster. More rows would leave too little room for the
+/// cluster.
 const MAX_FACTS: usize = 5;
 
 /// A server option that is either on or off: its `# focus` keyword, its label, and a function that reads its value.
@@ -63,7 +64,7 @@ fn options(named: &Named, world: &World) -> impl Iterator<Item = Fact> {
     })
 }
 
-/// The durations that a step asks for.
+/// The durations, such as the election timeout, that a scenario step asks to show as bars below the cluster.
 fn durations(named: &Named, run: &Experiment) -> Vec<Fact> {
     let world = run.world();
     let exactly = |length: Duration| Span { min: length, max: length };

@@ -15,7 +15,8 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
     let packet = &flight.packet;
     let wording = wording::of(packet, inputs.run, !inputs.player.has_taught_entries());
     let words = wording.entry.map_or(wording.words, |(cell, _)| cell);
-    // A reader who acts as one of the servers already knows that the message is waiting for their decision.
+    // A held message is normally labeled as held or delayed. That note is omitted if the reader acts as one of the servers, because the
+    // reader already knows that the message is waiting for their decision.
     let addition = if flight.held.is_some() {
         let words = if inputs.player.is_at_step() { tr!("delayed") } else { tr!("held") };
         inputs.player.you().is_none().then_some(words)
@@ -29,7 +30,8 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
     with_reason(anchor, wording.kind.tone(), words, addition).or(wording.short)
 }
 
-/// The reason for a refusal, unless the step already shows the reason by comparing two terms or entries.
+/// The text that says why a server refused a request. `None` if the picture already shows the reason as a comparison of two terms or
+/// entries.
 pub(super) fn reason_for_label(reason: raft::Reason, inputs: StageInputs<'_>) -> Option<String> {
     refusal::because(reason, inputs.player).filter(|_| inputs.argument().comparison.is_none())
 }

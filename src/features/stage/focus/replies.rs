@@ -14,8 +14,8 @@ use crate::features::stage::label::{Anchor, Label, Tone};
 use crate::features::stage::messages::wording;
 use crate::features::stage::servers::news;
 
-/// The anchor for a message that `from` has sent to `to`. If the link has been cut since, the label goes next to the sender, because an
-/// arrow would suggest that the link works.
+/// Where to put the label for a message that server `from` has sent to server `to`. The label normally goes on an arrow between them. If
+/// the link has been cut since, the label goes next to the sender, because an arrow would suggest that the link works.
 fn said_to(from: ServerId, to: ServerId, world: &World) -> Anchor {
     if world.host(to).is_none() || world.link(from, to).cut {
         Anchor::Server(from)
@@ -138,9 +138,9 @@ fn of_refusal(
     }
     let is_named = |server| named.contains(server) || inputs.player.is_free() || inputs.player.is_at_task();
     let is_over = matches!(response.reason, Reason::RefusedVote { term, because: Refusal::LogBehind { .. }, .. } if term < host.term());
-    // Most elections and all log repairs include refusals that are irrelevant to the step.
+    // Decide whether this refusal is relevant to the current step. Most elections and all log repairs include refusals that aren't.
     let is_in_focus = match response.reason {
-        // A picture of a single decision only shows refusals of the request that the decision is about.
+        // If the picture shows a single decision of a server, include only the refusals of the request that this decision is about.
         _ if inputs.decider().is_some() => {
             let latest =
                 inputs.run.recent().responses().last().filter(|latest| latest.moment == inputs.run.moment());
@@ -169,7 +169,8 @@ fn of_refusal(
         }
         Reason::RefusedMismatch { .. } => (tr!("No match"), None),
         Reason::IgnoredCandidate { .. } | Reason::IgnoredOldSnapshot { .. } => (tr!("Ignored"), why),
-        // Next to the votes of a later election, the label must name the candidate that was refused.
+        // This refusal belongs to an earlier election. Name the refused candidate, so that the label isn't mistaken for a vote in the later
+        // election.
         _ if is_over => (tr!("No to {}", response.asker), why),
         _ => (text::capitalize(&tr!("no")), why),
     };

@@ -1,7 +1,7 @@
-//! Chooses the labels for a static picture of a key moment in a run, such as the end of an election.
+//! Chooses the labels for a static picture of an important step in a run (a `KeyMoment`), such as the end of an election.
 //!
-//! The usual labels cover everything since the previous step, such as the votes of a finished election. Those labels would contradict the
-//! picture's caption.
+//! The usual labels cover everything that has happened since the previous step, such as the votes of an election that is already over.
+//! In a static picture, those labels would contradict the caption.
 
 use player::Named;
 use player::account::{Account, Campaign, ElectionOutcome, Kind, Milestone};
@@ -15,7 +15,8 @@ use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::label::{Anchor, Label, Reliance, Tone};
 use crate::features::stage::servers::description;
 
-/// The labels and messages to emphasize at the current moment. Returns `None` unless this is a key moment that has special labels.
+/// The labels and messages to emphasize in a static picture of the current moment. Returns `None` unless the moment is an important step
+/// (`KeyMoment`) of a kind that has its own labels, such as the start or the end of an election.
 pub(in crate::features::stage) fn of_key_moment(inputs: StageInputs<'_>) -> Option<StageFocus> {
     let run = inputs.run;
     let world = run.world();

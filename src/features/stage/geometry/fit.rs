@@ -23,8 +23,8 @@ const TURNS: [(f64, f64); 9] = [
     (0.766_044_4, 0.642_787_6),
 ];
 
-/// The server radius [`BODY`] in pixels: on a laptop, on a phone, and when space is tight. `TAPPABLE_PX` is the smallest radius that a
-/// finger can tap.
+/// How many pixels the server radius [`BODY`] takes up on screen. `LARGE_PX` is for a laptop, `PHONE_PX` for a phone, and `SMALL_PX` for
+/// when space is tight. `TAPPABLE_PX` is the smallest radius that a finger can tap.
 const LARGE_PX: u32 = 41;
 const PHONE_PX: u32 = 26;
 const SMALL_PX: u32 = 23;
@@ -35,10 +35,10 @@ const PHONE_WIDTH_PX: f64 = 440.0;
 const MIN_RING_HEIGHT_PX: f64 = 150.0;
 /// A larger picture is laid out at this size, and then scaled up together with its text.
 const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
-/// Replaces `FULL_SIZE_PX` for up to three servers.
+/// Used instead of `FULL_SIZE_PX` if the cluster has at most three servers.
 const FULL_SIZE_OF_FEW_PX: Vector = vector(660.0, 480.0);
-/// The font sizes on a phone and on a laptop. The minimum is slightly above 12, so that text is at least 12 pixels even if the size of the
-/// picture was rounded up.
+/// `MIN_FONT_PX` is the font size on a phone, and `MAX_FONT_PX` on a laptop. The minimum is slightly above 12, so that text is at least 12
+/// pixels even if the size of the picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
 const MAX_FONT_PX: f64 = 14.0;
 /// The width of the column of clients, in em. Next to a `Shape::Ring`, the column is at least `MIN_COLUMN` SVG units wide.
@@ -47,8 +47,8 @@ const MIN_COLUMN: f64 = 125.0;
 /// The width that is reserved for a label, in em.
 const LABEL_WIDTH: f64 = 6.2;
 
-/// What a layout must have room for. Anything that appears or disappears during a lesson step is left out, because it would make the
-/// servers move.
+/// What a layout must have room for. Things that appear or disappear during a lesson step aren't counted. Otherwise the layout would
+/// change during the step, and the servers would move.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Needs {
     pub(crate) servers: ServerSet,
@@ -63,7 +63,7 @@ pub(crate) struct Needs {
     pub(crate) min_zoom: f64,
 }
 
-/// A kind of ring.
+/// The shape and the spacing limits for arranging the servers in a ring.
 struct RingStyle {
     shape: Shape,
     /// The maximum ratio of the ring's longer axis to its shorter axis.
@@ -74,7 +74,8 @@ struct RingStyle {
 
 /// A ring in which a message's label fits between any two servers.
 const ROOMY: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 1.3, min_distance: 178.0 };
-/// Replaces `ROOMY` for more than five servers. With that many servers, most links run through the middle of the ring.
+/// Used instead of `ROOMY` if the cluster has more than five servers. With that many servers, most links run through the middle of the
+/// ring.
 const CROWDED: RingStyle = RingStyle { min_distance: 148.0, ..ROOMY };
 const FLAT: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 2.2, min_distance: 134.0 };
 const TIGHT: RingStyle = RingStyle { shape: Shape::TightRing, max_stretch: 4.0, min_distance: 100.0 };
@@ -90,7 +91,8 @@ impl Needs {
     pub(crate) fn fit(self, pixels: Vector) -> Layout {
         /// The minimum width of a picture, in server radii, so that a small cluster leaves room for labels.
         const MIN_RADII: f64 = 14.5;
-        /// The minimum width in presentation mode. For an audience at the back of a room, large servers matter more than room for labels.
+        /// Used instead of `MIN_RADII` in presentation mode. For an audience at the back of a room, large servers matter more than room for
+        /// labels.
         const MIN_RADII_ENLARGED: f64 = 10.5;
         let is_enlarged = 1.0 < self.min_zoom;
         let full = if self.servers.len() <= 3 { FULL_SIZE_OF_FEW_PX } else { FULL_SIZE_PX };
@@ -106,7 +108,8 @@ impl Needs {
         let radii = if is_enlarged { MIN_RADII_ENLARGED } else { MIN_RADII };
         let largest = ((pixels.x / radii) as u32).clamp(PHONE_PX, LARGE_PX);
         let largest_if_short = if is_enlarged { largest } else { PHONE_PX };
-        // In a narrow picture, a row would have even smaller servers.
+        // The smallest server radius to accept for a ring. In a narrow picture, accept servers that are too small to tap, because the
+        // alternative, a row, would make them even smaller.
         let smallest = TAPPABLE_PX.min(alone.widest_in_row(pixels) as u32 + 1);
         let attempts = [
             (self, if self.servers.len() <= 5 { &ROOMY } else { &CROWDED }, PHONE_PX, largest),
@@ -124,8 +127,8 @@ impl Needs {
         row.row(pixels)
     }
 
-    /// The layout when a card covers `covered` pixels at the left. First the clients are removed, unless `keeps_clients` is set. The
-    /// servers only move if that doesn't free enough space.
+    /// The layout for a picture whose leftmost `covered` pixels are hidden by a card. To make room, the clients are removed first, unless
+    /// `keeps_clients` is set. The servers only move if that doesn't free enough space.
     pub(crate) fn fit_beside(self, covered: f64, pixels: Vector) -> Layout {
         let usual = self.fit(pixels);
         let edge = usual.view.min().x + covered * usual.view.size.x / pixels.x;
@@ -266,7 +269,8 @@ impl Needs {
             layout.positions().iter().fold(ORIGIN, |best, at| if at.x < best.x - 1.0 { *at } else { best });
         let height = style.height(font_size);
         let below_face = if style == ClientStyle::Figure { height / 2.0 - style.face() } else { 0.0 };
-        // In a ring of three, the leftmost server is in the bottom corner, so keep the clients from going below the middle.
+        // The clients are placed level with the leftmost server, but never below the middle of the picture. That limit matters in a ring of
+        // three, where the leftmost server is in the bottom corner.
         let level = if layout.shape == Shape::Row { 0.0 } else { leftmost.y.min(layout.view.center.y) };
         let center = vector(-(width + column) / 2.0 - distance, level + below_face);
         let size = vector(column, count * most.min(height + font_size));

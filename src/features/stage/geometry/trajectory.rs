@@ -28,8 +28,8 @@ impl Trajectory {
         Trajectory { bend: 2.0 * bulge.dot(straight.heading().turned()) / straight.length(), ..straight }
     }
 
-    /// The least bent path that has enough clearance at every point, or else the path with the most clearance. `room` gives the clearance
-    /// at a point.
+    /// Finds a path from `start` to `end` that avoids obstacles. `room` returns the distance between a point and the obstacles. The result
+    /// is the least bent path that keeps enough distance everywhere. If no path does, it is the path that keeps the most distance.
     pub(crate) fn around(start: Vector, end: Vector, room: impl Fn(Vector) -> f64) -> Trajectory {
         const ENOUGH: f64 = 12.0;
         const BEND_STEP: f64 = 0.05;
@@ -85,7 +85,7 @@ impl Trajectory {
         self.start.distance(self.end)
     }
 
-    /// The direction from its start to its end, as a unit vector.
+    /// The direction from the path's start to its end, as a unit vector.
     pub(crate) fn heading(self) -> Vector {
         (self.end - self.start).unit()
     }
@@ -94,7 +94,7 @@ impl Trajectory {
         self.start.towards(self.end, 0.5) + self.heading().turned() * (self.bend * self.length())
     }
 
-    /// The point that is this many thousandths along the path.
+    /// The point at a given progress along the path, where 0 `thousandths` is the start and 1,000 is the end.
     pub(crate) fn at(self, thousandths: u64) -> Vector {
         let part = thousandths as f64 / 1_000.0;
         if self.is_straight() {

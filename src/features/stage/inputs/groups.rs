@@ -23,8 +23,8 @@ pub(crate) enum Reader {
 /// Restricts the picture to what one server can know.
 #[derive(Clone, Copy)]
 pub(crate) struct Viewpoint<'a> {
-    /// If set, only this server's state and messages are shown, because the other servers would give away the decision that the reader has
-    /// to make.
+    /// If set, the picture shows only this server's state and messages. The reader has to make a decision for this server, and seeing the
+    /// other servers would give away the answer.
     pub(crate) alone: Option<ServerId>,
     /// What the selected server knows. Everything else is dimmed.
     pub(crate) sight: Option<&'a Sight>,
@@ -35,7 +35,7 @@ pub(crate) struct Viewpoint<'a> {
 pub(crate) struct Marked<'a> {
     pub(crate) selection: Option<Selected>,
     pub(crate) highlight: &'a Highlight,
-    /// The tool for the network that the visitor is using, with the servers chosen so far.
+    /// The tool that the visitor is using to partition the network or cut links, with the servers chosen so far.
     pub(crate) tool: Option<Tool>,
     /// The selected link.
     pub(crate) link: Option<(ServerId, ServerId)>,
@@ -98,8 +98,8 @@ pub(crate) struct Symbols<'a> {
     pub(crate) contents: Contents,
     pub(crate) routine: Routine,
     pub(crate) timers: Timers,
-    /// Whether the picture shows the number of votes, of copies, and of servers on each side of a partition. These numbers could give away
-    /// the answer to an open question.
+    /// Whether the picture shows counts: how many votes a candidate has, how many servers store an entry, and how many servers are on each
+    /// side of a partition. These counts could give away the answer to an open question.
     pub(crate) has_counts: bool,
     /// Whether slow and lossy links have labels.
     pub(crate) labels_faults: bool,
@@ -113,7 +113,7 @@ pub(crate) struct Symbols<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Timers {
     None,
-    /// All timers except very long ones, which a lesson's task uses to prevent elections.
+    /// All timers are drawn, except very long ones. A lesson's task sets such long timeouts only to prevent elections.
     Usual,
     All,
 }
@@ -125,13 +125,15 @@ pub(crate) struct Room<'a> {
     pub(crate) size: Option<(u32, u32)>,
     /// The least factor by which the picture and its words are enlarged.
     pub(crate) min_zoom: f64,
-    /// While the inspector is open, how many pixels it covers at the left.
+    /// How many pixels at the left of the picture are covered by the inspector (the card of the selected server, message or entry). `None`
+    /// if the inspector is closed.
     pub(crate) inspector: Option<u32>,
     /// The precomputed space requirements of the scenario, which cover all of its steps.
     pub(crate) plan: Option<&'a StagePlan>,
     /// The precomputed layout of the logs. This is only set if the servers form a column, with each server to the left of its own log.
     pub(crate) rows: Option<&'a LogsPlan>,
-    /// The sides of a network partition, by which the servers are ordered in the picture. If this is `None`, the current sides are used.
+    /// The sides of a network partition, which determine the order of the servers in the picture. If this is `None`, the sides of the run's
+    /// current partition are used.
     pub(crate) seated_by: Option<&'a [ServerSet]>,
 }
 
@@ -151,7 +153,7 @@ pub(crate) enum Routine {
     /// Heartbeats are drawn as dots, and their replies are hidden. A heartbeat's visible effect is that it resets a timer.
     WithoutReplies,
     Dots,
-    /// Heartbeats are drawn like any other message, because the visitor has written the servers' code.
+    /// Heartbeats are drawn with a label, like any other message. This is used when the servers run the visitor's own Raft implementation.
     Worded,
 }
 
@@ -165,6 +167,6 @@ pub(crate) enum LinkUse {
     Hidden,
     /// A click cuts the link. All links are drawn, so that the picture doesn't give away which link solves a task.
     Offered,
-    /// A click cuts the link, but only if the link is drawn.
+    /// A click cuts the link. Only links that are already drawn can be clicked.
     Visible,
 }

@@ -13,7 +13,8 @@ use crate::features::stage::inputs::{StageInputs, press_handlers};
 use crate::ui::point::{Vector, vector};
 use crate::ui::spoken;
 
-/// A message in a highlighted chain of causes has a numbered badge. This is the distance from the message's label to the badge's center.
+/// While the causes of an event are highlighted, each message involved gets a numbered badge. This is the distance from the edge of the
+/// message's label to the badge's center.
 const BADGE_OFFSET: f64 = 9.0;
 
 /// How a message is drawn.
@@ -24,7 +25,7 @@ pub(crate) enum Look {
     Dot {
         heading: Vector,
     },
-    /// A small gray dot, for a message that is irrelevant to the sentence above the picture.
+    /// A small gray dot, for a message that is irrelevant to the text that is currently shown above the picture.
     Quiet,
 }
 
@@ -41,7 +42,7 @@ pub(crate) struct MessageView {
     is_selected: bool,
     /// Whether a copy of the message is in flight, too.
     is_twice: bool,
-    /// The message's number in the highlighted chain of causes.
+    /// The number on the message's badge, if the message is among the highlighted causes and effects of an event.
     number: Option<u32>,
     /// Whether the description for screen readers uses a beginner's vocabulary.
     is_plain: bool,

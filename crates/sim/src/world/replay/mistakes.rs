@@ -11,9 +11,9 @@ use super::{OwnDecision, TraceReplay, World};
 use crate::trace::slot;
 use crate::{Mistake, Report, SeenRole, Told};
 
-/// A report, together with how the built-in server handled the same event.
+/// An event from the trace (`report`), together with how the playground's built-in Raft server reacted to the same event.
 struct Case<'a> {
-    /// The server before the event.
+    /// The server's state before the event.
     before: &'a BeforeEvent,
     /// The built-in server after the event.
     raft: &'a Server,
@@ -24,8 +24,8 @@ struct Case<'a> {
 }
 
 impl World {
-    /// The ways in which the report differs from the built-in server's decisions. A difference counts as a mistake only if the trace
-    /// proves it.
+    /// The ways in which the logged server's decisions in `report` differ from those of the playground's built-in Raft server. A difference
+    /// counts as a mistake only if the trace proves that it is one.
     pub(super) fn mistakes(
         &self,
         before: &BeforeEvent,
@@ -52,7 +52,7 @@ impl World {
             });
             return case.forgotten(promised).into_iter().flatten().chain(command).collect();
         }
-        // Only the first proven mistake is recorded, so causes are listed before their consequences.
+        // Only the first mistake that the trace proves is recorded. So this array lists causes before their consequences.
         let mistakes = [
             election,
             case.reply().or(vote),
@@ -67,7 +67,7 @@ impl World {
         mistakes.into_iter().flatten().collect()
     }
 
-    /// How the built-in server decided on the last request.
+    /// How the built-in Raft server decided on the latest request that `server` received.
     pub(super) fn decided(&self, server: ServerId) -> Option<&OwnDecision> {
         self.replay.as_ref()?.decided[slot(server)].as_ref()
     }
@@ -81,7 +81,8 @@ impl World {
             return None;
         }
         let Role::Leader(leader) = raft.role() else {
-            // If the trace shows no message to this server, it is unknown which commit index the leader sent.
+            // Report a mistake only if the trace shows a request to this server. Otherwise there is no way to know which commit index the
+            // leader sent.
             let allowed = raft.state().commit_index();
             return self.decided(case.report.server).map(|_| Mistake::CommittedTooMuch { index, allowed });
         };
@@ -97,8 +98,9 @@ impl World {
         }
         let term = observed.term;
         let membership = raft.state().membership();
-        // Committing an entry of an earlier term is wrong with or without a majority, so check that first: the majority may only
-        // show in a later line. Such a commit is safe if the leader knows that the entry is "stored on every server" (§5.4.2).
+        // Committing an entry of an earlier term is wrong with or without a majority. Check for that mistake first, because the majority
+        // may only become visible in a later line of the log file. The exception is an entry that the leader knows to be "stored on every
+        // server", which is safe to commit (§5.4.2).
         let is_everywhere = logs_replies && membership.all().difference(holders).is_empty();
         if entry_term < term && !is_everywhere {
             return Some(Mistake::CommittedOldTerm { index, entry_term, term });
@@ -261,7 +263,8 @@ impl Case<'_> {
     }
 }
 
-/// The mistake of a logged server that accepted entries which the built-in server refused.
+/// The mistake that a logged server made by accepting an AppendEntries request. `refusal` is the reason why the built-in Raft server
+/// refused the same request.
 fn accepted(refusal: Reason) -> Option<Mistake> {
     match refusal {
         Reason::RefusedStaleLeader { leader, leader_term, term, .. } => {

@@ -19,7 +19,8 @@ pub(crate) struct Prompt {
     /// typed its first letters.
     is_selected_by_hand: bool,
     history: Vec<String>,
-    /// How many lines the visitor has gone back in the history. `draft` holds the unfinished line that they were typing before.
+    /// How many lines back the visitor has moved in the command history. Meanwhile, `draft` keeps the unfinished line that they were
+    /// typing.
     back: usize,
     draft: String,
     answers: VecDeque<LineResult>,
@@ -122,7 +123,7 @@ impl Prompt {
         self.answers.push_back(LineResult { number: self.answered, line: line.to_owned(), outcome });
     }
 
-    /// Sets the result of the oldest line that was still running.
+    /// Stores `outcome` as the result of the oldest console line whose statement was still running.
     pub(super) fn complete_pending(&mut self, outcome: StatementResult) {
         let is_running = |answer: &&mut LineResult| answer.outcome == StatementResult::UnderWay;
         if let Some(answer) = self.answers.iter_mut().find(is_running) {

@@ -67,7 +67,7 @@ pub(super) struct Change {
 }
 
 impl Change {
-    /// The change between two roles, if an arrow joins them.
+    /// The role change from `from` to `to`. `None` if the diagram of roles has no arrow for that transition.
     pub(super) fn between(from: Status, to: Status, cause: Cause) -> Option<Change> {
         Arrow::ALL.into_iter().find(|arrow| arrow.ends() == [from, to]).map(|arrow| Change { arrow, cause })
     }

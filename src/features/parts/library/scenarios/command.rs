@@ -11,16 +11,16 @@ commands! {
     "scenario", "Lessons" {
         /// Open the panel with this tab.
         Show(ScenarioTab) => TABS;
-        /// Run the text from the beginning.
+        /// Run the text in the Scenario panel from the beginning.
         Run = button("run-text", "Run from the top", "Run the text").help("Run this text from the beginning");
-        /// Copy the text to the clipboard.
+        /// Copy the text in the Scenario panel to the clipboard.
         Copy = button("copy-text", "Copy", "Copy the text");
-        /// Undo all changes to the text.
+        /// Undo all changes to the text in the Scenario panel.
         Revert = button("revert-text", "Revert", "Undo your changes")
             .help("Restore the original text. Your version is kept");
-        /// Restore the visitor's earlier text after another text has replaced it.
+        /// Restore the scenario text that the visitor had written before another text replaced it in the panel.
         BringBack = button("bring-back", "Restore", "Restore your earlier text");
-        /// Put the caret on a line of the text.
+        /// Put the caret on this line of the scenario text.
         ToLine(u32) = button("to-line", "", "Go to this line").leads_to("scenario");
         /// Put the caret on the error with this index.
         ToError(usize) = button("to-error", "", "Go to this error").leads_to("scenario");
@@ -34,14 +34,14 @@ commands! {
         ShareReplay = one_of(&["share"]);
         /// Search the lessons.
         Search(String);
-        /// Edit the text.
+        /// Replace the text in the Scenario panel with what the visitor has typed.
         Type(String);
         /// Put a scenario text into the Scenario panel, and open the panel.
         Write(String);
         /// Put a scenario text that has errors into the Scenario panel. To show the panel, leave the current view or presentation if
         /// necessary.
         Correct(String);
-        /// Save the visitor's progress, code and homework as a file.
+        /// Save the visitor's progress, the programs that they have written, and their homework as a file.
         SaveProgress = button("save-progress", "Save progress", "Save your progress, code and homework as a file").always();
         /// Load a progress file and merge it with the visitor's current progress.
         LoadProgress = button("load-progress", "Load progress", "Load progress, code and homework from a file, and keep what you already have").always();

@@ -61,8 +61,8 @@ fn rule(player: &Player, pattern: MessagePattern, how: sim::Interception) -> Opt
     scenario::narrate(&event).map(|sentence| sentence.headline)
 }
 
-/// The servers that don't exist yet but get a row so that they can be added. The list ends one number above the highest server that exists
-/// or is chosen as a new voter, but never goes past `Setup::MAX_SERVERS`.
+/// The servers that don't exist yet, but get a row in the table so that the visitor can add them. The list ends with the first server
+/// number above all existing servers and all servers chosen as new voters. No number exceeds `Setup::MAX_SERVERS`.
 fn newcomers(cx: &FeatureContext<State>) -> impl Iterator<Item = ServerId> {
     let there = cx.player.world().hosts().len() as u8;
     let chosen = cx.state.chosen_voters(cx.player).iter().last().map_or(0, ServerId::number);

@@ -1,5 +1,5 @@
-//! Places the captions in the space–time diagram. Each `Fan` of arrows, each election and each commit gets one caption, unless that caption
-//! would overlap another.
+//! Places the captions in the space–time diagram. Each group of related arrows (`Fan`), each election and each commit gets one caption,
+//! unless that caption would overlap another.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMarkKind, What};
 use sim::Endpoint;
@@ -15,7 +15,8 @@ const MAX_ARROWS: usize = 240;
 pub(super) const LETTER: f64 = 6.8;
 const LINE: f64 = 14.0;
 const MARGIN: f64 = 6.0;
-/// The longest time between two consecutive messages of the same `Fan`. It is shorter than the usual heartbeat interval.
+/// The longest time between two consecutive messages that still share a caption (see `Fan`). It is shorter than the usual heartbeat
+/// interval.
 const MAX_GAP: Duration = Duration::from_millis(20);
 
 #[derive(Debug)]
@@ -88,7 +89,7 @@ fn kind_of(message: &Passage) -> Kind {
     }
 }
 
-/// Groups messages into fans. `messages` must be in the order in which they were sent.
+/// Groups the messages whose arrows share a caption (see `Fan`). `messages` must be in the order in which they were sent.
 fn fans(messages: &[&Passage], layout: Layout, diagram: &SpaceTime, from: Time) -> Vec<Fan> {
     let mut fans: Vec<Fan> = Vec::new();
     for message in messages {

@@ -108,7 +108,7 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let bars = bars(layout, diagram, from, until);
     let (lane_marks, symbols) = marks(layout, diagram, &cx.player.run, &bars, from, until);
     let messages: Vec<&Passage> = cx.state.messages_between(from, until).collect();
-    // While a chain of causes is open, its arrows are numbered and explained in a list, so captions aren't needed.
+    // While the visitor views the causes of an event, the arrows involved are numbered and explained in a list, so captions aren't needed.
     let has_chain = cx.player.inspection.spotlight.story().is_some();
     let captions = if has_chain { Vec::new() } else { captions(&messages, layout, diagram, from, &edges) };
     // On the page, the lane names and the cursor are separate elements. They are repeated in this SVG so that a saved picture has them.
@@ -209,7 +209,8 @@ fn marks(
     (lane_marks, without_overlaps(symbols))
 }
 
-/// Draws an action's label to the right of its line, or to the left if one of the `edges` would cut the label off.
+/// Draws an action's label to the right of the vertical line at `x`. The label goes to the left instead if it would be cut off at one of
+/// the x coordinates in `edges`.
 fn action_label(x: f64, words: String, edges: &[f64]) -> Html {
     let width = LETTER * language::width(&words) as f64;
     let is_cut = edges.iter().any(|edge| x < *edge && *edge < x + width);
@@ -369,7 +370,8 @@ fn times(layout: Layout, from: Time, until: Time) -> Vec<(f64, String)> {
     (first..=last).map(|number| (layout.x(at(number), from), text::seconds(at(number)) + " s")).collect()
 }
 
-/// Draws the arrows for the open chain of causes and effects, numbered as in the list below the diagram.
+/// If the visitor is viewing the causes and effects of an event, draws the arrows of the messages involved. The arrows are numbered as in
+/// the list below the diagram.
 fn chain(player: &Player, layout: Layout, diagram: &SpaceTime, from: Time) -> Html {
     let Some(story) = player.inspection.spotlight.story() else {
         return Html::default();

@@ -16,8 +16,8 @@ pub(crate) struct Timing {
     pub latency: Value,
     /// The range of disk write latencies among the servers in the majority that responds fastest.
     pub disk: Value,
-    /// The latency of the slowest link from the leader to a voter. Voters that use Pre-Vote (thesis 9.6) don't count. The leader is assumed
-    /// to be the server that can hear from a majority fastest.
+    /// The latency of the slowest link from the leader to a voter. Voters that use Pre-Vote (thesis 9.6) are ignored. The server that can
+    /// hear from a majority fastest is assumed to be the leader.
     pub farthest: Option<Value>,
     /// Whether a majority of the voters are running and can reach each other.
     pub majority: bool,
@@ -47,12 +47,12 @@ pub(crate) enum TimingVerdict {
     NoMajority,
 }
 
-/// A handle on the axis that can be dragged.
+/// A draggable handle on the time axis. Each handle sets one of the durations in `Timing`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Handle {
-    /// The fastest broadcast.
+    /// The shortest *broadcastTime*, which is the time to reach a majority and hear back from it.
     BroadcastMin,
-    /// The slowest broadcast.
+    /// The longest *broadcastTime*.
     BroadcastMax,
     Heartbeat,
     /// The shortest election timeout.
@@ -127,7 +127,7 @@ impl Timing {
         }
     }
 
-    /// The shortest election timeout divided by the slowest broadcast, in tenths.
+    /// The ratio of the shortest election timeout to the longest *broadcastTime*, multiplied by 10.
     pub(crate) fn ratio_in_tenths(self) -> u64 {
         10 * by_clock(self.timeout.min, self.clocks.0) / self.broadcast().max.max(1)
     }
@@ -143,8 +143,8 @@ impl Timing {
         }
     }
 
-    /// Returns the timing after `handle` is moved to the value `to`. If the handle would cross the other end of its range, that end moves
-    /// with it. Moving a broadcast handle changes the network latency but not the disk latency.
+    /// Returns the timing after the visitor drags `handle` to the value `to`. If the minimum of a range is dragged past its maximum, or the
+    /// other way around, both ends move together. Dragging a *broadcastTime* handle changes the network latency but not the disk latency.
     pub(crate) fn moved(self, handle: Handle, to: u64) -> Timing {
         let travels = |disk: u64| to.saturating_sub(disk) / 2;
         // The new latency applies to all links, including the link to the farthest voter.
@@ -168,7 +168,7 @@ fn majority_of(world: &World, voters: ServerSet, leader: ServerId) -> Option<(Va
     let others = available.without(leader).iter().filter(joined);
     let mut others: Vec<(Value, Value)> = others.filter_map(|id| Some((link(id)?, disk(id)))).collect();
     others.sort_unstable_by_key(|(latency, disk)| 2 * latency.max + disk.max);
-    // Half of the voters, rounded down, plus the leader make a majority.
+    // Together with the leader, `voters.len() / 2` other voters make a majority.
     let needed = others.get(..voters.len() as usize / 2).filter(|_| available.contains(leader))?;
     let latency = SettingValue::of(needed.iter().map(|(latency, _)| *latency)).value;
     let disks = needed.iter().map(|(_, disk)| *disk).chain([disk(leader)]);

@@ -8,7 +8,8 @@ pub use crate::link::query;
 /// Web servers reject URLs that are longer than this, and some programs truncate them.
 pub(super) const MAX_URL_LENGTH: usize = 7_500;
 
-/// The path of the playground's script in the embedding kit. The path assumes that the author puts the kit's folder next to the page.
+/// The path of the playground's script in the embedding kit (the folder of files that an author copies to their own site). The path assumes
+/// that the author puts this folder next to the host page.
 const SCRIPT: &str = "raft-playground/raft-playground.js";
 
 const NEEDS_KIT: &str =
@@ -26,7 +27,7 @@ pub struct Snippet {
     pub title: String,
     /// The author's note for the reader. It may be empty.
     pub note: String,
-    /// The attributes that apply to every kind of `reproduction`, as pairs of name and value.
+    /// The attributes, as pairs of name and value, that are written regardless of how the starting moment is reproduced.
     pub settings: Vec<AttributeValue>,
     /// How the embedded playground reproduces its starting moment.
     pub reproduction: Reproduction,
@@ -42,15 +43,16 @@ pub type AttributeValue = (&'static str, String);
 pub enum Reproduction {
     /// Settings alone, such as a seed or a lesson name, reproduce the moment.
     Settings(Vec<AttributeValue>),
-    /// The URL fragment of a share link reproduces the moment. The fragment encodes all actions.
+    /// The starting moment is reproduced from the URL fragment of a share link. The fragment encodes all actions.
     Link(String),
-    /// A scenario text and settings reproduce the moment. Formats that can't hold a text, such as a URL, use the link instead.
+    /// The starting moment is reproduced from a scenario text and settings. Embed formats that can't hold a text, such as a URL, use `link`
+    /// instead.
     Text {
         /// The scenario text. [`fits`] must be true for it.
         text: String,
-        /// The settings that apply only together with the text.
+        /// The settings that are only written if the embed code includes `text`.
         settings: Vec<AttributeValue>,
-        /// The fragment of the link to the same moment.
+        /// The URL fragment of a share link that opens the same moment as `text`.
         link: String,
     },
 }
@@ -77,9 +79,9 @@ const FRAME_HEIGHT: u16 = 680;
 /// The format of the embed code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Form {
-    /// The custom element and its script.
+    /// The `<raft-playground>` element, together with the `<script>` tag that loads the playground.
     Tag,
-    /// The custom element, for a site that loads the script on each page.
+    /// Only the `<raft-playground>` element, for a site that already loads the playground's script on every page.
     Element,
     /// The lines in `mkdocs.yml` that load the script on every page.
     MkDocsSetting,
@@ -134,7 +136,8 @@ impl Snippet {
         format!("width:{width};max-width:100%{height}")
     }
 
-    /// A complete HTML document that embeds the playground. The playground's code is appended to it later.
+    /// A complete HTML document that embeds the playground. The playground's own program isn't included yet, and is appended to the
+    /// document later.
     pub fn document(&self) -> String {
         let page = if self.has_public_page() { attribute("page", &self.page) } else { String::new() };
         let theme = self.settings.iter().find(|(name, _)| *name == "theme");
@@ -151,7 +154,8 @@ impl Snippet {
         )
     }
 
-    /// Wraps `script` and the element in a `div`, because Markdown passes a `div` through unchanged up to the first empty line.
+    /// Wraps `script` and the `<raft-playground>` element in a `div`. This lets the snippet work in Markdown, which leaves a `div`
+    /// unchanged up to the first empty line.
     fn block(&self, script: &str) -> String {
         let (address, mut title) = (self.address(), escape_html(&self.title));
         if self.has_public_page() && address.len() <= MAX_URL_LENGTH {
@@ -182,7 +186,7 @@ impl Snippet {
         if self.note.is_empty() { String::new() } else { format!("<p>{}</p>\n", escape_html(&self.note)) }
     }
 
-    /// Whether a reader can open the playground's own page.
+    /// Whether `page`, the URL of the playground's own page, is a public web address that other people can open.
     fn has_public_page(&self) -> bool {
         self.page.starts_with("http") && !is_local(&self.page)
     }

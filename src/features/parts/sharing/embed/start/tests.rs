@@ -45,7 +45,8 @@ fn arrive(page: &mut Page) -> Vec<SideEffect> {
     panic!("it does not arrive");
 }
 
-/// Creates the requested link, as the page does, and returns its session.
+/// Acts as the browser would when the side effects in `out` ask for a share link: responds with a link. Returns the session that the link
+/// was meant to encode.
 fn pack(page: &mut Page, out: &[SideEffect]) -> String {
     let session = out.iter().find_map(|effect| match effect {
         SideEffect::Pack(session) => Some(session.clone()),
