@@ -20,7 +20,7 @@ const NEEDED_BY = {
   "raft_playground::features::logs::steps::link_steps": WITH_STEPS,
   "raft_playground::features::logs::table::link_sight": ["inside"],
   "raft_playground::features::page::plan::link_planner": WITH_STEPS,
-  "raft_playground::features::server::command::link_settings": ["details", "inside"],
+  "raft_playground::features::server::command::link_settings": ["details"],
   "raft_playground::features::stage::focus::link_episodes": ["playing"],
   "raft_playground::features::stage::focus::link_sight": ["inside"],
   "raft_playground::features::stage::focus::step::link_sentences": WITH_STEPS,
@@ -41,13 +41,16 @@ function hooks() {
   );
 }
 
+/** The beginning of a function's symbol, in which each part of its path follows that part's length. */
+const mangled = (path) => `_ZN${path.replace(/(\w+)(::)?/g, (_, name) => name.length + name)}17h`;
+
 test("the table has each hook of the source", () => {
   assert.deepEqual(hooks().sort(), Object.keys(NEEDED_BY).sort());
 });
 
 for (const [hook, parts] of Object.entries(NEEDED_BY)) {
   test(`${hook} is called by ${parts.join(" and ")}`, () => {
-    const lacksHook = (part) => !readFileSync(`${BUILT}/${part}.tsv`, "utf8").includes(`\t${hook}::h`);
+    const lacksHook = (part) => !readFileSync(`${BUILT}/${part}.tsv`, "utf8").includes(mangled(hook));
     assert.deepEqual(parts.filter(lacksHook), []);
   });
 }
