@@ -51,7 +51,7 @@ impl Player {
         self.lesson.attempts.clear();
     }
 
-    /// The student, if lessons are homework.
+    /// The student number of the reader, if the reader does the lessons as homework.
     pub fn student(&self) -> Option<&Number> {
         self.lesson.student.as_ref()
     }

@@ -16,7 +16,7 @@ pub enum Origin {
 }
 
 impl Origin {
-    /// The region of each server, if the run simulates a planned cluster. Empty for other runs.
+    /// The region of each server, if the run comes from the tool *Plan a cluster*. Empty for other runs.
     pub fn regions(&self) -> &[String] {
         if let Origin::Plan { regions } = self { regions } else { &[] }
     }

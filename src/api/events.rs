@@ -247,8 +247,8 @@ impl HostSnapshot {
             tab: page.screen.tab,
             rest: is_still.then(|| page.player.run.moment()),
         };
-        // While playback jumps to another moment, the new state's `rest` (the paused moment) is `None`. Clear `rest` in the previous state
-        // too, so that the start of a jump doesn't send a `change` event.
+        // `rest` is the moment at which playback is paused, and a jump sets it to `None`. The start of a jump shouldn't send a `change`
+        // event, so ignore that difference.
         let known = self
             .shown
             .map(|known| if page.player.is_under_way() { ViewState { rest: None, ..known } } else { known });

@@ -134,8 +134,8 @@ impl Allowed {
         self.first_missing(&vec![ids]).is_none()
     }
 
-    /// The id of the first locked control that a parsed scenario needs. The statements of the lessons and of the open scenario are exempt
-    /// from the locks.
+    /// Finds a statement in `scenario` that does the same as a locked control, and returns that control's id. A scenario is exempt if
+    /// its statements are exactly those of a lesson, or of the open scenario.
     fn missing_for_scenario(&self, scenario: &Scenario, player: &Player) -> Option<&'static str> {
         let same = |known: &Scenario| !known.lines.is_empty() && has_same_statements(known, scenario);
         let played = player.run.scenario();

@@ -29,7 +29,7 @@ pub struct State {
     pub(crate) sessions: Sessions,
     /// A snapshot of which only some chunks have arrived.
     pub(crate) incoming: Option<Incoming>,
-    /// Buffered AppendEntries requests from the current leader that arrived before the entries that precede them.
+    /// AppendEntries requests from the current leader that arrived out of order. They wait here until the gap in the log is filled.
     pub(crate) early: Vec<(ServerId, AppendEntries)>,
     /// When this server last heard from a leader of its term.
     pub(crate) leader_heard: Option<Time>,

@@ -66,8 +66,8 @@ impl Player {
         }
     }
 
-    /// The names of the reader's actions that have been replayed so far. Returns `None` once the replay shows its second sentence or a
-    /// later one.
+    /// The names of the reader's actions that *Replay with the rule* has repeated so far. Returns `None` after the replay's first
+    /// lesson step, because the later steps have texts of their own.
     pub fn replayed_moves(&self) -> Option<Vec<&str>> {
         let moves = self.replay()?.moves.iter().filter(|(at, _)| *at <= self.world().now());
         (self.sentence() <= Some(0)).then(|| moves.map(|(_, name)| &**name).collect())

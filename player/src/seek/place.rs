@@ -16,8 +16,8 @@ pub enum Place {
     End,
     /// A time since the start of the run.
     At(Time),
-    /// The beginning of a scenario line, identified by the line number that host pages use. That number stays the same when lines are added
-    /// to a lesson.
+    /// The beginning of a scenario line, by the number that an embedding page uses for that line. A lesson keeps those numbers in
+    /// `# line` comments, so they stay the same when lines are added.
     Line(u32),
     /// The beginning of a scenario line, identified by its number in the running scenario. This number is unique, whereas several lines can
     /// share one of the numbers that host pages use.

@@ -72,8 +72,8 @@ pub(crate) fn announcements(player: &Player) -> Html {
     html! { <>{ for lines.iter().enumerate().map(line) }{ announcement(player, "progress", Due::WhenChanged, &progress) }</> }
 }
 
-/// Draws the latest hint that the reader asked for. A student who returns to the task after *Show me how* is reminded instead that the task
-/// earns no point.
+/// Draws the latest hint that the reader asked for. In homework, looking at the solution (*Show me how*) gives up the task's point.
+/// Without a hint, this then draws a reminder of that.
 pub(crate) fn hint(player: &Player) -> Html {
     html! {
         if let Some(hint) = player.hint() {

@@ -339,8 +339,8 @@ fn was_stood_in_for(client: ClientId, inputs: StageInputs<'_>) -> bool {
     inputs.run.chronicle().receipts().any(|receipt| names.written(receipt.operation) == names.client(client))
 }
 
-/// Whether this request is a read that was already answered at the previous step. The answer to such a read is hidden, because it would
-/// seem to belong to the current step. This only applies to scenarios that define names, such as Ana for a client.
+/// Whether this request is a read that was already answered at the lesson's previous step. Lessons whose clients have names, such as
+/// Ana, hide such an answer, because it would seem to belong to the current step.
 fn is_old_read(asked: &Asked, inputs: StageInputs<'_>) -> bool {
     let is_old = match inputs.player.step_before(inputs.run) {
         Some(step) => asked.end.is_some_and(|(answered, _)| answered <= step),

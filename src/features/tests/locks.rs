@@ -408,7 +408,8 @@ fn a_scenario_of_the_visitor_cannot_set_up_what_is_locked() {
 
 #[test]
 fn every_control_that_changes_the_world_has_a_tested_statement() {
-    // These controls have no equivalent statement, because they use the selection, start another run, or apply a preset.
+    // The scenario language has no statement for these controls, because they act on the selected server or message, start another
+    // run, or apply a preset.
     const WITHOUT: [&str; 18] = [
         "choose",
         "turn-forth",

@@ -311,8 +311,8 @@ mod tests {
             self.try_all(&mut self.kept.to_vec(), 0, Some(None))
         }
 
-        /// Whether the remaining operations (`left`) can take effect in an order that explains their answers. The order starts at event
-        /// `now`, when the key has `value`. `value` is `None` if the key can have any value.
+        /// Whether the remaining operations (`left`) can take effect in an order that explains their answers. None of them may take
+        /// effect before the event `now`. `value` is the key's value at that event, or `None` if that value is unknown.
         fn try_all(&self, left: &mut Vec<usize>, now: u64, value: Option<Option<i64>>) -> bool {
             let is_needed = |index: &usize| match self.exchanges[*index].answered {
                 Some((_, answer)) => answer != Answer::NoSession,

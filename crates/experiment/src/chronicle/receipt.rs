@@ -185,7 +185,7 @@ impl Receipt {
                 || judges.is_committed(entry.index, entry.term) && world.hosts().iter().any(has_committed);
             let is_majority = |host: &Host| entry.is_in(host) && host.membership().is_quorum(entry.holders);
             if !entry.had_majority && world.hosts().iter().any(is_majority) {
-                // The entry has just reached a majority, so deletions from before this point no longer count.
+                // The entry has just reached a majority. Forget the servers that deleted it earlier, when it had no majority.
                 (entry.had_majority, entry.deleted_by) = (true, ServerSet::EMPTY);
             }
         }
