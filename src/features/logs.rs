@@ -29,7 +29,6 @@ pub use command::Command;
 pub(crate) use counts::{deleted_lines, foot_lines, link_counts};
 pub(crate) use plan::{choose_widths, include};
 pub(crate) use steps::link_steps;
-pub(crate) use table::link_sight;
 
 /// The state of this feature.
 pub type State = LogView;

@@ -238,8 +238,8 @@ impl Table {
                 chosen: player.inspection.cell.filter(|cell| cell.server == host.id()),
                 ..Row::empty(host, base)
             };
-            Rc::new(match sight.zip(seen_through()) {
-                Some((sight, seen_through)) => seen_through(row, sight, &columns, player),
+            Rc::new(match sight {
+                Some(sight) => row.seen_through(sight, &columns, player),
                 None => row,
             })
         };
@@ -310,13 +310,6 @@ impl Table {
         };
         Some(LogCell { index: column, ..at })
     }
-}
-
-player::linked! {
-    static SEEN_THROUGH: fn(Row, &Sight, &[Column], &Player) -> Row = Row::seen_through;
-    fn seen_through();
-    /// Registers the code that shows the logs from the selected server's point of view.
-    pub(crate) fn link_sight();
 }
 
 impl Row {
