@@ -211,6 +211,17 @@ test("with reduced motion, free play begins paused on the site, unless autoplay 
   assert.equal(await isPlaying(embed), true);
 });
 
+test("a spoken form doesn't tear apart a sentence in What happened", async () => {
+  const { page } = await visit("playground/?seed=1");
+  await page.locator('.actions [data-control="send"]').click();
+  await shows(page, (root) => root.querySelector(".key-moments [data-spoken]"));
+  const styles = (root) => {
+    const symbol = root.querySelector(".key-moments [data-spoken]").previousElementSibling;
+    return [getComputedStyle(symbol.parentElement).display, getComputedStyle(symbol).paddingLeft];
+  };
+  assert.deepEqual(await look(page, styles), ["block", "0px"]);
+});
+
 test("a click on a divider of Write Raft goes through three sizes", async () => {
   const { page } = await visit("?write=1", { realFrames: true });
   const divider = page.getByRole("separator", { name: "Width of the code" });
