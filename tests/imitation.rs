@@ -27,7 +27,8 @@ fn imitate(single: &mut Single, observed: Observed) -> usize {
 #[test]
 fn it_takes_over_the_term_the_vote_the_log_and_the_commit_index() {
     let mut single = Single::follower(2, None, &[1, 1, 2, 2]);
-    let (entries, commit_index) = (entries(3, &[3]).into(), LogIndex(3));
+    let entries = entries(3, &[3]).into();
+    let commit_index = LogIndex(3);
     imitate(&mut single, Observed { voted_for: Some(S2), entries, commit_index, ..observed(3) });
     assert_eq!((single.term(), single.server.state().voted_for()), (3, Some(S2)));
     assert_eq!((single.log(), single.commit_index()), (vec![1, 1, 3], 3));

@@ -24,7 +24,7 @@ pub(super) struct Transcript {
 pub(super) enum Pictures {
     /// The first and last moments, and each question and answer. Having few pictures saves paper when printing.
     Few,
-    /// The same moments as `Few`, plus each step at which a log or the leader has changed.
+    /// A picture at each step at which a log or the leader has changed, in addition to those of `Few`.
     OfEachChange,
 }
 

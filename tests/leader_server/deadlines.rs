@@ -44,7 +44,8 @@ fn a_new_leader_waits_three_election_timeouts_before_it_hands_over_to_a_preferre
 fn replies_that_arrive_after_the_next_heartbeat_still_give_a_lease() {
     let config = Config { lease_reads: true, leader_stickiness: true, ..Config::default() };
     let mut leader = Single::leader_with(config, 3, &[]);
-    let (sent, round) = (leader.now, leader.round());
+    let sent = leader.now;
+    let round = leader.round();
     leader.wait();
     for follower in [S2, S3] {
         leader.receive(follower, 3, reply_in(round, AppendOutcome::Matches { match_index: LogIndex::ZERO }));

@@ -167,7 +167,8 @@ pub(crate) fn heading(player: &Player, phase: Phase) -> String {
     if matches!(phase, Phase::Detour | Phase::Refuted) {
         return tr!("What happens next") + translated(": ");
     }
-    let (here, count) = (index + 1, player.sentences().count());
+    let here = index + 1;
+    let count = player.sentences().count();
     let title = player.scenario_title().filter(|_| index == 0).map(|title| as_sentence(&lesson_line(title)));
     title.unwrap_or_default() + &as_sentence(&tr!("Step {here} of {count}"))
 }

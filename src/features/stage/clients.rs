@@ -116,7 +116,8 @@ pub(crate) fn people(player: &Player) -> Html {
 /// Announces the status of each named client's request to screen readers.
 pub(crate) fn announce_people(player: &Player) -> Html {
     let person = |client: ClientId| {
-        let (asked, names) = (player.run.operations().latest(client), player.names());
+        let asked = player.run.operations().latest(client);
+        let names = player.names();
         let (outcome, status) = status(asked, names, true);
         let name = names.client(client).unwrap_or_default();
         let write = asked.map(|asked| asked.operation).filter(|operation| !operation.is_read());

@@ -29,7 +29,8 @@ pub(super) fn open_all(ChosenFiles { files, on }: ChosenFiles) {
         [] => {}
         [file] => open(file, &on),
         _ => when_done(&on, async move {
-            let (mut read, mut room) = (Vec::new(), IncomingLog::MAX_BYTES);
+            let mut read = Vec::new();
+            let mut room = IncomingLog::MAX_BYTES;
             if (room as f64) < files.iter().map(|file| file.size()).sum() {
                 return refuse(format!("together, the files are {}", too_large()));
             }
@@ -53,9 +54,11 @@ const UNREADABLE: &str = "this browser can't read it. If it is a folder, choose 
 const PART_BYTES: f64 = 4e6;
 
 fn open(file: &web_sys::File, on: &Callback<Command>) {
-    let (file, on) = (file.clone(), on.clone());
+    let file = file.clone();
+    let on = on.clone();
     yew::platform::spawn_local(async move {
-        let (name, size) = (file.name(), file.size());
+        let name = file.name();
+        let size = file.size();
         let mut from = 0.0;
         let is_archive = |head: &[u8]| head.ends_with(b"ustar") || head.starts_with(formats::zip::MAGIC);
         if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_archive(&head)) {

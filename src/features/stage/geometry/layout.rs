@@ -89,7 +89,7 @@ impl Layout {
         self.font_size < MAX_FONT_SIZE
     }
 
-    /// The same layout with extra space at the bottom. `share` is the height of that space, as a fraction of the picture's width.
+    /// Adds extra space at the bottom of the layout. `share` is the height of that space, as a fraction of the picture's width.
     pub(crate) fn with_room_below(mut self, share: f64) -> Layout {
         let extra = share * self.view.size.x;
         self.view.size.y += extra;

@@ -153,7 +153,8 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
         return plain::label(host, inputs);
     }
     let world = inputs.run.world();
-    let (id, numbers) = (host.id(), inputs.marked.highlight.numbers_of(host.id()));
+    let id = host.id();
+    let numbers = inputs.marked.highlight.numbers_of(id);
     let (mut parts, status) = (vec![id.to_string()], host.status());
     let name = || translated(status.name()).to_owned();
     parts.extend(standing.is_about_disk().then(name));

@@ -15,7 +15,8 @@ fn answer(cx: &FeatureContext<State>) -> Vec<Sentence> {
 
 pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use why_not::Command::{Ask, AskOfChoice};
-    let (question, is_asked) = (question(cx.player), cx.player.inspection.asked.is_some());
+    let question = question(cx.player);
+    let is_asked = cx.player.inspection.asked.is_some();
     let subjects = subjects(cx.player.world());
     let chosen = subjects.iter().copied().find(|known| subject(*known) == subject(question));
     let who = subjects.into_iter().map(|known| (text::endpoint(subject(known)), Ask(known).into()));
