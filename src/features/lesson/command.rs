@@ -22,7 +22,7 @@ commands! {
         OpenText(String) = one_of(&["run-text"]);
         /// Play to the next step. If playback is already running, skip to that step.
         Next = button("next-sentence", "Next", "Next step")
-            .help("Play to the next step; press again to skip there").keys(&["PageDown"]);
+            .help("Play to the next step; press again to skip there").keys(&["PageDown"]).main_button();
         /// Go back to the previous step.
         Back = button("previous-sentence", "Back", "Previous step").icon(crate::control::icon::BACK).keys(&["PageUp"]);
         /// Start auto-play.
@@ -43,7 +43,7 @@ commands! {
         /// Edit the text that says how the class voted on a question.
         Vote(String);
         /// See the answer to a question.
-        ShowMe = button("show-answer", "Show answer", "Show the answer").always();
+        ShowMe = button("show-answer", "Show answer", "Show the answer").always().main_button();
         /// Go back to a question, to change the cluster there.
         TryIt = button("try-it", "Try it", "Go back to the question")
             .help("Go back to the question and change the cluster");

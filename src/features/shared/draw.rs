@@ -101,8 +101,7 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
     // Give a lesson's main button no description. The focus returns to that button after every answer, so a screen reader would read the
     // description each time, before saying whether the answer was right. Use a space rather than an empty string, because otherwise the
     // screen reader would read the `title` instead.
-    let is_main_button = matches!(control.id, "next-sentence" | "show-answer");
-    let description = if is_main_button { " " } else { translated(control.about()) };
+    let description = if control.is_main_button { " " } else { translated(control.about()) };
     html! {
         <button type="button" data-control={control.id} {title} aria-label={label} aria-description={description}
             aria-disabled={disabled} onclick={click(command, on)}>
