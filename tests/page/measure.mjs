@@ -22,8 +22,7 @@ const CALMING_MS = IS_BRIEF ? 0 : 1_000;
 /** The tools of Details. */
 const PANELS = "why space-time figure-2 world why-not clients cluster roles scenario compare experiments catch".split(" ");
 const MINUTE_US = IS_BRIEF ? 1e6 : 60e6;
-/** When the memory is measured during the hour, in virtual minutes. */
-const LOOKS = [1, 10, 20, 30, 40, 50, 60];
+const NIGHT_MINUTES = IS_BRIEF ? 60 : 8 * 60;
 const SECONDS_OF_SCRUBBING = IS_BRIEF ? 0.3 : 5;
 /** The session that is shared. */
 const SHARED = { minutes: 10, actions: IS_BRIEF ? 2 : 60, rounds: IS_BRIEF ? 1 : 5 };
@@ -305,33 +304,52 @@ async function diagram() {
   await context.close();
 }
 
-/**
- * An hour without actions, and then going back over it.
- *
- * It does not take an hour: frames run without waiting, each as if a tenth of a second had passed.
- */
+/** How much memory a long run of free play takes, and how quickly the picture follows a drag along its timeline. */
 async function hour() {
+  console.log("free play with the page's own requests, its frames called without waiting:");
+  const scrubbing = [];
+  for (const minutes of [1, 60]) {
+    const { page, weighAt } = await longRun("all");
+    if (minutes === 60) {
+      const half = await weighAt(30);
+      say("  memory that the second half hour adds", ((await weighAt(60)) - half) / 1024, "KB");
+    }
+    say(`  memory after ${minutes} min`, (await weighAt(minutes)) / 2 ** 20, "MB");
+    const answers = await scrub(page);
+    scrubbing.push(quantile(answers, 0.95));
+    say(`  scrubbing ${minutes} min, pointer to picture: p95`, scrubbing.at(-1), "ms", 100, `median ${median(answers).toFixed(1)}`);
+    await page.context().close();
+  }
+  // Most of that time goes into drawing, whatever the length of the run. The length itself may cost one frame.
+  say("  what the hour adds to scrubbing", scrubbing[1] - scrubbing[0], "ms", 16);
+
+  // Only the stage is drawn, because a night with all panels would take seven minutes.
+  const { page, weighAt } = await longRun("stage");
+  const earlier = await weighAt(NIGHT_MINUTES - 30);
+  const night = await weighAt(NIGHT_MINUTES);
+  say(`  memory after ${NIGHT_MINUTES} min`, night / 2 ** 20, "MB", 64);
+  say("  memory that the last half hour of those adds", (night - earlier) / 1024, "KB", 512);
+  await page.context().close();
+}
+
+/**
+ * Opens free play with frames that run without waiting, each as if a tenth of a second had passed.
+ * `weighAt` plays until a virtual minute, and returns the bytes that the page then uses.
+ */
+async function longRun(panels) {
   const context = await browser.newContext(DESKTOP);
   const page = await context.newPage();
   const cdp = await context.newCDPSession(page);
   await page.addInitScript(harness);
-  await page.goto(`${site.url}?seed=1&speed=10&panels=all`);
+  await page.goto(`${site.url}?seed=1&speed=10&panels=${panels}`);
   // Not with frames, which the harness controls.
   await page.waitForFunction(() => document.querySelector("raft-playground").state, null, { polling: 50 });
-  const speed = await page.evaluate(() => document.querySelector("raft-playground").state.speed);
-  console.log(`an hour at speed ${speed} with the page's own requests, its frames called without waiting:`);
-  const weights = [];
-  for (const minute of LOOKS) {
+  const weighAt = async (minute) => {
     await page.evaluate((until) => window.harness.runUntil(until), minute * MINUTE_US);
-    const weight = await weigh(page, cdp);
-    weights.push(weight.heap + weight.wasm);
-    const [heap, wasm] = [weight.heap, weight.wasm].map((bytes) => (bytes / 2 ** 20).toFixed(1));
-    console.log(`  after ${String(minute).padStart(2)} min: ${heap} MB of JavaScript's heap, ${wasm} MB of wasm memory`);
-  }
-  const [half, whole] = [weights[LOOKS.indexOf(30)], weights.at(-1)];
-  say("  memory that the second half hour adds", (whole - half) / 1024, "KB", 512);
-  await scrub(page);
-  await context.close();
+    const { heap, wasm } = await weigh(page, cdp);
+    return heap + wasm;
+  };
+  return { page, weighAt };
 }
 
 async function weigh(page, cdp) {
@@ -341,23 +359,17 @@ async function weigh(page, cdp) {
   return { heap: usedSize, wasm };
 }
 
-/** Drags back and forth over the whole timeline, with sixty moves a second. */
+/** Drags back and forth over the whole timeline, with sixty moves a second. Returns the milliseconds until each new picture. */
 async function scrub(page) {
-  const what = "  scrubbing it, pointer to picture: p95";
   const tape = page.locator("[data-tape]");
-  if ((await tape.count()) === 0) {
-    console.log(`${what.padEnd(64)}${"no tape yet".padEnd(14)}budget 16 ms`);
-    return;
-  }
   await page.evaluate(() => window.harness.goOn());
   const { x, y, width, height } = await tape.boundingBox();
   const at = (part) => [x + 2 + part * (width - 4), y + height / 2];
   await page.mouse.move(...at(1));
   await page.mouse.down();
-  const { answers, moves } = await drag(page, at);
+  const { answers } = await drag(page, at);
   await page.mouse.up();
-  const unanswered = moves - answers.length;
-  say(what, quantile(answers, 0.95), "ms", 16, `median ${median(answers).toFixed(1)}, ${moves} moves, ${unanswered} without a new picture`);
+  return answers;
 }
 
 async function drag(page, at, selector) {

@@ -88,10 +88,10 @@ struct HistoryLimits {
 }
 
 impl Default for HistoryLimits {
-    /// With these limits, a run keeps all its keyframes for at least an hour at ten requests per second: that hour has 1.2 million
-    /// events, or 300 keyframes, which is fewer than `recent`. A whole night at that rate uses less than 64 MB.
+    /// Keyframes take most of the memory of a long run. With these limits, free play keeps all its keyframes for an hour, and a whole
+    /// night uses less than 64 MB. `cargo xtask measure hour` measures both the memory and the time to seek.
     fn default() -> HistoryLimits {
-        HistoryLimits { spacing: 4_096, keyframes: 400, recent: 320, actions: 100_000 }
+        HistoryLimits { spacing: 4_096, keyframes: 220, recent: 180, actions: 100_000 }
     }
 }
 
