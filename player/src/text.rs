@@ -261,6 +261,18 @@ pub fn servers(set: ServerSet) -> String {
     language::list(&set.iter().map(|server| server.to_string()).collect::<Vec<_>>())
 }
 
+/// Groups the servers that have the same description, so that they can share a sentence. The groups are in order of first appearance.
+pub fn group_servers(descriptions: Vec<(ServerId, String)>) -> Vec<(ServerSet, String)> {
+    let mut groups: Vec<(ServerSet, String)> = Vec::new();
+    for (server, description) in descriptions {
+        match groups.iter_mut().find(|(_, other)| *other == description) {
+            Some((servers, _)) => _ = servers.insert(server),
+            None => groups.push((ServerSet::from_iter([server]), description)),
+        }
+    }
+    groups
+}
+
 /// A compact list of servers, for places with little room: *S1, S2, S4*.
 pub(crate) fn names(set: ServerSet) -> String {
     let names: Vec<String> = set.iter().map(|server| server.to_string()).collect();

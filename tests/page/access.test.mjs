@@ -93,7 +93,7 @@ test("a lesson has one main heading and its first sentence once, and its text de
   assert.match(pictures.join(), /has crashed/);
   await page.goto(`${site.url}learn/story-2-sold-twice/`);
   const story = await page.locator("#text .figure").evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
-  assert.match(story.join(), /The network is split into these sides: S1; S2 and S3\./);
+  assert.match(story.join(), /The network is split\. One side has S1\. Another side has S2 and S3\./);
 });
 
 test("moving messages are hidden from a screen reader, and the focused timeline keeps its value while the cluster plays", async () => {

@@ -95,8 +95,8 @@ test("a move in a task is announced with its goal and the next one, and never as
     return (await listen(page, 1)).map(({ words }) => words).join(" | ");
   };
   // The narrator's words for an action are only there once they are prefetched, which tests/tools/orca.test.mjs checks.
-  assert.match(await move(0), /^S1 has crashed\. Done: [^|]* 1 of 3 done\. Next: [^|]*$/);
-  assert.match(await move(1), /^Done: Wipe its disk\. 2 of 3 done\. Next: [^|]*$/);
+  assert.match(await move(0), /^S1 has crashed\. Done: [^|]* You have reached 1 of 3 goals\. Next goal: [^|]*$/);
+  assert.match(await move(1), /^Done: Wipe its disk\. You have reached 2 of 3 goals\. Next goal: [^|]*$/);
   assert.equal(await page.locator(".moves > button").nth(1).getAttribute("aria-description"), "Wipe disk");
   const end = await move(2);
   assert.match(end, /^You did it\./);
@@ -108,7 +108,7 @@ test("a question about logs that differ says their terms first", async () => {
   await press(page, mainButton(page));
   assert.match(
     await focusedText(page),
-    /In the log of S1: entries 1 to 4, term 1\..* S3: entries 1 to 2, term 1; entry 3, term 2\. Which /,
+    /In the log of S1, entries 1 through 4 are from term 1\..* S3, entries 1 and 2 are from term 1, and entry 3 is from term 2\. Which /,
   );
 });
 
@@ -143,7 +143,10 @@ test("an empty log and the signs in the table of disks have words", async () => 
 test("a server in the story says if its latest entry hasn't been carried out", async () => {
   const { page } = await visit("learn/story-6-raft/");
   for (let step = 1; step < 3; step += 1) await press(page, mainButton(page));
-  assert.equal(await page.locator('[data-server="2"]').getAttribute("aria-label"), "S2, seat: Ana, in the log, but not carried out yet");
+  assert.equal(
+    await page.locator('[data-server="2"]').getAttribute("aria-label"),
+    "S2, seat: Ana. This change is saved, but not carried out yet",
+  );
 });
 
 test("a step that takes long says that the cluster is playing, and what changes on the way", async () => {

@@ -32,8 +32,8 @@ test("in a story lesson, each move is followed by its progress, and never by a r
   await answerTo("Return", /Step 2 of 2\. What could go wrong\?.*Goal: Crash the server/);
   const said = [];
   for (const [move, outcome] of [
-    [/Crash push button/, /You crashed S1\..* 1 of 3 done/],
-    [/Wipe disk push button/, /You wiped S1's disk\..* 2 of 3 done/],
+    [/Crash push button/, /You crashed S1\..* 1 of 3 goals/],
+    [/Wipe disk push button/, /You wiped S1's disk\..* 2 of 3 goals/],
     [/Restart push button/, /You did it\..*You now know/],
   ]) {
     said.push(await answerTo("Tab", move), await answerTo("Return", outcome));

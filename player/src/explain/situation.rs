@@ -166,9 +166,12 @@ pub fn roles_and_links(world: &World) -> String {
 
 /// A sentence that lists the sides of a network partition or, without a partition, the cut links. `None` if no link is cut.
 pub fn cuts_in_words(world: &World) -> Option<String> {
-    let sides: Vec<String> = sides(world).into_iter().map(text::servers).collect();
-    if !sides.is_empty() {
-        return Some(tr!("The network is split into these sides: {}.", sides.join(translated("; "))));
+    if let [first, others @ ..] = &sides(world)[..] {
+        let other = |side: &ServerSet| {
+            language::gap().to_owned() + &tr!("Another side has {}.", text::servers(*side))
+        };
+        let split = tr!("The network is split. One side has {}.", text::servers(*first));
+        return Some(split + &others.iter().map(other).collect::<String>());
     }
     let mut links = Vec::new();
     for (from, to) in crate::servers::cut(world) {

@@ -68,7 +68,9 @@ pub(crate) fn announcements(player: &Player) -> Html {
     let done = lines.iter().filter(|line| line.state == TaskState::Reached).count();
     let all = lines.iter().filter(|line| line.state != TaskState::Kept).count();
     let next = lines.iter().find(|line| 0 < done && matches!(line.state, TaskState::Open(_)));
-    let progress = next.map_or_else(String::new, |next| tr!("{done} of {all} done. Next: {}.", next.words));
+    let progress = next.map_or_else(String::new, |next| {
+        tr!("You have reached {} of {} goals. Next goal: {}.", done, all, next.words)
+    });
     html! { <>{ for lines.iter().enumerate().map(line) }{ announcement(player, "progress", Due::WhenChanged, &progress) }</> }
 }
 

@@ -419,8 +419,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
 
 /// Describes the logs for screen readers. Identical logs are described only once.
 fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
-    let mut groups: Vec<(ServerSet, String)> = Vec::new();
-    for row in rows {
+    let describe = |row: &Rc<Row>| {
         let snapshot =
             (0 < row.base).then(|| tr!("snapshot up to entry {}, term {}", row.base, row.base_term));
         let cells = row.cells.iter().zip(columns).filter_map(|(cell, column)| {
@@ -429,12 +428,9 @@ fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
         });
         let all: Vec<String> =
             snapshot.into_iter().chain(cells).chain(row.deleted.as_ref().map(Deletion::in_words)).collect();
-        let words = if all.is_empty() { tr!("no entries") } else { all.join(translated("; ")) };
-        match groups.iter_mut().find(|(_, other)| *other == words) {
-            Some((servers, _)) => _ = servers.insert(row.server),
-            None => groups.push((ServerSet::from_iter([row.server]), words)),
-        }
-    }
+        (row.server, if all.is_empty() { tr!("no entries") } else { all.join(translated("; ")) })
+    };
+    let groups = text::group_servers(rows.iter().map(describe).collect());
     let sentence = |(servers, words): (ServerSet, String)| {
         tr!("{}.", text::servers(servers) + translated(": ") + &words)
     };

@@ -8,7 +8,7 @@ mod receipts;
 
 use experiment::{Asked, End, Fate, Receipt};
 use player::harm::Harm;
-use player::names::{Names, is_refused};
+use player::names::{Names, is_refused, key_name};
 use raft::ClientId;
 use scenario::Subject;
 use sim::{Answer, Endpoint, Operation};
@@ -103,7 +103,8 @@ pub(super) fn seller(client: ClientId, run: &Experiment) -> Option<ServerId> {
 /// A list of the named clients and their statuses, for screen readers.
 pub(crate) fn people(player: &Player) -> Html {
     let person = |client| {
-        let (outcome, words) = in_words(client, player);
+        let (outcome, status) = status(player.run.operations().latest(client), player.names(), true);
+        let words = status + &harm::in_words(client, &player.run);
         html! { <li class={outcome.class()}><b>{ player.names().client(client) }</b>{ " " }<span>{ with_spoken_forms(&words) }</span></li> }
     };
     html! {
@@ -120,30 +121,32 @@ pub(crate) fn announce_people(player: &Player) -> Html {
         let names = player.names();
         let (outcome, status) = status(asked, names, true);
         let name = names.client(client).unwrap_or_default();
-        let write = asked.map(|asked| asked.operation).filter(|operation| !operation.is_read());
+        let operation = asked.map(|asked| asked.operation);
         let words = match (outcome, harm::of(client, &player.run)) {
             (Outcome::Idle, _) => String::new(),
             (_, Some(Harm::Lost)) => match player.world().leader() {
                 Some(server) => {
                     tr!("{name} got the answer “{status}”, but {server} has no record of the request.")
                 }
-                None => tr!("{name} got the answer “{status}”, but the request is lost."),
+                None => tr!("{name}'s request was confirmed, but the cluster has since lost it."),
             },
-            (Outcome::Served, None) if let Some(request) = write.and_then(|write| names.request(write)) => {
-                tr!("{name}'s request was carried out: {request}.")
+            (Outcome::Served, None)
+                if let Some(write) = operation
+                    && let Some(value) = names.written(write) =>
+            {
+                tr!(
+                    "{}'s request succeeded. The {} is now marked as “{}”.",
+                    name,
+                    key_name(write.key()),
+                    value
+                )
             }
             (Outcome::Ticket, None) => tr!("{name} got the answer “{status}”."),
-            _ => tr!("{}: {}", name, ui::spoken(&in_words(client, player).1)),
+            _ => tr!("{}: {}", name, ui::spoken(&(status + &harm::in_words(client, &player.run)))),
         };
         announcement(player, &format!("client {}", client.0), Due::WhenChanged, &words)
     };
     named(player.names()).map(person).collect()
-}
-
-/// The status of a named client's latest request. If the answer has turned out to be wrong, the text also says what is wrong.
-fn in_words(client: ClientId, player: &Player) -> (Outcome, String) {
-    let (outcome, status) = status(player.run.operations().latest(client), player.names(), true);
-    (outcome, status + &harm::in_words(client, &player.run))
 }
 
 /// The status of a request, as an `Outcome` and as text. `has_room` allows a longer text.

@@ -70,39 +70,46 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
 /// Describes the term of each entry in each log, for a question about the logs. Servers with equal logs share a sentence. If all logs are
 /// equal, the answer can't depend on them, so the result is empty.
 pub(super) fn differing_logs(world: &World) -> String {
-    let mut sentences = String::new();
-    let mut described = ServerSet::default();
-    for host in world.hosts() {
-        let log = log_in_words(host);
-        let servers = world.servers_where(&|other| log_in_words(other) == log);
-        if !described.contains(host.id()) && servers != player::servers::all_servers(world) {
-            sentences += &tr!("In the log of {}: {}.", text::servers(servers), log);
-            sentences += language::gap();
-        }
-        described = described.union(servers);
-    }
-    sentences
+    let groups =
+        text::group_servers(world.hosts().iter().map(|host| (host.id(), log_in_words(host))).collect());
+    let sentence = |(servers, log): &(ServerSet, String)| {
+        let names = text::servers(*servers);
+        let sentence = match (servers.len(), log.is_empty()) {
+            (1, true) => tr!("The log of {names} is empty."),
+            (_, true) => tr!("The logs of {names} are empty."),
+            (1, false) => tr!("In the log of {names}, {log}."),
+            (_, false) => tr!("In the logs of {names}, {log}."),
+        };
+        sentence + language::gap()
+    };
+    if groups.len() == 1 { String::new() } else { groups.iter().map(sentence).collect() }
 }
 
+/// Says which term each part of a log is from. Empty if the log is empty.
 fn log_in_words(host: &Host) -> String {
     let log = host.log();
     let mut parts = Vec::new();
     if 0 < log.base_index().0 {
         let term = log.term_at(log.base_index()).unwrap_or_default();
-        parts.push(tr!("snapshot up to entry {}, term {}", log.base_index(), term));
+        parts.push(tr!(
+            "a snapshot covers everything through entry {} and ends in term {}",
+            log.base_index(),
+            term
+        ));
     }
     let mut from = log.base_index().next();
     for Entry { index, term, .. } in log.iter() {
         let is_last_of_term = log.term_at(index.next()) != Some(*term);
         if is_last_of_term {
-            parts.push(match from == *index {
-                true => tr!("entry {index}, term {term}"),
-                false => tr!("entries {from} to {index}, term {term}"),
+            parts.push(match index.0 - from.0 {
+                0 => tr!("entry {index} is from term {term}"),
+                1 => tr!("entries {from} and {index} are from term {term}"),
+                _ => tr!("entries {from} through {index} are from term {term}"),
             });
             from = index.next();
         }
     }
-    if parts.is_empty() { tr!("no entries") } else { parts.join(translated("; ")) }
+    parts.join(translated(", and "))
 }
 
 #[cfg(test)]
@@ -120,8 +127,8 @@ mod tests {
     fn a_question_gives_the_terms_in_logs_that_differ_and_says_nothing_about_equal_logs() {
         assert_eq!(
             said_about("state S1 term 4 log 1 1 4\nstate S2 term 2 log 1 2 2 2\nstate S3 term 4 log 1 1 4"),
-            "In the log of S1 and S3: entries 1 to 2, term 1; entry 3, term 4. \
-             In the log of S2: entry 1, term 1; entries 2 to 4, term 2. In the log of S4: no entries. "
+            "In the logs of S1 and S3, entries 1 and 2 are from term 1, and entry 3 is from term 4. \
+             In the log of S2, entry 1 is from term 1, and entries 2 through 4 are from term 2. The log of S4 is empty. "
         );
         assert_eq!(said_about("wait 1ms"), "");
     }

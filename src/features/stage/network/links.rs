@@ -52,8 +52,8 @@ struct DirectionView {
     cut: bool,
     /// A description of the faults in this direction, such as loss or delay. Empty if there are none.
     faults: String,
-    /// The progress of a snapshot on this link.
-    snapshot: Option<String>,
+    /// How much of a snapshot has been sent in this direction, in percent.
+    snapshot_percent: Option<u64>,
 }
 
 pub(crate) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView {
@@ -129,7 +129,7 @@ fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
         to: to.id(),
         cut: link.cut && inputs.viewpoint.alone.is_none(),
         faults,
-        snapshot: snapshot(from, to),
+        snapshot_percent: snapshot_percent(from, to),
     }
 }
 
@@ -146,8 +146,8 @@ fn delay(world: &World, from: ServerId, to: ServerId) -> Option<Duration> {
     })
 }
 
-/// A label that says how much of its snapshot the leader `from` has sent to the follower `to`.
-fn snapshot(from: &Host, to: &Host) -> Option<String> {
+/// How much of its snapshot the leader `from` has sent to the follower `to`.
+fn snapshot_percent(from: &Host, to: &Host) -> Option<u64> {
     let (_, leader) = from.leading()?;
     let (_, progress) = leader.followers().find(|(follower, _)| *follower == to.id())?;
     let Pace::Snapshot { offset, .. } = progress.pace else {
@@ -158,7 +158,7 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
         return None;
     }
     let all = from.snapshot().map_or(1, |snapshot| snapshot.data.len() as u64).max(1);
-    Some(tr!("{} % of snapshot sent", (offset * 100 / all).min(100)))
+    Some((offset * 100 / all).min(100))
 }
 
 impl LinkView {
@@ -173,9 +173,11 @@ impl LinkView {
         };
         let mut label = tr!("Link {low}–{high}: {cut}");
         label.extend((!self.round_trip.is_empty()).then(|| tr!("; round trip {}", self.round_trip)));
-        for DirectionView { from, to, faults, snapshot, .. } in &self.directions {
+        for DirectionView { from, to, faults, snapshot_percent, .. } in &self.directions {
             label.extend((!faults.is_empty()).then(|| tr!("; {from} to {to}: {faults}")));
-            label.extend(snapshot.as_ref().map(|snapshot| tr!("; {from} to {to}: {snapshot}")));
+            label.extend(
+                snapshot_percent.map(|percent| tr!("; {from} has sent {percent} % of its snapshot to {to}")),
+            );
         }
         label
     }
@@ -316,7 +318,9 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
         }
         put("distance", both, &link.round_trip, "");
         for way in &link.directions {
-            put("progress", own(way), way.snapshot.as_deref().unwrap_or_default(), "");
+            if let Some(percent) = way.snapshot_percent {
+                put("progress", own(way), &tr!("{} % of snapshot sent", percent), "");
+            }
         }
     }
     if inputs.symbols.labels_faults && !view.everywhere.is_empty() {
