@@ -28,7 +28,7 @@ const SWITCHES = ["Flaws", "Options"].flatMap((title) =>
 /** The scenario language stays English, too: those names, a statement that has no sentence, and the messages that a rule selects. */
 const STATEMENT = new RegExp(
   [
-    ...SWITCHES.map((name) => `^${name.replaceAll("-", "[- ]")}$|(?<=(^|口) )${name}(?=,? 口)`),
+    ...SWITCHES.map((name) => `^${name.replaceAll("-", "[- ]")}$|(?<=(^|口) )${name}(?=,? 口|\\.$)`),
     "(^|(?<=口: ))(option|flaw|disk|clock|latency|give-up) [^口]+$|^(set|add|cas|get)$|\\b(crash|restart) (S\\d|leader)",
     "(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?\\.?$",
     "(?<=口: )set \\w \\d+(?=,)",
@@ -165,7 +165,7 @@ const behavior = (page, lesson) =>
     for (await window.layoutCheck.open(lesson); ; await window.layoutCheck.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
-          ".app :is([class], [data-control]):not(.word, .word *, .phrase, .context, .plate:not(.msg), .plate *, .server .status, .pointer, .trail, .trail *)",
+          ".app :is([class], [data-control]):not(.word, .word *, .phrase, .context, .plate:not(.msg), .plate *, .server .status, .pointer, .trail, .trail *, .people [data-spoken])",
         ),
       ];
       // A message without room for its words is a dot, in a lower layer and without an arrow.

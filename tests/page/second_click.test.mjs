@@ -10,7 +10,13 @@ after(stop);
 
 /** The box of the main button, and the boxes of the buttons that can cost a point. */
 function boxes(root) {
-  const boxOf = (button) => ({ label: button.textContent, ...button.getBoundingClientRect().toJSON() });
+  const boxOf = (button) => {
+    const box = button.getBoundingClientRect().toJSON();
+    // On a phone, the answers can scroll. The part of a button that is scrolled out of sight can't be clicked.
+    const text = button.closest(".lesson-text");
+    const scrolls = text && getComputedStyle(text).overflowY !== "visible";
+    return { ...box, label: button.textContent, bottom: Math.min(box.bottom, scrolls ? text.getBoundingClientRect().bottom : Infinity) };
+  };
   const costly = [...root.querySelectorAll('[data-control="answer"], [data-control="show-answer"]')];
   const main = root.querySelector('.forward > [data-control="next-sentence"]');
   return { main: main && boxOf(main), costly: costly.map(boxOf), mode: root.querySelector(".frame").dataset.mode };
@@ -39,7 +45,7 @@ async function trapsIn(page, names, hasDetails) {
   return traps;
 }
 
-const NAMES = [...new Set(["safety-you-vote", "task-new-leader", ...sampleOf(LESSONS, 40)])];
+const NAMES = [...new Set(["safety-you-vote", "task-new-leader", "disk-fsync", ...sampleOf(LESSONS, 40)])];
 
 for (const [width, height, hasDetails] of [
   [1366, 650, false],
