@@ -10,6 +10,8 @@ use crate::ui::point::{Rect, Vector, px, translate, vector};
 /// `SIGN` is the width of the comparison operator. `DISTANCES` are the distances from the link at which the comparison may be placed. Both
 /// are in em.
 const SIGN: f64 = 1.9;
+/// The font size of that sign, in em. A larger sign would outgrow the question in front of a class.
+const SIGN_FONT: f64 = 1.5;
 const DISTANCES: [f64; 3] = [1.5, 3.0, 4.5];
 
 /// Draws a comparison of two servers' terms as two layers. The first layer has the lines to the servers. The second layer has the two terms
@@ -42,13 +44,13 @@ pub(super) fn draw(comparison: &Comparison, space: &mut Space) -> Option<(Html, 
         let class = classes!("plate", "compared", term_class(sides[index].term));
         html! { <g {class} transform={translate(centers[index])}>{ plates[index].draw() }</g> }
     };
-    let sign = centers[0] + vector((plates[0].size.x + SIGN * em) / 2.0, 1.6 * BASELINE * em);
+    let sign = centers[0] + vector((plates[0].size.x + SIGN * em) / 2.0, SIGN_FONT * BASELINE * em);
     // In the column layout, omit the lines to the servers, because they would cross the logs. Each term's label names its server anyway.
     let lines = if layout.shape == Shape::Column { 0..0 } else { 0..2 };
     let drawing = html! {
         <g>
             { term(0) }{ term(1) }
-            <text class="relation" x={px(sign.x)} y={px(sign.y)} font-size={px(1.6 * em)}>{ comparison.relation.sign(is_reversed) }</text>
+            <text class="relation" x={px(sign.x)} y={px(sign.y)} font-size={px(SIGN_FONT * em)}>{ comparison.relation.sign(is_reversed) }</text>
             { label.map(|label| label.label("notes", center + vector(0.0, row.y))) }
         </g>
     };
