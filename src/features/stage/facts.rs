@@ -63,7 +63,7 @@ pub(super) fn draw(facts: &[Fact], layout: Layout) -> Html {
             rectangle(class, Rect::new(vector(start + width / 2.0, middle), vector(width, em)), 2.0)
         };
         // Condense text that might be wider than the panel.
-        let length = (usual_width(&fact.words, em) > right - left).then(|| px(right - left));
+        let length = (usual_width(&fact.words, em) > right - left).then(|| px((right - left).max(0.0)));
         html! {
             <g>
                 <text x={px(left)} y={px(middle + BASELINE * em)} lengthAdjust="spacingAndGlyphs" textLength={length}>{ &fact.words }</text>

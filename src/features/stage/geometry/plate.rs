@@ -88,7 +88,8 @@ pub(crate) fn usual_width(text: &str, font_size: f64) -> f64 {
 /// A line of text for a server or a client, centered vertically on `y`. The text is condensed if it might be wider than `room`.
 pub(crate) fn fitted_line(class: &'static str, words: String, y: f64, font_size: f64, room: f64) -> Html {
     let is_tight = room < max_width(&words) * font_size;
-    let length = is_tight.then(|| px(room.min(usual_width(&words, font_size))));
+    // A hidden picture leaves less than no room, and a negative length is an error in SVG.
+    let length = is_tight.then(|| px(room.min(usual_width(&words, font_size)).max(0.0)));
     let adjust = length.is_some().then_some("spacingAndGlyphs");
     let y = px(y + BASELINE * font_size);
     html! { <text {class} {y} font-size={px(font_size)} lengthAdjust={adjust} textLength={length}>{ words }</text> }
