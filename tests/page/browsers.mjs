@@ -18,7 +18,7 @@ import { RAFT } from "./writing.mjs";
 
 const state = () => document.querySelector("raft-playground").state;
 const leader = () => document.querySelector("raft-playground").state?.leader;
-const find = (selector) => Boolean(document.querySelector("raft-playground").shadowRoot.querySelector(selector));
+const find = (selector) => Boolean(document.querySelector("raft-playground").shadowRoot?.querySelector(selector));
 const box = (selector) => {
   const element = document.querySelector("raft-playground").shadowRoot.querySelector(selector);
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -164,6 +164,9 @@ const JOURNEYS = {
   async "each tool opens from its menu, and the cluster stays where it is"(browser, site) {
     await browser.goTo(`${site.url}playground/?seed=1&autoplay=false`);
     await browser.until(find, ".account");
+    // The picture learns its size in the frame that first paints it.
+    await browser.run(() => void requestAnimationFrame(() => requestAnimationFrame(() => (window.isPainted = true))));
+    await browser.until(() => window.isPainted);
     const place = await browser.run(box, '[data-server="3"] .body');
     await clickOn(browser, '[data-control="all-tools"]');
     for (const tool of ["why-not", "clients", "cluster", "roles", "scenario", "compare", "experiments"]) {

@@ -1,5 +1,5 @@
 // Chromium on a virtual screen, with the real screen reader Orca. Keys go through the X server, so that Orca gets them first.
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -106,6 +106,8 @@ export async function startOrca() {
     async stop() {
       await browser.close();
       endPrograms();
+      // If the desktop portal is installed, D-Bus starts it, and it leaves a file system mounted in this folder.
+      spawnSync("fusermount3", ["-u", "-z", join(home, "doc")]);
       rmSync(home, { recursive: true, force: true, maxRetries: 3 });
     },
   };
