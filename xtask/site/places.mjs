@@ -16,6 +16,8 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
 
 /** Nothing is announced until the program has replaced the prerendered picture, so the picture needs none of these attributes and words. */
 const FOR_ANNOUNCER = / data-(say|again|news|usual)="[^"]*"|(?<= data-spoken=")[^"]+/g;
+/** The picture is only there for the moments until the program runs, so it needs no tooltips. */
+const TOOLTIPS = / (title|aria-description)="[^"]*"/g;
 
 /** The pages of www/ that fill the template's blocks, by their addresses. */
 export const FOR_TEACHERS = {
@@ -58,7 +60,7 @@ export function addPlaces(dist, site, language, drawn) {
   const [top, panels, tools] = [join(dist, language.folder), styleOf("panels"), styleOf("tools")];
   /** @param {Drawn["places"][number]} place */
   const pictureOf = ({ picture, shapes }) =>
-    `${picture.replace(FOR_ANNOUNCER, "")}<style>${shapes.length ? rulesFor(picture) : tools}</style>` +
+    `${picture.replace(FOR_ANNOUNCER, "").replace(TOOLTIPS, "")}<style>${shapes.length ? rulesFor(picture) : tools}</style>` +
     shapes
       .map(({ width, height, rows, html }) => `<template data-size="${width} ${height}${rows ? " 1" : ""}">${html}</template>`)
       .join("");
