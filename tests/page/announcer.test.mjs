@@ -108,7 +108,7 @@ test("a question about logs that differ says their terms first", async () => {
   await press(page, mainButton(page));
   assert.match(
     await focusedText(page),
-    /In the log of S1, entries 1 through 4 are from term 1\..* S3, entries 1 and 2 are from term 1, and entry 3 is from term 2\. Which /,
+    /On S1, entries 1 through 4 are from term 1\..* S3, entries 1 through 2 are from term 1, and entry 3 is from term 2\. Which /,
   );
 });
 

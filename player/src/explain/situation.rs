@@ -167,11 +167,12 @@ pub fn roles_and_links(world: &World) -> String {
 /// A sentence that lists the sides of a network partition or, without a partition, the cut links. `None` if no link is cut.
 pub fn cuts_in_words(world: &World) -> Option<String> {
     if let [first, others @ ..] = &sides(world)[..] {
-        let other = |side: &ServerSet| {
-            language::gap().to_owned() + &tr!("Another side has {}.", text::servers(*side))
-        };
-        let split = tr!("The network is split. One side has {}.", text::servers(*first));
-        return Some(split + &others.iter().map(other).collect::<String>());
+        let mut words = tr!("The network is split. One side has {}.", text::servers(*first));
+        for side in others {
+            words += language::gap();
+            words += &tr!("Another side has {}.", text::servers(*side));
+        }
+        return Some(words);
     }
     let mut links = Vec::new();
     for (from, to) in crate::servers::cut(world) {

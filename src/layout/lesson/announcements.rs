@@ -72,20 +72,17 @@ pub(super) fn changes_in_picture(cx: &ViewContext) -> Html {
 pub(super) fn differing_logs(world: &World) -> String {
     let groups =
         text::group_servers(world.hosts().iter().map(|host| (host.id(), log_in_words(host))).collect());
-    let sentence = |(servers, log): &(ServerSet, String)| {
-        let names = text::servers(*servers);
-        let sentence = match (servers.len(), log.is_empty()) {
-            (1, true) => tr!("The log of {names} is empty."),
-            (_, true) => tr!("The logs of {names} are empty."),
-            (1, false) => tr!("In the log of {names}, {log}."),
-            (_, false) => tr!("In the logs of {names}, {log}."),
-        };
-        sentence + language::gap()
-    };
-    if groups.len() == 1 { String::new() } else { groups.iter().map(sentence).collect() }
+    let mut sentences = String::new();
+    if 1 < groups.len() {
+        for (servers, log) in &groups {
+            sentences += &tr!("On {}, {}.", text::servers(*servers), log);
+            sentences += language::gap();
+        }
+    }
+    sentences
 }
 
-/// Says which term each part of a log is from. Empty if the log is empty.
+/// Says which term each part of a log is from.
 fn log_in_words(host: &Host) -> String {
     let log = host.log();
     let mut parts = Vec::new();
@@ -101,15 +98,14 @@ fn log_in_words(host: &Host) -> String {
     for Entry { index, term, .. } in log.iter() {
         let is_last_of_term = log.term_at(index.next()) != Some(*term);
         if is_last_of_term {
-            parts.push(match index.0 - from.0 {
-                0 => tr!("entry {index} is from term {term}"),
-                1 => tr!("entries {from} and {index} are from term {term}"),
-                _ => tr!("entries {from} through {index} are from term {term}"),
+            parts.push(match from == *index {
+                true => tr!("entry {index} is from term {term}"),
+                false => tr!("entries {from} through {index} are from term {term}"),
             });
             from = index.next();
         }
     }
-    parts.join(translated(", and "))
+    if parts.is_empty() { tr!("the log is empty") } else { parts.join(translated(", and ")) }
 }
 
 #[cfg(test)]
@@ -127,8 +123,8 @@ mod tests {
     fn a_question_gives_the_terms_in_logs_that_differ_and_says_nothing_about_equal_logs() {
         assert_eq!(
             said_about("state S1 term 4 log 1 1 4\nstate S2 term 2 log 1 2 2 2\nstate S3 term 4 log 1 1 4"),
-            "In the logs of S1 and S3, entries 1 and 2 are from term 1, and entry 3 is from term 4. \
-             In the log of S2, entry 1 is from term 1, and entries 2 through 4 are from term 2. The log of S4 is empty. "
+            "On S1 and S3, entries 1 through 2 are from term 1, and entry 3 is from term 4. \
+             On S2, entry 1 is from term 1, and entries 2 through 4 are from term 2. On S4, the log is empty. "
         );
         assert_eq!(said_about("wait 1ms"), "");
     }
