@@ -95,8 +95,8 @@ test("a move in a task is announced with its goal and the next one, and never as
     return (await listen(page, 1)).map(({ words }) => words).join(" | ");
   };
   // The narrator's words for an action are only there once they are prefetched, which tests/tools/orca.test.mjs checks.
-  assert.match(await move(0), /^S1 has crashed\. Done: [^|]* You have reached 1 of 3 goals\. Next goal: [^|]*$/);
-  assert.match(await move(1), /^Done: Wipe its disk\. You have reached 2 of 3 goals\. Next goal: [^|]*$/);
+  assert.match(await move(0), /^S1 has crashed\. Goal reached: [^|]* You have reached 1 of 3 goals\. Next goal: [^|]*$/);
+  assert.match(await move(1), /^Goal reached: Wipe its disk\. You have reached 2 of 3 goals\. Next goal: [^|]*$/);
   assert.equal(await page.locator(".moves > button").nth(1).getAttribute("aria-description"), "Wipe disk");
   const end = await move(2);
   assert.match(end, /^You did it\./);
@@ -145,7 +145,7 @@ test("a server in the story says if its latest entry hasn't been carried out", a
   for (let step = 1; step < 3; step += 1) await press(page, mainButton(page));
   assert.equal(
     await page.locator('[data-server="2"]').getAttribute("aria-label"),
-    "S2, seat: Ana. This change is saved, but not carried out yet",
+    "S2, has saved a change but hasn't carried it out yet (seat: Ana)",
   );
 });
 

@@ -57,7 +57,7 @@ pub(crate) fn announcements(player: &Player) -> Html {
     });
     let line = |(index, TaskLine { words, state }): (usize, &TaskLine)| {
         let words = match state {
-            TaskState::Reached => tr!("Done: {words}."),
+            TaskState::Reached => tr!("Goal reached: {words}."),
             TaskState::Open(Some((some, all))) => tr!("Goal: {words}, so far {some} of {all}."),
             TaskState::Open(None) => tr!("Goal: {words}."),
             TaskState::Kept | TaskState::Broken => tr!("Rule: {words}."),

@@ -89,7 +89,7 @@ fn log_in_words(host: &Host) -> String {
     if 0 < log.base_index().0 {
         let term = log.term_at(log.base_index()).unwrap_or_default();
         parts.push(tr!(
-            "a snapshot covers everything through entry {} and ends in term {}",
+            "a snapshot covers entries 1 through {} (the last is from term {})",
             log.base_index(),
             term
         ));
