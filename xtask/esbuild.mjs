@@ -40,12 +40,8 @@ export function bundleStyle(path) {
   const features = existsSync(join(WWW, path)) ? readdirSync(join(WWW, path)).filter((file) => file.endsWith(".css")) : [];
   const imports = [`${path}.css`, ...features.sort().map((file) => `${path}/${file}`)].map((sheet) => `@import "./${sheet}";`);
   const stdin = { contents: imports.join("\n"), resolveDir: WWW, loader: /** @type {const} */ ("css") };
-  return minifyCustomProperties(esbuild.buildSync({ ...COMMON, stdin, bundle: true, write: false }).outputFiles[0].text);
+  return esbuild.buildSync({ ...COMMON, stdin, bundle: true, write: false }).outputFiles[0].text;
 }
-
-/** esbuild keeps the spaces in the values of custom properties. Values with quotes stay as they are. @param {string} css */
-const minifyCustomProperties = (css) =>
-  css.replace(/(?<=[{;]--[\w-]+:) ([^;{}"']+)(?=[;}])/g, (_, value) => value.replaceAll(", ", ",").replace(/ ([*/]) /g, "$1"));
 
 /**
  * Modules are named by their paths in www/, and packages by their names. `PATH?TAG` is a module of Write Raft in one language, so
