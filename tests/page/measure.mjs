@@ -307,21 +307,18 @@ async function diagram() {
 /** How much memory a long run of free play takes, and how quickly the picture follows a drag along its timeline. */
 async function hour() {
   console.log("free play with the page's own requests, its frames called without waiting:");
-  const scrubbing = [];
-  for (const minutes of [1, 60]) {
-    const { page, weighAt } = await longRun("all");
-    if (minutes === 60) {
-      const half = await weighAt(30);
-      say("  memory that the second half hour adds", ((await weighAt(60)) - half) / 1024, "KB");
-    }
-    say(`  memory after ${minutes} min`, (await weighAt(minutes)) / 2 ** 20, "MB");
-    const answers = await scrub(page);
-    scrubbing.push(quantile(answers, 0.95));
-    say(`  scrubbing ${minutes} min, pointer to picture: p95`, scrubbing.at(-1), "ms", 100, `median ${median(answers).toFixed(1)}`);
-    await page.context().close();
-  }
+  const ofMinute = await longRun("all");
+  say("  memory after 1 min", (await ofMinute.weighAt(1)) / 2 ** 20, "MB");
+  const inMinute = await scrub(ofMinute.page, "1 min");
+
+  const ofHour = await longRun("all");
+  const half = await ofHour.weighAt(30);
+  const whole = await ofHour.weighAt(60);
+  say("  memory that the second half hour adds", (whole - half) / 1024, "KB");
+  say("  memory after 60 min", whole / 2 ** 20, "MB");
+  const inHour = await scrub(ofHour.page, "60 min");
   // Most of that time goes into drawing, whatever the length of the run. The length itself may cost one frame.
-  say("  what the hour adds to scrubbing", scrubbing[1] - scrubbing[0], "ms", 16);
+  say("  what the hour adds to scrubbing", inHour - inMinute, "ms", 16);
 
   // Only the stage is drawn, because a night with all panels would take seven minutes.
   const { page, weighAt } = await longRun("stage");
@@ -359,8 +356,8 @@ async function weigh(page, cdp) {
   return { heap: usedSize, wasm };
 }
 
-/** Drags back and forth over the whole timeline, with sixty moves a second. Returns the milliseconds until each new picture. */
-async function scrub(page) {
+/** Drags back and forth over the whole timeline, with sixty moves a second, and closes the page. Returns the 95th percentile. */
+async function scrub(page, length) {
   const tape = page.locator("[data-tape]");
   await page.evaluate(() => window.harness.goOn());
   const { x, y, width, height } = await tape.boundingBox();
@@ -368,8 +365,10 @@ async function scrub(page) {
   await page.mouse.move(...at(1));
   await page.mouse.down();
   const { answers } = await drag(page, at);
-  await page.mouse.up();
-  return answers;
+  await page.context().close();
+  const slow = quantile(answers, 0.95);
+  say(`  scrubbing ${length}, pointer to picture: p95`, slow, "ms", 100, `median ${median(answers).toFixed(1)}`);
+  return slow;
 }
 
 async function drag(page, at, selector) {
