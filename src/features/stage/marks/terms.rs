@@ -10,9 +10,9 @@ use crate::ui::point::{Rect, Vector, px, translate, vector};
 /// `SIGN` is the width of the comparison operator. `DISTANCES` are the distances from the link at which the comparison may be placed. Both
 /// are in em.
 const SIGN: f64 = 1.9;
-/// The font size of that sign, in em. A larger sign would outgrow the question in front of a class.
-const SIGN_FONT: f64 = 1.5;
 const DISTANCES: [f64; 3] = [1.5, 3.0, 4.5];
+/// The font size of the comparison operator, in em. In *Present*, a larger operator would be bigger than the question.
+const SIGN_FONT: f64 = 1.5;
 
 /// Draws a comparison of two servers' terms as two layers. The first layer has the lines to the servers. The second layer has the two terms
 /// with the operator between them. Returns `None` if the comparison is between log entries, or doesn't fit.
