@@ -145,7 +145,7 @@ test("a server in the story says if its latest entry hasn't been carried out", a
   for (let step = 1; step < 3; step += 1) await press(page, mainButton(page));
   assert.equal(
     await page.locator('[data-server="2"]').getAttribute("aria-label"),
-    "S2, has saved a change but hasn't carried it out yet (seat: Ana)",
+    "S2, has saved the change “seat: Ana” but hasn't carried it out yet",
   );
 });
 

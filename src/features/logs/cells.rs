@@ -202,7 +202,7 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
     let full = full.filter(|_| width_of(columns) <= MAX_UNFOLDED && known.is_none());
     let contents = match cell.committed {
         _ if !row.is_plain => label(cell, column, term),
-        Some(false) => tr!("has saved a change but hasn't carried it out yet ({})", cell.command),
+        Some(false) => tr!("has saved the change “{}” but hasn't carried it out yet", cell.command),
         _ => cell.command.clone(),
     };
     let mut description = tr!("{}: {}", row.server, contents);

@@ -87,12 +87,10 @@ fn log_in_words(host: &Host) -> String {
     let log = host.log();
     let mut parts = Vec::new();
     if 0 < log.base_index().0 {
-        let term = log.term_at(log.base_index()).unwrap_or_default();
-        parts.push(tr!(
-            "a snapshot covers entries 1 through {} (the last is from term {})",
-            log.base_index(),
-            term
-        ));
+        let index = log.base_index();
+        let term = log.term_at(index).unwrap_or_default();
+        parts.push(tr!("a snapshot covers entries 1 through {index}"));
+        parts.push(tr!("entry {index} is from term {term}"));
     }
     let mut from = log.base_index().next();
     for Entry { index, term, .. } in log.iter() {
@@ -127,5 +125,14 @@ mod tests {
              On S2, entry 1 is from term 1, and entries 2 through 4 are from term 2. On S4, the log is empty. "
         );
         assert_eq!(said_about("wait 1ms"), "");
+    }
+
+    #[test]
+    fn a_snapshot_is_described_by_the_entries_that_it_covers_and_the_term_of_the_last_one() {
+        let said = said_about("state S1 term 2 log 1 1 2 commit 3\ncompact S1");
+        assert!(
+            said.contains("On S1, a snapshot covers entries 1 through 3, and entry 3 is from term 2."),
+            "{said}"
+        );
     }
 }

@@ -113,7 +113,7 @@ pub(super) fn label(host: &Host, inputs: StageInputs<'_>) -> String {
     let has_logs = inputs.player.shows(Symbol::Logs) && !inputs.player.hides_commits();
     let describe = |value: &StoredValue| match value.safe {
         _ if has_logs && host.last_commit_index() < value.index => {
-            tr!("has saved a change but hasn't carried it out yet ({})", value.text)
+            tr!("has saved the change “{}” but hasn't carried it out yet", value.text)
         }
         Some(false) => tr!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
