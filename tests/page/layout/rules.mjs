@@ -122,6 +122,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     for (const plate of shown(".plate .box")) {
       const [box, group] = [boxOf(plate), plate.closest(".plate")];
       const name = `“${group.querySelector("text")?.textContent ?? "•"}”`;
+      for (const desk of shown(".desk")) addBeyond(SLACK, overlap(box, boxOf(desk)), `plate on the desk: ${name}`);
       for (const line of lines.filter((line) => SLACK < overlap(line.box, box) && !group.contains(line.element))) {
         const isBelow = line.element.ownerSVGElement && line.element.compareDocumentPosition(plate) & Node.DOCUMENT_POSITION_FOLLOWING;
         // While time passes, a message flies over what is in its way.
