@@ -37,7 +37,7 @@ test("links from a released version open at their time, from the address and as 
   }
 });
 
-for (const commit of ["c4e93200", "4c5fc951", "b932b577"]) {
+for (const commit of ["c4e93200", "4c5fc951", "b932b577", "e9b0e53f"]) {
   test(`the links of ${commit} open at their moments, and its figure at its first caption`, async () => {
     for (const { name, link, now_us, digest } of JSON.parse(await released(`links-${commit}.json`))) {
       const { page, close } = await open(`index.html${link}`);
@@ -51,7 +51,7 @@ for (const commit of ["c4e93200", "4c5fc951", "b932b577"]) {
   });
 }
 
-for (const commit of ["4c5fc951", "b932b577"]) {
+for (const commit of ["4c5fc951", "b932b577", "e9b0e53f"]) {
   test(`a figure draft that ${commit} stored opens with its steps and its edited caption`, async () => {
     const { storage, caption } = JSON.parse(await released(`figure-${commit}.json`));
     const { page, errors } = await open("teach/", { firstVisit: true, storageState: browserWith(storage) });
