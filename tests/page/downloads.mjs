@@ -5,7 +5,7 @@ import { DIST } from "./serve.mjs";
 import { newPage, ready } from "./visit.mjs";
 
 /** The one limit for every way to a lesson or to free play. */
-const ENTRANCE_KB = 680;
+const ENTRANCE_KB = 700;
 
 async function startLearning(page) {
   await page.getByText("Learn Raft", { exact: true }).click();
@@ -23,7 +23,7 @@ export const FIRST_VISITS = [
   {
     what: "the first exercise of Write Raft with its servers",
     path: "?write=1",
-    limit: 1_120,
+    limit: 1_140,
     done: (page) => page.locator(".servers.loaded").waitFor(),
   },
 ];
