@@ -9,6 +9,7 @@
 //! | --- | --- |
 //! | `episode` | when an episode of each kind begins and ends, and what it records |
 //! | `outlook` | whether an open episode can finish with the present links and logs |
+//! | `next_index` | which followers are behind, and where their leader will continue |
 //! | `own_messages` | which messages belong to a write or an election |
 //! | `subject` | which episode the headline is about |
 //! | `steps` | which moments become the pictures of a figure (a captioned picture sequence) |
@@ -18,6 +19,7 @@ mod copies;
 mod counts;
 mod episode;
 mod leadership;
+mod next_index;
 mod outlook;
 mod own_messages;
 mod steps;
@@ -37,10 +39,11 @@ pub use episode::actions::{Author, Deed, Effect};
 pub use episode::election::{Campaign, Election, ElectionOutcome, Gap, Motive, Round};
 pub use episode::membership::MembershipChange;
 pub use episode::message::{Delivery, HandledMessage};
-pub use episode::repair::Repair;
+pub use episode::repair::{Mismatch, Repair};
 pub use episode::request::{Commit, Confirmation, Request, Retry};
 pub use episode::{Cause, Episode, KeyMoment, Kind, Milestone};
 use leadership::Leaders;
+pub use next_index::NextIndex;
 pub use outlook::{Hindrance, Obstacle, Outlook, Remedy, StaleLog};
 
 /// How many finished episodes an `Account` keeps. Episodes that are still in progress don't count toward this limit.

@@ -2,7 +2,7 @@
 
 use check::Judges;
 use experiment::Experiment;
-use raft::{LogIndex, Term};
+use raft::{Entry, Flaw, LogIndex, ServerId, Term};
 use sim::{Host, World};
 
 /// The committed entries at a moment.
@@ -42,5 +42,21 @@ impl<'a> Commits<'a> {
     pub fn has(self, index: LogIndex, term: Term) -> bool {
         let knows = |host: &Host| index <= self.known_at(host) && host.log().term_at(index) == Some(term);
         self.judges.is_committed(index, term) || self.world.hosts().iter().any(knows)
+    }
+
+    /// The leader, and its newest entry that is on a majority but isn't committed, because it is from an earlier term (§5.4.2). Figure 8 (c)
+    /// of the paper has such an entry.
+    pub fn held_back(self) -> Option<(ServerId, &'a Entry)> {
+        let leader = self.world.host(self.world.leader()?)?;
+        if self.world.setup().flaws().has(Flaw::CommitOldTerm) {
+            return None;
+        }
+        let is_on_majority = |entry: &&Entry| {
+            let holders = scenario::holders(self.world, entry.index, entry.term);
+            leader.membership().is_quorum(holders.on_disk.union(holders.in_memory))
+        };
+        let uncommitted = leader.log().iter().rev().take_while(|entry| !self.has(entry.index, entry.term));
+        let entry = uncommitted.filter(|entry| entry.term < leader.term()).find(is_on_majority)?;
+        Some((leader.id(), entry))
     }
 }

@@ -6,14 +6,18 @@ mod command;
 mod copies;
 mod counts;
 mod deleted;
+mod fit;
 mod foot;
+mod lengths;
 mod marks;
 mod matches;
 pub(crate) mod panel;
 mod plan;
 mod pointers;
+mod probes;
 mod reasons;
 mod roster;
+mod row;
 mod sight;
 mod steps;
 pub(crate) mod still;
@@ -26,36 +30,25 @@ use panel::Logs;
 use table::Table;
 
 pub use command::Command;
-pub(crate) use counts::{deleted_lines, foot_lines, link_counts};
-pub(crate) use plan::{choose_widths, include};
+pub(crate) use counts::{foot_lines, link_counts};
+pub use lengths::Room;
+pub(crate) use plan::{include, needs_two_lines};
 pub(crate) use steps::link_steps;
 
 /// The state of this feature.
 pub type State = LogView;
 
-/// The view state of the logs panel: whether it is scrolled, how wide it is, and whether it is collapsed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+/// The view state of the logs panel: how large it is, and whether it is collapsed.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct LogView {
-    /// Whether the visitor has scrolled away from the newest entries.
-    pub is_scrolled_back: bool,
-    /// The width that is available for log entries, measured in how many narrow columns fit.
-    pub room: u64,
+    /// The room that the browser has measured.
+    pub room: Room,
     /// Whether the visitor has collapsed the logs to one row, in layouts that show the logs above the tools. `None` until the visitor
     /// collapses or expands them.
     pub fold: Option<bool>,
 }
 
-impl Default for LogView {
-    fn default() -> LogView {
-        LogView { is_scrolled_back: false, room: 15, fold: None }
-    }
-}
-
-impl Feature for State {
-    fn begin_run(&mut self) {
-        self.is_scrolled_back = false;
-    }
-}
+impl Feature for State {}
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "logs",

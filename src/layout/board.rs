@@ -2,19 +2,14 @@
 
 use crate::features::prelude::*;
 
-/// Whether the logs are shown. A lesson hides them if they stay empty throughout. Free play hides empty logs until the first request.
+/// Whether the logs are shown. A lesson hides them if they stay empty throughout.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
     let player = cx.player;
-    let waits_for_entry = cx.screen.plays_by_hand(player)
-        && !player.shows.host_panels
-        && player.run.chronicle().receipts().next().is_none();
     let has_use = match cx.screen.plan_of_frame(player) {
         Some(plan) => plan.has_logs() || plan.logs.foot_lines > 0 || player.has_entry(),
         None => {
             !player.has_scenario() || cx.screen.detail(player) == Detail::Tools || player.expects_entries()
         }
     };
-    has_use
-        && (!waits_for_entry || player.has_entry())
-        && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
+    has_use && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
 }

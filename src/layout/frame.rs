@@ -50,14 +50,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     let has_logs = shows_logs(cx) && deciding(player).is_none();
     let size = match cx.screen.plan_of_frame(player) {
         Some(plan) => planned::lengths_of(plan, cx),
-        None => {
-            let deleted_rows = if has_logs { logs::deleted_lines(player) } else { 0 };
-            format!(
-                "--rows:{};--foot-lines:{}",
-                player.world().hosts().len() + deleted_rows,
-                logs::foot_lines(cx)
-            )
-        }
+        None => format!("--rows:{};--foot-lines:{}", player.world().hosts().len(), logs::foot_lines(cx)),
     };
     // Prerendering can't set the `style` property, so the sizes go into a `data-style` attribute. `xtask/site/places.mjs` writes a CSS rule
     // for each such attribute.

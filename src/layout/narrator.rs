@@ -19,6 +19,8 @@ use crate::words::{Explained, marked};
 const SUGGESTS_AFTER: Duration = Duration::from_millis(180);
 /// If the gray line below the headline is wider than this many letters, it has no room for a *Try this* suggestion.
 const MAX_WIDTH_BESIDE_SUGGESTION: usize = 90;
+/// A phone has room for this many letters in two gray lines.
+const MAX_WIDTH_OF_TWO_LINES: usize = 95;
 
 fn narration(cx: &ViewContext) -> Words {
     let is_beginner = cx.screen.detail(cx.player) == Detail::Values;
@@ -207,7 +209,7 @@ fn draw_calm(
     html! {
         <div>
             <div class="headline" data-caption="">{ with_spoken_forms(headline) }</div>
-            <p class="detail">
+            <p class={classes!("detail", (language::width(detail) > MAX_WIDTH_OF_TWO_LINES).then_some("long"))}>
                 { with_spoken_forms(detail) }
                 if let Some(next) = next {
                     { language::gap() }

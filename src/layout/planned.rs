@@ -17,11 +17,12 @@ pub(super) fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext
         logs.foot_lines + logs.mark_lines
     };
     format!(
-        "--rows:{};--foot-lines:{};--mark-lines:{};--pointer-rows:{};--below-rows:{}px;--needed-lines:{};--wanted-lines:{}",
+        "--rows:{};--foot-lines:{};--mark-lines:{};--pointer-rows:{};--two-lines:{};--below-rows:{}px;--needed-lines:{};--wanted-lines:{}",
         stage.servers.union(all_servers(player.world())).len(),
         foot_lines,
         logs.mark_lines,
         logs.pointed.len(),
+        u8::from(logs::needs_two_lines(logs) && stage.servers.len() <= 5),
         stage.below_rows_px(),
         text.needed,
         text.wanted

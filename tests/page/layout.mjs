@@ -1,4 +1,5 @@
 // The layout check: it goes through the page as a visitor does, and measures each screen. Its parts are in layout/.
+import { numberFaults } from "./layout/numbers.mjs";
 import { pageOf } from "./layout/page.mjs";
 import { rulesOf } from "./layout/rules.mjs";
 import { sightOf } from "./layout/sight.mjs";
@@ -11,6 +12,6 @@ import { toursOf } from "./layout/tours.mjs";
 export const installLayoutCheck = new Function(
   "screen",
   `const page = (${pageOf})(document.querySelector("raft-playground"));
-  const rules = (${rulesOf})(page, ${sightOf}, screen);
+  const rules = (${rulesOf})(page, ${sightOf}, ${numberFaults}, screen);
   window.layoutCheck = { ...page, ...rules, tours: (${toursOf})(page, rules) };`,
 );

@@ -29,24 +29,20 @@ test("thousands of entries are a few folds, and a click opens one", async () => 
   const end = await fold.getAttribute("data-index");
   await fold.click();
   await page.locator(".entry-card", { hasText: `Entry ${end} on S${leader}` }).waitFor();
-  assert.match(await page.locator("#chosen-cell").innerText(), /←/);
+  assert.equal(await page.locator(`#chosen-cell[data-index="${end}"]:not(.folded)`).count(), 1);
   assert.deepEqual(errors, []);
 });
 
-test("logs whose differences don't fit stay at their end until the visitor scrolls back", async () => {
+test("logs with more terms than columns keep their end in sight, and the keys reach the hidden entries", async () => {
   const { page, errors } = await open("?seed=3&servers=3&load=0&paused");
   const terms = Array.from({ length: 40 }, (_, index) => index + 1).join(" ");
   await page.evaluate((line) => document.querySelector("raft-playground").run(line), `state S1 term 40 log ${terms}`);
-  const isAtEnd = () =>
-    shows(page, (root) => {
-      const { scrollLeft, scrollWidth, clientWidth } = root.querySelector(".scroller");
-      return 0 < scrollLeft && scrollWidth - clientWidth - scrollLeft < 2;
-    });
-  await isAtEnd();
-  await page.locator(".scroller").evaluate((scroller) => (scroller.scrollLeft = 0));
+  await page.locator('[data-log="1"] td[data-index="40"].cell').click();
+  assert.deepEqual((await indexes(page)).filter((heading) => !/^\d+$/.test(heading)), ["…"]);
+  await page.keyboard.press("Home");
+  assert.equal(await page.locator("#chosen-cell").innerText(), "1");
   await page.locator('[data-control="end-of-logs"]').click();
-  await isAtEnd();
-  await page.locator('[data-control="end-of-logs"]').waitFor({ state: "detached" });
+  assert.equal(await page.locator("#chosen-cell").innerText(), "40");
   assert.deepEqual(errors, []);
 });
 
@@ -86,7 +82,7 @@ test("a selected entry shows where it is stored, why it is committed or not, and
 test("a ring shows that keys move within the grid, but not after a click", async () => {
   const { page, errors } = await open("?seed=1&load=0&paused");
   const hasRing = (is) =>
-    shows(page, (root, is) => (getComputedStyle(root.querySelector(".scroller")).outlineStyle === "solid") === is, is);
+    shows(page, (root, is) => (getComputedStyle(root.querySelector(".log-grid")).outlineStyle === "solid") === is, is);
   await page.locator(".logs tbody th").first().click();
   await hasRing(false);
   await page.keyboard.press("ArrowRight");
@@ -107,6 +103,6 @@ test("the rows keep their names in sight when all servers have a snapshot", asyn
   }
   await shows(page, (root) => {
     const left = (selector) => root.querySelector(selector)?.getBoundingClientRect().left;
-    return left(".logs .scroller") <= left(".logs tbody th") && left(".logs tbody th") < left(".logs td.snapshot");
+    return left(".logs .log-grid") <= left(".logs tbody th") && left(".logs tbody th") < left(".logs td.snapshot");
   });
 });

@@ -13,7 +13,7 @@ const px = Number.parseFloat;
 
 /** Replaces `::before` and `::after` with elements, which can be measured. @param {HTMLElement} root */
 export function replacePseudoElements(root) {
-  const places = [...root.querySelectorAll("td, td i, .masked b, th.match, .enough")].flatMap((element) =>
+  const places = [...root.querySelectorAll("td, td b, u.next, th.match, .enough")].flatMap((element) =>
     ["::before", "::after"].map((side) => ({ element, side })),
   );
   // All styles are read before the first change, or the browser would lay the page out for each.
@@ -37,7 +37,7 @@ export function trace(element, locate) {
   if (element instanceof SVGSVGElement) return box ? groupOf(element, box) : "";
   element.normalize();
   const children = [...element.childNodes].map((child) => (child instanceof Element ? trace(child, locate) : words(child, style, locate)));
-  const shapes = box ? (element.matches(".band") ? band : decoration)(style, box) : "";
+  const shapes = box ? decoration(style, box) : "";
   const content = shapes + children.join("");
   return element.matches("figure") ? tag("g", { id: element.id || undefined }, content) : content;
 }
@@ -60,31 +60,12 @@ function decoration(style, { x, y, width, height }) {
     shapes.push(
       tag("path", { d: path`M${x} ${y + height}h${width}l${-width / 2} ${-height}z`, ...paint("fill", style.borderBottomColor) }),
     );
-  } else if (border > 0 && px(style.borderRightWidth) === 0) {
-    shapes.push(tag("path", { d: path`M${x} ${y}v${height}l${border} ${-height / 2}z`, ...paint("fill", style.borderLeftColor) }));
-  } else if (border > 0) {
+  } else if (border > 0 && paint("stroke", style.borderLeftColor).stroke !== "none") {
     shapes.push(line(border / 2, border, style.borderLeftStyle, style.borderLeftColor));
   }
   if (style.outlineStyle !== "none")
     shapes.push(line(-px(style.outlineOffset) - outline / 2, outline, style.outlineStyle, style.outlineColor));
   return shapes.join("");
-}
-
-/** A cell's piece of a band, which is round and closed only at the band's ends. @type {(style: CSSStyleDeclaration, box: Box) => string} */
-function band(style, { x, y, width, height }) {
-  const left = px(style.borderTopLeftRadius);
-  const right = px(style.borderTopRightRadius);
-  const flat = width - left - right;
-  const top = path`M${x} ${y + left}q0 ${-left} ${left} ${-left}h${flat}q${right} 0 ${right} ${right}`;
-  const down = path`0 ${height - 2 * right}`;
-  const bottom = path`q0 ${right} ${-right} ${right}h${-flat}q${-left} 0 ${-left} ${-left}`;
-  const up = path`0 ${2 * left - height}`;
-  const area = tag("path", { d: `${top}l${down}${bottom}z`, ...paint("fill", style.backgroundColor) });
-  if (px(style.borderTopWidth) === 0) return area;
-  const d = `${top}${right ? "l" : "m"}${down}${bottom}${left ? "l" : "m"}${up}`;
-  return (
-    area + tag("path", { d, fill: "none", ...paint("stroke", style.borderTopColor), "stroke-dasharray": DASHES[style.borderTopStyle] })
-  );
 }
 
 /** @type {(pieces: TemplateStringsArray, ...numbers: number[]) => string} */

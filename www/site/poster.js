@@ -65,6 +65,7 @@
       setTimeout(resolve, 500);
     });
     root.early.size = fitCluster(picture, content);
+    fitLogs(picture);
   };
 
   /**
@@ -112,6 +113,7 @@
     element.after(cover);
     document.getElementById("site")?.setAttribute("data-place", path);
     fitCluster(picture, content);
+    fitLogs(picture);
     root.addEventListener("click", (event) => {
       event.preventDefault();
       const control = /** @type {Element} */ (event.target).closest("button[data-control]");
@@ -140,6 +142,21 @@
     const shape = shapes.find((shape) => fits(sizeOf(shape))) ?? /** @type {HTMLTemplateElement} */ (shapes.at(-1));
     stage.replaceWith(shape.content);
     return sizeOf(shape);
+  };
+
+  /**
+   * Gives the table of logs the first of its forms that has room. The table lists them with their sizes (src/features/logs/fit.rs).
+   *
+   * @param {Element} picture
+   */
+  const fitLogs = (picture) => {
+    const table = /** @type {HTMLElement | null} */ (picture.querySelector("[data-forms]"));
+    if (!table) return;
+    const [cells, unit] = table.querySelectorAll(".probes > *");
+    /** @type {(needed: string, pixels: number) => boolean} */
+    const fits = (needed, pixels) => Number(needed) * unit.clientWidth <= 10_000 * pixels;
+    const forms = /** @type {string} */ (table.dataset.forms).split(";").map((form) => form.split(","));
+    table.dataset.form = forms.find(([, width, row]) => fits(width, cells.clientWidth) && fits(row, cells.clientHeight))?.[0];
   };
 
   /**

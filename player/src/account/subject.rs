@@ -3,9 +3,15 @@
 use std::sync::Arc;
 
 use experiment::Fate;
+use raft::Duration;
 use sim::Moment;
 
-use super::{Account, Author, ElectionOutcome, Episode, Kind};
+use super::{Account, Author, ElectionOutcome, Episode, Kind, Repair};
+
+/// How long a repair keeps the headline after its latest progress, and after its end. At the *auto* speed, the end can be read for two and
+/// a half seconds.
+const REPAIR_STALLS: Duration = Duration::from_millis(1_000);
+const REPAIR_IS_READ: Duration = Duration::from_millis(50);
 
 impl Episode {
     /// Whether the episode is the violation of a guarantee, or a request that went wrong (see `Request::is_harmed`).
@@ -31,7 +37,29 @@ impl Episode {
 }
 
 impl Account {
-    /// The episode that the headline describes, unless the visitor has selected another episode. The first match wins:
+    /// The episode that the headline describes, unless the visitor has selected another episode. A repair that is making progress comes
+    /// before everything but harm and an election without a leader, because its steps can't be read anywhere else.
+    pub fn subject(&self) -> Option<&Episode> {
+        let usual = self.subject_apart_from_repairs();
+        let is_urgent = |episode: &&Episode| {
+            episode.is_harm()
+                || episode.is_open() && episode.election().is_some_and(super::Election::is_leaderless)
+        };
+        usual.filter(is_urgent).or(self.active_repairs().next().map(|(episode, _)| episode)).or(usual)
+    }
+
+    /// The repairs that have recently made progress since the visitor's last action, the oldest first.
+    pub(super) fn active_repairs(&self) -> impl Iterator<Item = (&Episode, &Repair)> {
+        self.episodes().filter_map(|episode| {
+            let Kind::Repair(repair) = &episode.kind else { return None };
+            let progressed = repair.progressed.filter(|_| episode.is_open() || repair.is_complete)?;
+            let lasts = if episode.is_open() { REPAIR_STALLS } else { REPAIR_IS_READ };
+            let is_recent = self.now.at < progressed.at + lasts && self.last_action() <= Some(progressed);
+            is_recent.then_some((episode.as_ref(), repair))
+        })
+    }
+
+    /// The episode that the headline describes while no repair is making progress. The first match wins:
     ///
     /// 1. A violated guarantee or a request that went wrong since the visitor's last action.
     /// 2. An open episode that the last action started, affected or unblocked.
@@ -40,7 +68,7 @@ impl Account {
     ///
     /// While there is no leader, the open election overrides rules 2 and 3, unless the episode that those rules select has changed more
     /// recently than the election.
-    pub fn subject(&self) -> Option<&Episode> {
+    pub fn subject_apart_from_repairs(&self) -> Option<&Episode> {
         let action = self.last_action();
         let is_since_action = |moment: Moment| action.is_none_or(|action| action <= moment);
         let is_affected = |episode: &Episode| action.is_some() && episode.last_action == action;

@@ -7,6 +7,7 @@ mod elections;
 mod random;
 mod reader;
 mod record;
+mod repairs;
 mod rows;
 mod scenes;
 mod sentences;

@@ -12,6 +12,7 @@ mod messages;
 mod others;
 mod plain;
 mod present;
+mod repair_steps;
 mod request;
 pub mod rows;
 mod title;

@@ -137,16 +137,25 @@ fn handled_message(decision: &Decision, player: &Player) -> Option<(String, Stri
 fn count(copies: &Comparison, leader: &Host) -> Option<Count> {
     let Comparison::Copies { index, members, .. } = copies else { return None };
     let entry = leader.log().entry(*index)?;
-    let committed = if *index <= leader.last_commit_index() { translated(", committed") } else { "" };
+    let counted = copies.counted();
+    let is_quorum = members.is_quorum(counted);
+    let is_committed = *index <= leader.last_commit_index();
+    // A new leader's matchIndex begins at 0, so it may count too few copies of an entry that it knows to be committed (Figure 2).
+    let needs_no_count = is_committed && !is_quorum;
     // A joint configuration needs two majorities. A single row of dots would suggest that one is enough, so show no dots.
-    let dots = if members.is_joint() { 0 } else { members.voters.len() };
-    let is_saving = copies.counted().is_empty() && leader.disk().writing() > 0;
-    let words = if is_saving {
-        tr!("{} is saving it", leader.id())
-    } else {
-        tr!("{} counts {}", leader.id(), copies.numbers()) + committed
+    let dots = if members.is_joint() || needs_no_count { 0 } else { members.voters.len() };
+    let numbers = tr!("{} counts {}", leader.id(), copies.numbers());
+    let words = match () {
+        () if needs_no_count => tr!("{} knows that it's committed", leader.id()),
+        () if is_committed => numbers + translated(", committed"),
+        () if counted.is_empty() && leader.disk().writing() > 0 => tr!("{} is saving it", leader.id()),
+        () if entry.term < leader.term() => {
+            tr!("{} counts {}", leader.id(), tr!("{} of {}", counted.len(), members.voters.len()))
+                + translated(", but its term is old")
+        }
+        () => numbers,
     };
-    Some(Count { term: entry.term, name: entry_name(entry), share: (copies.counted().len(), dots), words })
+    Some(Count { term: entry.term, name: entry_name(entry), share: (counted.len(), dots), words })
 }
 
 /// The log cells that the server compared or counted. If there are none, the cell of the entry that the decision is about.

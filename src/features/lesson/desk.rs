@@ -257,7 +257,7 @@ fn row_header(words: &'static str) -> Html {
 fn cell(term: Option<Term>, words: String, class: Classes) -> Html {
     html! {
         <td class={classes!(term.map(|term| classes!("cell", term_class(term))), class)}>
-            <i>{ with_spoken_forms(&words) }</i>{ " " }<b>{ term.map(|term| tr!("term {term}")) }</b>
+            if let Some(term) = term { <b>{ tr!("term {term}") }</b>{ " " } }<i>{ with_spoken_forms(&words) }</i>
         </td>
     }
 }

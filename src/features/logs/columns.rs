@@ -1,43 +1,38 @@
-//! Lays out the columns of the log table. An entry that is currently of interest gets a wide column, and other entries get narrow ones. A
-//! long run of entries collapses into a single column, called a fold.
+//! The columns of the table of logs. Each entry has its own column while there is room. After that, old entries share a column.
 //!
 //! # Invariants
 //!
-//! - Within one log, all entries of a column have the same state. They also have the same term, unless all logs agree on these
-//!   entries. A fold therefore never hides a difference between logs.
+//! - Within one log, all entries of a fold have the same term and the same state, so a fold never hides a difference between logs. Only a
+//!   gap does, and its cells claim nothing.
 
-use raft::{Command, Entry, LogIndex, Term};
+use raft::{LogIndex, Term};
 
+use super::lengths::{Length, width_of};
 use crate::features::prelude::*;
-use crate::features::shared::plan::LogsPlan;
 
-/// A column of the log table. It covers either one log index, or a range of indexes that are collapsed together (a fold).
+/// The space around a range of indexes, which must be wider than its dash.
+const RANGE_SPACING: Length = 80;
+
+/// This many of the newest entries get their own columns before old terms get theirs.
+const NEWEST: u64 = 5;
+
+/// A column of the table, which covers the indexes `from` to `to`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Column {
     pub(crate) from: u64,
     pub(crate) to: u64,
-    /// Whether the column is wide enough for its cells to show their commands.
-    pub(crate) is_wide: bool,
-    /// Whether this wide column is reduced to the minimum width that can show a command.
-    pub(crate) is_tight: bool,
+    /// Whether the column is a *gap*, whose entries differ in ways that there is no room to show.
+    pub(crate) is_gap: bool,
+    /// The width, in percent of a single entry's column.
+    pub(crate) percent: u32,
 }
-
-/// The width of a wide column or a fold, as a number of narrow columns.
-pub(super) const WIDE: u64 = 3;
 
 impl Column {
     pub(super) fn single(index: u64) -> Column {
-        Column { from: index, to: index, is_wide: false, is_tight: false }
+        Column { from: index, to: index, is_gap: false, percent: 100 }
     }
 
-    /// The distinct terms of a server's entries in this column, oldest first.
-    pub(super) fn terms(self, host: &Host) -> Vec<Term> {
-        let mut terms: Vec<Term> =
-            (self.from..=self.to).filter_map(|index| host.log().term_at(LogIndex(index))).collect();
-        terms.dedup();
-        terms
-    }
-
+    /// Whether the column has several entries.
     pub(crate) fn is_fold(self) -> bool {
         self.from < self.to
     }
@@ -46,146 +41,154 @@ impl Column {
         (self.from..=self.to).contains(&index)
     }
 
-    /// The CSS class that sets the column's width.
-    pub(super) fn class(self) -> &'static str {
+    /// The index or the range above the column.
+    pub(super) fn heading(self) -> String {
         match self {
-            Column { is_tight: true, .. } => "wide tight",
-            Column { is_wide: true, .. } => "wide",
-            _ if self.is_fold() => "folded",
-            _ => "slim",
+            Column { is_gap: true, .. } => "…".to_owned(),
+            Column { from, to, .. } if from < to => format!("{from}–{to}"),
+            Column { to, .. } => to.to_string(),
         }
     }
-
-    /// The column's width, as a number of narrow columns.
-    pub(crate) fn width(self) -> u64 {
-        if self.is_wide || self.is_fold() { WIDE - u64::from(self.is_tight) } else { 1 }
-    }
 }
 
-/// The total width of the columns, as a number of narrow columns.
-pub(crate) fn width_of(columns: &[Column]) -> u64 {
-    columns.iter().map(|column| column.width()).sum()
+/// The total width of the columns, in percent of a single entry's column.
+pub(super) fn percent_of(columns: &[Column]) -> u32 {
+    columns.iter().map(|column| column.percent).sum()
 }
 
-/// A server's log, with the indexes after which its cells look different, such as the commit index. A collapsed column must not span such a
-/// boundary.
+/// A server's log, with the indexes after which its cells look different.
 pub(super) struct MarkedLog<'a> {
     pub(super) host: &'a Host,
     /// The last index that the server's snapshot covers.
     pub(super) base: u64,
-    /// The log indexes after which the cells of this log change their appearance. These are the commit index, the last index on disk, and
-    /// the leader's `matchIndex` and `nextIndex - 1` for this server.
+    /// The commit index, the last index on disk, and the leader's `matchIndex` for this server.
     pub(super) marks: Vec<u64>,
 }
 
 impl MarkedLog<'_> {
-    fn entry(&self, index: u64) -> Option<&Entry> {
-        self.host.log().entry(LogIndex(index)).filter(|_| self.base < index)
+    pub(super) fn last(&self) -> u64 {
+        self.host.log().last_index().0
     }
 
-    fn term(&self, index: u64) -> Option<Term> {
-        self.entry(index).map(|entry| entry.term)
+    pub(super) fn term(&self, index: u64) -> Option<Term> {
+        self.host.log().term_at(LogIndex(index))
     }
 
-    fn changes_after(&self, index: u64) -> bool {
-        self.base == index || self.host.log().last_index().0 == index || self.marks.contains(&index)
+    /// The indexes after which this log's term or state changes.
+    fn boundaries(&self) -> impl Iterator<Item = u64> {
+        let entries = || self.host.log().iter();
+        let pairs = entries().zip(entries().skip(1));
+        let terms = pairs.filter(|(one, next)| one.term != next.term).map(|(one, _)| one.index.0);
+        let inner = terms.chain(self.marks.iter().copied());
+        inner.filter(|index| (self.base..self.last()).contains(index)).chain([self.base, self.last()])
     }
 }
 
-/// The requirements that `columns` has to meet when it lays out the table.
-pub(super) struct Wanted {
-    /// The last index that needs a column, even if no log is that long.
+/// What decides where logs may fold.
+#[derive(Default, Debug)]
+pub(super) struct Outline {
+    /// The entries up to this index share one column, because all servers have compacted them.
+    pub(super) compacted: u64,
+    /// The last index that needs a column.
     pub(super) last: u64,
-    /// The log indexes that always get a wide column.
-    pub(super) focus: Vec<u64>,
-    /// The log indexes that always get a column of their own, most important first. Their columns are made wide as long as there is room.
-    pub(super) single: Vec<u64>,
-    /// More log indexes that always get a column of their own. Unlike the columns for `single`, these columns stay narrow even if there is
-    /// spare room.
-    pub(super) narrow: Vec<u64>,
-    /// The available width, as a number of narrow columns.
-    pub(super) room: u64,
-    /// Whether `focus` has so many indexes that their wide columns must shrink to the smallest width that can still show an entry's
-    /// command.
-    pub(super) is_tight: bool,
+    /// The indexes that keep their own columns the longest, the most important first.
+    pub(super) pinned: Vec<u64>,
+    /// The indexes after which some log's term or state changes, in ascending order.
+    boundaries: Vec<u64>,
+    /// The last index of each log.
+    ends: Vec<u64>,
+    /// For each log, the first index at which it differs from the most up-to-date log (§5.4.1).
+    differences: Vec<u64>,
 }
 
-/// Lays out the columns for these logs. Runs of similar entries collapse into one column.
-pub(super) fn columns(
-    logs: &[MarkedLog<'_>],
-    Wanted { last, focus, single, narrow, room, is_tight }: &Wanted,
-) -> Vec<Column> {
-    let shared_base = logs.iter().map(|log| log.base).min().unwrap_or(0);
-    let is_wide = |index| focus.contains(&index) || has_rival_commands(logs, index);
-    let is_open = |column: &Column| {
-        column.is_wide
-            || !column.is_fold() && (single.contains(&column.from) || narrow.contains(&column.from))
-    };
-    let mut columns = Vec::from_iter((0 < shared_base).then_some(Column {
-        from: 1,
-        to: shared_base,
-        is_wide: false,
-        is_tight: false,
-    }));
-    for index in shared_base + 1..=*last {
-        let next =
-            Column { from: index, to: index, is_wide: is_wide(index), is_tight: *is_tight && is_wide(index) };
-        let is_alike =
-            |log: &MarkedLog<'_>| !log.changes_after(index - 1) && log.term(index - 1) == log.term(index);
-        match columns.last_mut() {
-            Some(before) if !is_open(before) && !is_open(&next) && logs.iter().all(is_alike) => {
-                before.to = index
-            }
-            _ => columns.push(next),
-        }
-    }
-    // If the table is too wide, merge the oldest columns on which all logs agree.
-    let is_agreed = |column: &Column| {
-        !is_open(column)
-            && logs
-                .iter()
-                .all(|log| log.term(column.to).is_some() && log.term(column.to) == logs[0].term(column.to))
-    };
-    let (mut excess, mut merged) = (width_of(&columns).saturating_sub(*room), Vec::<Column>::new());
-    for column in columns {
-        let can_merge = |before: &Column| {
-            is_agreed(before) && is_agreed(&column) && !logs.iter().any(|log| log.changes_after(before.to))
+impl Outline {
+    /// The outline of these logs, with a column for each of the `pinned` indexes.
+    pub(super) fn of(logs: &[MarkedLog<'_>], mut pinned: Vec<u64>) -> Outline {
+        let mut boundaries = Vec::new();
+        logs.iter().flat_map(MarkedLog::boundaries).for_each(|index| insert(&mut boundaries, index));
+        let newest = logs.iter().max_by_key(|log| log.host.log().end());
+        let difference = |log: &MarkedLog<'_>| {
+            let newest = newest?;
+            let mut starts = boundaries.iter().map(|index| index + 1);
+            starts.find(|&index| log.base.max(newest.base) < index && log.term(index) != newest.term(index))
         };
-        match merged.last_mut() {
-            Some(before) if 0 < excess && can_merge(before) => {
-                excess = (excess + WIDE).saturating_sub(before.width() + column.width());
-                before.to = column.to;
+        let compacted = logs.iter().map(|log| log.base).min().unwrap_or(0);
+        pinned.retain(|index| compacted < *index);
+        let ends: Vec<u64> = logs.iter().map(MarkedLog::last).collect();
+        Outline {
+            compacted,
+            last: ends.iter().chain(&pinned).copied().fold(compacted + 1, u64::max),
+            differences: logs.iter().filter_map(difference).collect(),
+            pinned,
+            boundaries,
+            ends,
+        }
+    }
+
+    /// The outline of logs that have no entries yet, with columns up to `last`.
+    pub(super) fn empty(last: u64) -> Outline {
+        Outline { last, ..Outline::default() }
+    }
+
+    /// A column for each index up to `last`, and one for all compacted entries. `unit` is the width of a single entry's column.
+    pub(super) fn unfolded(&self, last: u64, unit: Length) -> Vec<Column> {
+        let snapshot = (self.compacted > 0).then(|| self.column(1, self.compacted, unit));
+        snapshot.into_iter().chain((self.compacted + 1..=last).map(Column::single)).collect()
+    }
+
+    /// The columns that fit into `width`. They begin as one gap, from which the most telling columns are split off first. So the oldest
+    /// entries are the first to fold, and the first to disappear in a gap.
+    pub(super) fn folded(&self, width: Length, unit: Length) -> Vec<Column> {
+        let mut cuts = vec![0, self.last];
+        let mut split_off = |from: u64, to: u64| {
+            let mut wanted = cuts.clone();
+            [from - 1, to].into_iter().for_each(|cut| insert(&mut wanted, cut));
+            let fits = percent_of(&self.columns(&wanted, unit)) * unit <= 100 * width;
+            if fits {
+                cuts = wanted;
             }
-            _ => merged.push(column),
+            fits
+        };
+        let newest_first = || (self.compacted + 1..=self.last).rev();
+        let run_ends = || self.boundaries.iter().rev().copied().filter(|end| *end > 0);
+        for index in self.pinned.iter().copied().chain([self.last]) {
+            split_off(index, index);
         }
-    }
-    let mut spare = room.saturating_sub(width_of(&merged));
-    for index in single {
-        if let Some(column) = merged.iter_mut().find(|column| column.has(*index) && column.width() == 1)
-            && WIDE - 1 <= spare
-        {
-            (column.is_wide, spare) = (true, spare - (WIDE - 1));
+        let newest_runs = run_ends().take_while(|end| self.last <= end + NEWEST);
+        for end in self.ends.iter().copied().filter(|end| *end > 0).chain(newest_runs) {
+            split_off(self.start_of_run(end), end);
         }
+        _ = newest_first().take(NEWEST as usize).all(|index| split_off(index, index));
+        if run_ends().all(|end| split_off(self.start_of_run(end), end)) {
+            self.differences.iter().for_each(|&index| _ = split_off(index, index));
+        }
+        _ = newest_first().all(|index| split_off(index, index));
+        self.columns(&cuts, unit)
     }
-    merged
+
+    /// The first index from which nothing changes in any log, up to `index`.
+    fn start_of_run(&self, index: u64) -> u64 {
+        self.boundaries.iter().rfind(|boundary| **boundary < index).map_or(1, |boundary| boundary + 1)
+    }
+
+    /// The columns that end at each of the `cuts` after the first.
+    fn columns(&self, cuts: &[u64], unit: Length) -> Vec<Column> {
+        cuts.windows(2).map(|pair| self.column(pair[0] + 1, pair[1], unit)).collect()
+    }
+
+    fn column(&self, from: u64, to: u64, unit: Length) -> Column {
+        let column = Column { from, to, is_gap: from < self.start_of_run(to), percent: 100 };
+        if !column.is_fold() {
+            return column;
+        }
+        let width = width_of(&column.heading()) + RANGE_SPACING;
+        Column { percent: (100 * width).div_ceil(unit).max(100), ..column }
+    }
 }
 
-/// Whether two logs have different commands at the same index and term. This can only happen if a deliberate bug is switched on (§5.3).
-fn has_rival_commands(logs: &[MarkedLog<'_>], index: u64) -> bool {
-    let entries =
-        || logs.iter().filter_map(|log| log.entry(index)).filter(|entry| entry.command != Command::Unknown);
-    let is_rival = |one: &Entry, other: &Entry| one.term == other.term && one.command != other.command;
-    entries().enumerate().any(|(place, one)| entries().take(place).any(|other| is_rival(one, other)))
-}
-
-/// The columns that were planned for the whole lesson. Returns `None` if none were planned, or if the reader has added so many entries that
-/// they no longer fit.
-pub(super) fn planned(plan: &LogsPlan, last: u64) -> Option<Vec<Column>> {
-    let column = |(index, width): (u64, &u64)| Column {
-        is_wide: *width > 1,
-        is_tight: *width == WIDE - 1,
-        ..Column::single(index)
-    };
-    (last <= plan.widths.len() as u64 && !plan.widths.is_empty())
-        .then(|| (1..).zip(&plan.widths).map(column).collect())
+/// Adds a number to an ascending list that doesn't have it yet.
+fn insert(list: &mut Vec<u64>, number: u64) {
+    if let Err(index) = list.binary_search(&number) {
+        list.insert(index, number);
+    }
 }

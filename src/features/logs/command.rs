@@ -1,22 +1,22 @@
-//! The commands of the log table: scrolling, collapsing and selecting cells.
+//! The commands of the log table: collapsing it and selecting cells.
 
 use player::LogCell;
 
-use super::{LogView, State};
+use super::{Room, State};
 use crate::features::prelude::*;
 
 commands! {
     "look", "View" {
-        /// Scroll to the end of the logs and stay there.
-        End = button("end-of-logs", "End", "Scroll to the end of the logs").icon(icon::END);
+        /// Select the last entry of the log in which a cell is selected.
+        End = button("end-of-logs", "End", "Go to the end of the log").icon(icon::END);
         /// Close the card of an entry.
         CloseEntry = button("close-entry", "", "Close the entry").icon(icon::CLOSE).always();
         /// Collapse the logs to the leader's row, or expand them again. This applies to layouts that show the logs above the tools.
         Fold(bool) = button("fold-logs", "Logs", "Fold or unfold the logs").always();
         /// Select a cell.
         Choose(LogCell);
-        /// The logs were scrolled, or their width has changed.
-        Scroll(LogView) = IDLE;
+        /// The room for the table has changed.
+        Resize(Room) = IDLE;
     }
 }
 
@@ -24,8 +24,10 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::End => {
-                state.is_scrolled_back = false;
-                player.select_cell(None);
+                let host = player.inspection.cell.and_then(|cell| player.world().host(cell.server));
+                let last =
+                    host.map(|host| LogCell { server: host.id(), index: Some(host.log().last_index()) });
+                player.select_cell(last);
             }
             Command::CloseEntry => player.select_cell(None),
             Command::Choose(cell) => {
@@ -36,7 +38,7 @@ impl CommandHandler<State> for Command {
                 player.select_cell(Some(cell));
             }
             Command::Fold(is_folded) => state.fold = Some(is_folded),
-            Command::Scroll(view) => *state = LogView { fold: state.fold, ..view },
+            Command::Resize(room) => state.room = room,
         }
     }
 }

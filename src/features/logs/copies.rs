@@ -9,6 +9,7 @@ use scenario::{Instruction, Statement, Symbol};
 use sim::ServerAction;
 
 use super::deleted::Deletion;
+use super::row::cell_label;
 use super::subject;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -64,7 +65,11 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
     let has_moved_on = player.is_hands_on_task() && !player.is_at_step() && !player.has_reached_goals();
-    let plays = (player.is_trying() || has_moved_on) && !player.has_guests();
+    let plays = (player.is_trying() || has_moved_on) && !player.has_guests() || player.is_free_play();
+    // In free play, an entry that a majority can't commit is the most surprising one.
+    if let Some((_, entry)) = Commits::of(&player.run).held_back().filter(|_| player.is_free_play()) {
+        return Some(count(entry.index, entry.term, player, screen));
+    }
     // In free play, count the copies of the request that the headline describes.
     let focus = if player.has_scenario() { None } else { player.subject_receipt() };
     let entry = focus.and_then(|receipt| receipt.entries.last());
@@ -139,6 +144,12 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
         Verdict::Committed
     } else if is_superseded {
         Verdict::Superseded
+    } else if player.is_free_play()
+        && Commits::of(&player.run)
+            .held_back()
+            .is_some_and(|(_, entry)| (entry.index, entry.term) == (index, term))
+    {
+        Verdict::OldTerm
     } else if !only_counts {
         Verdict::Unknown
     } else if leading_term == Some(term) {
@@ -157,18 +168,19 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
         Verdict::Unknown
     };
     let entries = || world.hosts().iter().filter_map(|host| host.log().entry(index));
-    let name = match entries().find(|entry| entry.term == term) {
-        _ if entries().all(|entry| entry.term == term) => tr!("Entry {index}"),
-        Some(entry)
-            if player.is_free_play()
-                && entries().all(|other| {
-                    other.term == term
-                        || text::entry_label(&other.command) != text::entry_label(&entry.command)
-                }) =>
-        {
-            text::entry_label(&entry.command)
-        }
-        _ => tr!("Entry {index} of term {term}"),
+    let own = world
+        .hosts()
+        .iter()
+        .find_map(|host| Some((host, host.log().entry(index).filter(|entry| entry.term == term)?)));
+    let command = own.map(|(host, entry)| cell_label(entry, host, player)).filter(|_| player.is_free_play());
+    let is_unique = |command: &String| {
+        let mut others = world.hosts().iter().filter_map(|host| Some((host, host.log().entry(index)?)));
+        others.all(|(host, other)| other.term == term || cell_label(other, host, player) != *command)
+    };
+    let name = match command.filter(|command| !command.is_empty() && is_unique(command)) {
+        Some(command) => tr!("Entry {index} ({command})"),
+        None if entries().all(|entry| entry.term == term) => tr!("Entry {index}"),
+        None => tr!("Entry {index} of term {term}"),
     };
     // Two leaders can disagree about the membership, so use the configuration of a leader that has the entry.
     let owner = world.hosts().iter().filter(|host| holders.contains(host.id())).find_map(Host::leading);
@@ -205,7 +217,7 @@ fn confirmed(host: &Host, index: LogIndex) -> Option<u32> {
 impl Copies {
     /// The number of copies and the verdict as text, such as *2 of 5, needs 3*.
     pub(super) fn words(&self) -> String {
-        let Copies { term, share: (some, all), .. } = *self;
+        let Copies { share: (some, all), .. } = *self;
         match self.verdict {
             _ if let Some(halves) = self.halves => text::halves(halves).join(translated(", ")),
             None => tr!("{} of {}", some, all),
@@ -217,7 +229,7 @@ impl Copies {
             Some(Verdict::Needs(majority)) => tr!("{some} of {all}, needs {majority}"),
             Some(Verdict::Superseded) => tr!("{some} of {all}, can't be committed"),
             Some(Verdict::OldTerm) if some <= all / 2 => tr!("{some} of {all}, too few"),
-            Some(Verdict::OldTerm) => tr!("{some} of {all}, but from term {term}"),
+            Some(Verdict::OldTerm) => tr!("{some} of {all}, not committed: old term"),
             Some(Verdict::Unheard(leader)) => tr!("{some} of {all}, {leader} hasn't heard yet"),
             Some(Verdict::Unknown) => tr!("{some} of {all}, not marked committed"),
         }

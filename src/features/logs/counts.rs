@@ -3,10 +3,11 @@
 //! This information appears in free play, while the tools are open, and while the table shows only what one server knows. Lessons use the
 //! `marks` module instead. So this module is loaded lazily, together with free play or with a server's details card.
 
+use player::account::NextIndex;
 use player::sight::Count;
 
 use super::copies::{Copies, copies, draw_count, rival};
-use super::deleted::{Deletion, deleted_rows};
+use super::deleted::{Deletion, deleted_row};
 use super::foot;
 use super::roster::Roster;
 use crate::features::prelude::*;
@@ -21,10 +22,12 @@ pub(crate) struct Counts {
     pub(crate) roster: Option<Roster>,
     /// How many servers have an entry, as far as the selected leader knows. If this is set, it is shown instead of the other counts.
     pub(crate) of_leader: Option<Count>,
-    pub(crate) deleted: Vec<Deletion>,
+    pub(crate) deleted: Option<Deletion>,
+    /// In free play, the followers that are behind, each with its leader's nextIndex.
+    pub(crate) behind: Vec<(ServerId, NextIndex)>,
 }
 
-/// The rendered HTML below the logs: `deleted` has the rows of deleted entries, and `count` says how many servers have an entry.
+/// The rendered HTML below the logs: `deleted` has the row of deleted entries, and `count` says how many servers have an entry.
 pub(super) struct DrawnCounts {
     pub(super) deleted: Html,
     pub(super) count: Html,
@@ -34,11 +37,10 @@ pub(super) struct Code {
     pub(super) of: fn(&ViewContext) -> Counts,
     pub(super) draw: fn(&Counts, bool) -> DrawnCounts,
     pub(super) foot_lines: fn(&ViewContext) -> usize,
-    pub(super) deleted_rows: fn(&Player) -> Vec<Deletion>,
 }
 
 player::linked! {
-    static CODE: &'static Code = &Code { of: Counts::of, draw: Counts::draw, foot_lines: foot::lines, deleted_rows };
+    static CODE: &'static Code = &Code { of: Counts::of, draw: Counts::draw, foot_lines: foot::lines };
     pub(super) fn code();
     /// Registers this module's functions once they have been downloaded, so that the table of logs can show how many servers have an entry.
     pub(crate) fn link_counts();
@@ -50,23 +52,21 @@ pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
     code().map_or(0, |code| (code.foot_lines)(cx))
 }
 
-/// The number of table rows that show deleted entries.
-pub(crate) fn deleted_lines(player: &Player) -> usize {
-    code().map_or(0, |code| (code.deleted_rows)(player).len())
-}
-
 impl Counts {
     fn of(cx: &ViewContext) -> Counts {
         let player = cx.player;
         let sight = player.inspection.sight.as_deref();
         let has_counts = sight.is_none() && cx.screen.detail(player) != Detail::Values;
         let copies = copies(player, cx.screen).filter(|_| has_counts);
+        let account = player.account().filter(|_| has_counts && player.is_free_play());
+        let behind = |host: &Host| Some((host.id(), account?.next_index_of(host.id(), player.world())?));
         Counts {
             roster: Roster::of(copies.as_ref(), player).filter(|_| has_counts),
             rival: copies.as_ref().and_then(|own| rival(own, player, cx.screen)),
             copies,
             of_leader: sight.and_then(|sight| sight.count.clone()),
-            deleted: deleted_rows(player),
+            deleted: deleted_row(player),
+            behind: player.world().hosts().iter().filter_map(behind).collect(),
         }
     }
 

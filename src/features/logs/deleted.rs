@@ -1,4 +1,4 @@
-//! The entries that were just deleted from a log. They are shown in separate rows below the logs.
+//! The entries that were just deleted from a log. They are shown in a separate row below the logs.
 
 use std::ops::RangeInclusive;
 
@@ -9,8 +9,6 @@ use raft::{LogIndex, Term};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 
-/// The maximum number of rows of deleted entries. More rows would take space from the logs themselves.
-const MAX_ROWS: usize = 2;
 /// How many characters of server names and entry labels fit into a row on a phone. A longer row shows a range of indexes instead of the
 /// labels.
 const MAX_LETTERS: usize = 34;
@@ -24,10 +22,9 @@ pub(crate) struct Deletion {
     pub(super) entries: Vec<(Term, String)>,
 }
 
-/// The rows of deleted entries, which are shown below the logs. If there are too many rows, the servers that the current step mentions have
-/// priority. While the logs show only what one server knows, only that server's own deletions appear, because it can't know about other
-/// deletions.
-pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
+/// The row of deleted entries below the logs. It has room for one deletion, and prefers a server that the current step mentions. While the
+/// logs show only what one server knows, only that server's own deletion appears, because it can't know about other deletions.
+pub(crate) fn deleted_row(player: &Player) -> Option<Deletion> {
     let is_known = |host: &&Host| {
         player
             .inspection
@@ -35,7 +32,7 @@ pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
             .as_ref()
             .is_none_or(|sight| sight.knowledge.server == host.id() && player.shows_decision())
     };
-    let mut rows = merged(
+    let rows = merged(
         player
             .world()
             .hosts()
@@ -44,11 +41,8 @@ pub(crate) fn deleted_rows(player: &Player) -> Vec<Deletion> {
             .filter_map(|host| Deletion::marked(host, player))
             .collect(),
     );
-    while rows.len() > MAX_ROWS {
-        let named = player.named().servers;
-        rows.remove(rows.iter().position(|row| row.servers.intersection(named).is_empty()).unwrap_or(0));
-    }
-    rows
+    rows.into_iter()
+        .max_by_key(|row| (!row.servers.intersection(player.named().servers).is_empty(), row.servers.len()))
 }
 
 /// Merges the deletions of servers that have deleted the same entries, so that they share a row.

@@ -3,7 +3,9 @@
 
 use player::argument::{Argument, Comparison, Ghost, Side};
 
-use super::columns::{Column, width_of};
+use super::cells::{as_wide_as, entry};
+use super::columns::{Column, percent_of};
+use super::fit::Layout;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::ui::style;
@@ -11,7 +13,7 @@ use crate::ui::style;
 /// The layout of the log table, which the annotations must line up with.
 #[derive(Clone, Copy)]
 pub(super) struct Grid<'a> {
-    pub(super) columns: &'a [Column],
+    pub(super) layout: &'a Layout,
     /// The servers that have a row in the table. `pointed` has the servers with an extra line below their row, for labels such as
     /// commitIndex that point at an entry.
     pub(super) servers: ServerSet,
@@ -43,18 +45,16 @@ fn ghost_row(ghost: &Ghost, grid: Grid<'_>) -> Html {
         let Some(cell) = ghost.cells.iter().rfind(|cell| column.has(cell.index)) else {
             return html! { <td /> };
         };
-        let term = if column.width() > 1 { tr!("term {}", cell.term) } else { cell.term.to_string() };
-        let has_label = column.is_wide && !cell.label.is_empty();
         let tick = cell.is_matched.then(|| html! { <em>{ "✓" }</em> });
         html! {
-            <td class={classes!("ghost-cell", column.class(), term_class(cell.term))}>
-                <div>{ tick }if has_label { <b>{ &cell.label }</b> }if grid.has_terms { <span>{ term }</span> }</div>
+            <td class={classes!("ghost-cell", term_class(cell.term))}>
+                { entry(grid.has_terms.then_some(cell.term), &cell.label, grid.layout) }{ tick }
             </td>
         }
     };
     html! {
         <tr class={classes!("ghost", ghost.is_deleted.then_some("deleted"))}>
-            <th><span>{ &ghost.name }</span></th>{ for grid.columns.iter().map(cell) }<td />
+            <th><span>{ &ghost.name }</span></th>{ for grid.layout.columns.iter().map(cell) }<td />
         </tr>
     }
 }
@@ -63,7 +63,7 @@ fn ghost_row(ghost: &Ghost, grid: Grid<'_>) -> Html {
 /// values.
 fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
     let place_of = |side: &Side| {
-        grid.columns.iter().position(|column| side.index.is_some_and(|index| column.has(index)))
+        grid.layout.columns.iter().position(|column| side.index.is_some_and(|index| column.has(index)))
     };
     let [first, second] = &comparison.sides;
     let is_reversed = (place_of(second)?, second.server) < (place_of(first)?, first.server);
@@ -75,26 +75,27 @@ fn comparison_row(comparison: &Comparison, grid: Grid<'_>) -> Option<Html> {
         styled(class, format!("--rows-below:{rows};--pointers-below:{pointers}"))
     };
     let piece = |(place, column): (usize, &Column)| {
-        html! {
-            <span class={column.class()}>
+        let wires = html! {
+            <>
                 if (from..=to).contains(&place) { <s class="across" /> }
                 if place == from { { wire("left", left) } }
                 if place == to { { wire("right", right) } }
-            </span>
-        }
+            </>
+        };
+        as_wide_as(*column, wires)
     };
     // Divide the free space around the label according to the bracket's position: the further right the bracket, the more space goes to the
     // label's left. This keeps the label inside the table and always in contact with the bracket.
-    let bracket = width_of(&grid.columns[from..=to]);
-    let [before, after] = [&grid.columns[..from], &grid.columns[to + 1..]]
-        .map(|columns| styled("room", format!("--room:{}", 2 * width_of(columns) + bracket)));
+    let bracket = percent_of(&grid.layout.columns[from..=to]);
+    let [before, after] = [&grid.layout.columns[..from], &grid.layout.columns[to + 1..]]
+        .map(|columns| styled("room", format!("--room:{}", 2 * percent_of(columns) + bracket)));
     let side =
         |side: &Side| html! { <b class={term_class(side.term)}>{ side.server }{ " " }{ &side.words }</b> };
     Some(html! {
         <tr class="comparison">
             <td />
-            <td colspan={grid.columns.len().to_string()}>
-                <div class="tips">{ for grid.columns.iter().enumerate().map(piece) }</div>
+            <td colspan={grid.layout.columns.len().to_string()}>
+                <div class="tips">{ for grid.layout.columns.iter().enumerate().map(piece) }</div>
                 <p>
                     { before }
                     <span>

@@ -3,15 +3,15 @@
 use raft::LogIndex;
 use scenario::Symbol;
 
-use super::columns::{Column, WIDE, width_of};
+use super::columns::Column;
 use crate::features::prelude::*;
 
 /// The row that the scenario statement `show matches` adds below the logs.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Matches {
     follower: ServerId,
-    /// For each column, the text to show, and whether the follower's entry differs from the leader's.
-    cells: Vec<(String, bool)>,
+    /// For each column, a word for the wide forms, a sign for the others, and whether the follower's entry differs from the leader's.
+    cells: Vec<(String, &'static str, bool)>,
 }
 
 /// Compares one follower's log with the leader's. If the reader acts as a follower, that follower is used. Otherwise, followers whose
@@ -24,16 +24,15 @@ pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
     let leader = world.host(world.leader()?)?;
     let cell = |host: &Host, column: &Column| {
         let term = |host: &Host| host.log().entry(LogIndex(column.to)).map(|entry| entry.term);
-        let (words, sign, differs) = match (term(leader), term(host)) {
+        match (term(leader), term(host)) {
             (Some(_), None) if host.log().last_index().0 < column.to => (tr!("missing"), "–", false),
             (None, _) | (_, None) => (String::new(), "", false),
             (theirs, own) if theirs != own => (tr!("differs"), "✕", true),
-            _ if width_of(columns) <= 3 * WIDE => (tr!("matches {}", leader.id()), "✓", false),
+            _ if columns.len() <= 3 => (tr!("matches {}", leader.id()), "✓", false),
             _ => (tr!("matches"), "✓", false),
-        };
-        (if column.is_wide { words } else { sign.to_owned() }, differs)
+        }
     };
-    let agrees = |host: &Host| columns.iter().all(|column| !cell(host, column).1);
+    let agrees = |host: &Host| columns.iter().all(|column| !cell(host, column).2);
     let followers = world.hosts().iter().filter(|host| host.id() != leader.id());
     let named = player.named().servers;
     let follower = followers
@@ -49,8 +48,8 @@ impl Matches {
         html! {
             <tfoot><tr>
                 <th scope="row">{ self.follower.to_string() }</th>
-                for (words, differs) in &self.cells {
-                    <td class={differs.then_some("marked")}>{ words }</td>
+                for (words, sign, differs) in &self.cells {
+                    <td class={differs.then_some("marked")}><span class="if-wide">{ words }</span><span class="unless-wide">{ *sign }</span></td>
                 }
             </tr></tfoot>
         }

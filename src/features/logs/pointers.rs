@@ -3,7 +3,8 @@
 
 use player::Pointer;
 
-use super::columns::{Column, width_of};
+use super::cells::as_wide_as;
+use super::columns::{Column, percent_of};
 use crate::features::prelude::*;
 use crate::ui::style;
 
@@ -23,11 +24,11 @@ pub(super) fn height(pointers: &[Pointer]) -> usize {
 pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -> Option<Html> {
     let own = || pointers.iter().filter(|pointer| pointer.server == server);
     own().next()?;
-    let total = width_of(columns).max(1);
+    let total = percent_of(columns).max(1);
     let mut labels = Vec::new();
     let (mut last_percent, mut last_letters) = (0, 0);
     // The style sheet centers each label below its log entry, unless a neighboring label or the table's edge is in the way.
-    let mut label = |percent: u64, is_here: &dyn Fn(u64) -> bool| {
+    let mut label = |percent: u32, is_here: &dyn Fn(u64) -> bool| {
         let here = own().filter(|pointer| is_here(pointer.index.unwrap_or(0)));
         let words = here.map(|pointer| pointer.words.as_str()).collect::<Vec<_>>().join(translated(", "));
         let letters = language::width(&words);
@@ -42,7 +43,9 @@ pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -
     };
     label(0, &|index| index == 0);
     for (place, column) in columns.iter().enumerate() {
-        label((100 * width_of(&columns[..place]) + 50 * column.width()) / total, &|index| column.has(index));
+        label((100 * percent_of(&columns[..place]) + 50 * column.percent) / total, &|index| {
+            column.has(index)
+        });
     }
     let tip = |is_here: &dyn Fn(u64) -> bool| {
         own().filter_map(|pointer| pointer.index).any(is_here).then(|| html! { <i /> })
@@ -54,7 +57,7 @@ pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -
                 <div class="tips">
                     { tip(&|index| index == 0) }
                     for column in columns {
-                        <span class={column.class()}>{ tip(&|index| column.has(index)) }</span>
+                        { as_wide_as(*column, tip(&|index| column.has(index)).unwrap_or_default()) }
                     }
                 </div>
                 <p>{ for labels }</p>

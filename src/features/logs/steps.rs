@@ -4,18 +4,16 @@
 use player::Pointer;
 use player::argument::Argument;
 
-use super::columns::{self, Column};
+use super::columns::Column;
 use super::marks::{self, Grid};
 use super::matches::{self, Matches};
 use super::pointers;
 use super::reasons::{self, Reason};
 use crate::features::prelude::*;
-use crate::features::shared::plan::LogsPlan;
 
 struct Parts {
     pointers: fn(&Player) -> Vec<Pointer>,
     line_of_pointers: fn(&[Pointer], ServerId, &[Column]) -> Option<Html>,
-    columns: fn(&LogsPlan, u64) -> Option<Vec<Column>>,
     reason: fn(&Player) -> Option<Reason>,
     matches: fn(&Player, &[Column]) -> Option<Matches>,
     marks: fn(&Argument, Grid<'_>) -> Option<Html>,
@@ -25,7 +23,6 @@ player::linked! {
     static PARTS: &'static Parts = &Parts {
         pointers: Player::pointers,
         line_of_pointers: pointers::line,
-        columns: columns::planned,
         reason: reasons::reason,
         matches: matches::matches,
         marks: marks::foot,
@@ -44,10 +41,6 @@ pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
 
 pub(super) fn line_of_pointers(pointers: &[Pointer], server: ServerId, columns: &[Column]) -> Option<Html> {
     (parts()?.line_of_pointers)(pointers, server, columns)
-}
-
-pub(super) fn columns(plan: &LogsPlan, last: u64) -> Option<Vec<Column>> {
-    (parts()?.columns)(plan, last)
 }
 
 pub(super) fn reason(player: &Player) -> Option<Reason> {

@@ -9,28 +9,26 @@ use raft::Term;
 use scenario::Symbol;
 use sim::Status;
 
-use super::cells::{indexes, label, log_row};
-use super::columns::{Column, MarkedLog, Wanted, columns, width_of};
+use super::cells::{Header, describe, indexes, log_row};
+use super::columns::{Column, MarkedLog, Outline, percent_of};
 use super::copies::copies;
 use super::deleted::{Deletion, merged};
+use super::fit::{Contents, Form, Layout, fit};
+use super::lengths::{Length, Room, command_width_of, width_of};
 use super::marks::{self, Grid};
 use super::roster::Roster;
+use super::row::{self, Cell, FollowerProgress, Row};
 use super::sight::KnownLog;
-use super::table::{self, Cell, FollowerProgress, MAX_UNFOLDED, MIN_COLUMNS, Row};
 use super::{pointers, subject};
 use crate::features::prelude::*;
 use crate::ui::style;
 use crate::words;
 
-/// The maximum number of columns that are wide enough to show an entry's command. If no entries are collapsed into a shared column, the
-/// limit is `MAX_WIDE_UNFOLDED` instead.
-const MAX_WIDE: usize = 4;
-const MAX_WIDE_UNFOLDED: usize = 6;
-/// If the table is wider than this many narrow columns, entries from old terms collapse into one column.
-const ROOM: u64 = 16;
-/// The width, in characters, to reserve next to each log when the table shows only what one server knows. This space holds either
-/// matchIndex and nextIndex, or the label of a cell that is being compared.
-const SIGHT_LETTERS: usize = 9;
+/// The room for a figure's cells, which fits a column of a paper and a phone.
+const ROOM: Room = Room { width: 2_600, row: 275, target: 220 };
+/// The width to reserve next to each log when the table shows only what one server knows. This space holds either matchIndex and
+/// nextIndex, or the label of a cell that is being compared.
+const SIGHT_WIDTH: Length = 630;
 
 /// The logs at one moment.
 pub(crate) struct StillLogs {
@@ -51,7 +49,6 @@ pub(crate) struct StillLogs {
     roster: Option<Roster>,
     /// What one server knows, if the step shows the logs from that server's point of view.
     sight: Option<Rc<Sight>>,
-    is_lesson: bool,
     is_plain: bool,
 }
 
@@ -81,8 +78,8 @@ impl Log {
         // `progress` makes the cells show matchIndex and nextIndex as small tick marks. Omit those marks in lessons, which show both
         // variables with labels that point into the log.
         let has_indexes = player.shows(Symbol::Indexes) && player.current_lesson().is_none();
-        let progress = table::progress(world, host.id()).filter(|_| has_indexes);
-        let MarkedLog { base, mut marks, .. } = table::marked(host, progress, player, false);
+        let progress = row::progress(world, host.id()).filter(|_| has_indexes);
+        let MarkedLog { base, mut marks, .. } = row::marked(host, progress, player, false);
         marks.extend(sight.and_then(|sight| Some(sight.knowledge.follower(host.id())?.match_index.0)));
         let cell = |index| Cell::new(host, Column::single(index), player, false);
         let cells = (base + 1..=host.log().last_index().0).map_while(cell).collect();
@@ -94,7 +91,7 @@ impl Log {
     }
 
     fn term(&self, index: u64) -> Option<Term> {
-        self.cell(index).map(|cell| cell.terms[0])
+        self.cell(index).map(|cell| cell.term)
     }
 
     /// The entries that were in the log `before` and have since been deleted or overwritten.
@@ -102,9 +99,8 @@ impl Log {
         let last = before.host.log().last_index().0;
         let from =
             (self.base.max(before.base) + 1..=last).find(|index| self.term(*index) != before.term(*index))?;
-        let entries = (from..=last)
-            .filter_map(|index| before.cell(index))
-            .map(|cell| (cell.terms[0], cell.label.clone()));
+        let entries =
+            (from..=last).filter_map(|index| before.cell(index)).map(|cell| (cell.term, cell.label.clone()));
         Some(Deletion {
             servers: ServerSet::from_iter([self.host.id()]),
             indexes: from..=last,
@@ -137,7 +133,6 @@ impl StillLogs {
                 Roster::of(copies(player, &Screen::default()).as_ref(), player)
             },
             argument,
-            is_lesson: player.lesson().is_some(),
             is_plain: player.is_for_beginners(),
             sight,
         }
@@ -156,24 +151,18 @@ impl StillLogs {
     /// Draws the logs of all steps. `is_alone` means that the figure has no picture of the cluster, so the tables must show the sides of a
     /// partition themselves.
     pub(crate) fn draw(steps: &[&StillLogs], is_alone: bool) -> StillTables {
-        let columns: Rc<[Column]> = shared_columns(steps).into();
-        let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, &columns, is_alone)).collect();
+        let layout = Rc::new(shared_layout(steps));
+        let columns = &layout.columns;
+        let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, columns, is_alone)).collect();
         let all = || tables.iter().flatten();
-        let commands =
-            all().flat_map(|row| row.cells.iter().zip(columns.iter())).filter(|(_, column)| column.is_wide);
-        let command =
-            commands.filter_map(|(cell, _)| Some(language::width(&cell.as_ref()?.label))).fold(3, usize::max);
-        let least_letters = if steps.iter().any(|step| step.sight.is_some()) { SIGHT_LETTERS } else { 0 };
-        let letters = all()
-            .filter_map(|row| Some(language::width(row.machine.as_ref()?)))
-            .fold(least_letters, usize::max);
-
-        let wide = columns.iter().filter(|column| column.is_wide).count();
-        let folded = columns.iter().filter(|column| column.is_fold()).count();
+        let least_state = if steps.iter().any(|step| step.sight.is_some()) { SIGHT_WIDTH } else { 0 };
+        let state =
+            all().filter_map(|row| Some(width_of(row.machine.as_ref()?))).fold(least_state, Length::max);
+        let width = percent_of(columns) * layout.unit / 100;
         let sizes = format!(
-            "--wide:{wide};--folded:{folded};--slim:{};--digits:{};--command:{command};--letters:{letters};--sides:{};--ghosts:{}",
-            columns.len() - wide - folded,
-            columns.last().map_or(1, |column| column.to.to_string().len()),
+            "{};--cells-width:{width};--tall:{};--state-width:{state};--sides:{};--ghosts:{}",
+            layout.style(),
+            u8::from(layout.command > 0 && layout.form != Form::Narrow),
             u8::from(all().any(|row| row.side.is_some())),
             u8::from(steps.iter().any(|step| step.argument.as_ref().and_then(subject::reach).is_some())),
         );
@@ -181,12 +170,12 @@ impl StillLogs {
             let cuts = if is_alone { step.cuts() } else { Vec::new() };
             let lines = |row: &Rc<Row>| {
                 [
-                    Some(log_row(&(row.clone(), columns.clone()))),
-                    pointers::line(&step.pointers, row.server, &columns),
+                    Some(log_row(&(row.clone(), layout.clone()))),
+                    pointers::line(&step.pointers, row.server, columns),
                 ]
             };
             let grid = Grid {
-                columns: &columns,
+                layout: &layout,
                 servers: rows.iter().map(|row| row.server).collect(),
                 pointed: step.pointers.iter().map(|pointer| pointer.server).collect(),
                 has_terms: !step.is_plain,
@@ -195,18 +184,18 @@ impl StillLogs {
             let mark_rows = step.argument.as_ref().map_or(0, Argument::rows_below_logs);
             let table = html! {
                 <div class={classes!("logs", step.sight.is_some().then_some("as-known"))}>
-                    <table>
-                        { indexes(&columns, rows.first(), true, None) }
+                    <table data-form={layout.form.name()}>
+                        { indexes(&layout, rows.first(), Header::default()) }
                         <tbody>{ for rows.iter().flat_map(lines).flatten() }</tbody>
                         { marks }
                     </table>
                     for below in cuts {
-                        <div class="still-cut" ~style={style(format!("--below:{below};--mark-rows:{mark_rows};--pointer-lines:{}", step.pointer_lines(below)))}>{ zigzag(3 * width_of(&columns) as usize + 4) }</div>
+                        <div class="still-cut" ~style={style(format!("--below:{below};--mark-rows:{mark_rows};--pointer-lines:{}", step.pointer_lines(below)))}>{ zigzag(width as usize / 70 + 4) }</div>
                     }
                 </div>
             };
             let members = step.roster.as_ref().map(Roster::in_words);
-            let words: Vec<String> = [in_words(rows, &columns)]
+            let words: Vec<String> = [in_words(rows, columns)]
                 .into_iter()
                 .chain(step.pointers.iter().map(pointers::in_words))
                 .chain(members)
@@ -228,7 +217,7 @@ impl StillLogs {
         is_alone: bool,
         has_logs: bool,
     ) -> Html {
-        let columns = shared_columns(steps);
+        let Layout { columns, form, .. } = shared_layout(steps);
         let mut rows: Vec<_> = shown.clone().flat_map(|step| rows(steps, step, &columns, is_alone)).collect();
         // If a figure shows only the cluster and no logs, the legend omits the symbols that might not appear. The cluster may show a crash
         // as a word instead of a symbol, and may draw no leader's star if there is only one server.
@@ -245,9 +234,7 @@ impl StillLogs {
         };
         let entries =
             [false, true].into_iter().filter(|is_done| has(&|cell| cell.committed == Some(*is_done)));
-        let is_bare = |(cell, column): (&Option<Cell>, &Column)| cell.is_some() && !column.is_wide;
-        let has_bare_terms =
-            rows.iter().any(|row| !row.is_plain && row.cells.iter().zip(&columns).any(is_bare));
+        let has_bare_terms = form != Form::Wide && rows.iter().all(|row| !row.is_plain) && has(&|_| true);
         let letters = rows
             .iter()
             .filter_map(|row| row.side)
@@ -268,8 +255,8 @@ impl StillLogs {
                     <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
                 }
                 if rows.iter().any(|row| row.base > 0) { <li><i class="swatch snapshot" />{ translated("snapshot") }</li> }
-                if rows.iter().any(|row| row.progress.is_some()) {
-                    <li><i class="tick next" />{ translated("next to send") }</li>
+                if rows.iter().any(|row| row.next.is_some()) {
+                    <li><u class="next" />{ translated("next to send") }</li>
                     <li><i class="tick match" />{ translated("matching") }</li>
                 }
                 if steps[shown.clone()].iter().any(|step| step.sight.is_some()) {
@@ -325,43 +312,18 @@ impl StillLogs {
     }
 }
 
-/// Lays out the columns that all steps share. Only a few columns can be wide enough to show commands. Overwritten entries get the wide
-/// columns first. Next come the entries that are missing from a log in at least one step, newest first.
-fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
+/// Lays out the table that all steps share.
+fn shared_layout(steps: &[&StillLogs]) -> Layout {
     let logs = || steps.iter().flat_map(|step| &step.logs);
-    let start = logs().map(|log| log.base).min().unwrap_or(0) + 1;
-    let end = |log: &Log| log.host.log().last_index().0.max(log.progress.map_or(0, |marks| marks.next));
-    let pointed = steps.iter().flat_map(|step| &step.pointers).filter_map(|pointer| pointer.index);
-    let ghosts = steps.iter().filter_map(|step| subject::reach(step.argument.as_ref()?));
-    let last = logs().map(end).chain(pointed).chain(ghosts).fold(start, u64::max);
-    let has_label =
-        |index: &u64| logs().filter_map(|log| log.cell(*index)).any(|cell| !cell.label.is_empty());
-    let is_contested = |index: &u64| {
-        let terms = || logs().filter_map(|log| log.term(*index));
-        terms().min() != terms().max()
-    };
-    // Every entry matters in a lesson, and in logs that a scenario sets up directly, as in the Raft paper's figures. In both cases, the
-    // logs may grow longer before entries are collapsed. Logs that were set up directly are recognized by their entries having no commands.
-    let is_told = steps.iter().any(|step| step.is_lesson) || !has_label(&start);
-    let is_unfolded = last < start + if is_told { MAX_UNFOLDED } else { MIN_COLUMNS };
-    let is_news = |index: &u64| {
-        is_unfolded || *index == last || logs().any(|log| log.host.log().last_index().0 < *index)
-    };
-    let labelled = || (start..=last).rev().filter(has_label);
-    let news = labelled().filter(|index| is_news(index) && !is_contested(index));
-    let most = if is_unfolded { MAX_WIDE_UNFOLDED } else { MAX_WIDE };
-    // If the logs conflict at only one index, the figure is about that entry, so widen it even if it has no command.
-    let contested: Vec<u64> = (start..=last).rev().filter(is_contested).collect();
-    let subjects = contested.iter().copied().filter(|index| contested.len() == 1 || has_label(index));
-    let focus = subjects.chain(news).take(most).collect();
-    let narrow = if is_unfolded {
-        (start..=last).collect()
-    } else {
-        steps.iter().flat_map(|step| step.named.clone()).collect()
-    };
     let marked: Vec<_> =
         logs().map(|log| MarkedLog { host: &log.host, base: log.base, marks: log.marks.clone() }).collect();
-    columns(&marked, &Wanted { last, focus, single: Vec::new(), narrow, room: ROOM, is_tight: false })
+    let mut pinned: Vec<u64> = steps.iter().flat_map(|step| step.named.clone()).collect();
+    pinned.extend(logs().filter_map(|log| Some(log.progress?.next.index.0)));
+    let mut contents = Contents::of(Outline::of(&marked, pinned), &marked, &|_, _| String::new());
+    let labels = logs().flat_map(|log| &log.cells).map(|cell| command_width_of(&cell.label));
+    contents = contents.with_command(labels.max().unwrap_or(0));
+    contents.term = contents.term.filter(|_| steps.iter().any(|step| !step.is_plain));
+    fit(&contents, ROOM).compact(&contents)
 }
 
 fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -> Vec<Rc<Row>> {
@@ -394,7 +356,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
                 }
                 _ => log,
             };
-            Some(Cell { terms: column.terms(&source.host), ..source.cell(column.to)?.clone() })
+            source.cell(column.to.min(source.host.log().last_index().0).max(column.from)).cloned()
         };
         Rc::new(Row {
             cells: columns.iter().map(cell).collect(),
@@ -408,7 +370,8 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
             machine: Some(value.filter(|_| is_alone).map(|value| value.words.clone()).unwrap_or_default()),
             named: subject::in_log(&now.cells, host.id()),
             deleted: deleted_in(log),
-            progress: log.progress,
+            next: log.progress.map(|progress| progress.next),
+            matched: log.progress.map(|progress| progress.matched),
             is_plain: now.is_plain,
             side: if has_letters { now.side(log).map(|side| char::from(b'A' + side as u8)) } else { None },
             ..Row::empty(host, *base)
@@ -419,18 +382,19 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
 
 /// Describes the logs for screen readers. Identical logs are described only once.
 fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
-    let describe = |row: &Rc<Row>| {
+    let in_words = |row: &Rc<Row>| {
         let snapshot =
             (0 < row.base).then(|| tr!("snapshot up to entry {}, term {}", row.base, row.base_term));
-        let cells = row.cells.iter().zip(columns).filter_map(|(cell, column)| {
-            let cell = cell.as_ref()?;
-            Some(label(cell, *column, *cell.terms.last()?))
-        });
+        let cells = row
+            .cells
+            .iter()
+            .zip(columns)
+            .filter_map(|(cell, column)| Some(describe(cell.as_ref()?, *column)));
         let all: Vec<String> =
             snapshot.into_iter().chain(cells).chain(row.deleted.as_ref().map(Deletion::in_words)).collect();
         (row.server, if all.is_empty() { tr!("no entries") } else { all.join(translated("; ")) })
     };
-    let groups = text::group_servers(rows.iter().map(describe).collect());
+    let groups = text::group_servers(rows.iter().map(in_words).collect());
     let sentence = |(servers, words): (ServerSet, String)| {
         tr!("{}.", text::servers(servers) + translated(": ") + &words)
     };

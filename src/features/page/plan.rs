@@ -30,7 +30,6 @@ fn make(player: &Player) -> Option<Plan> {
         stage::include(&mut stage, step);
         logs::include(&mut logs, step);
     });
-    logs::choose_widths(&mut logs);
     let summary = player.reading().text().map(|text| lessons::translated_known(text)).unwrap_or_default();
     let text =
         lesson::text_plan(&scenario, &summary, !player.has_own_buttons() && !player.is_for_beginners());

@@ -215,7 +215,7 @@ pub(crate) fn field(
             <label>
                 <span>{ translated(label) }</span>
                 <input value={text.to_owned()} maxlength="40" autocomplete="off" spellcheck="false"
-                    aria-invalid={error.is_some().to_string()} {oninput} />
+                    aria-invalid={error.is_some().to_string()} ~style={crate::ui::style(format!("--letters:{}", language::width(text)))} {oninput} />
             </label>
             { button(command, refusal, on) }
             <p class="error" role="alert">{ error.unwrap_or_default() }</p>

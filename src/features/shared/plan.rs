@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use raft::{ClientId, ServerSet};
+use raft::{ClientId, ServerSet, Term};
 use scenario::Scenario;
 
 /// The space that one scenario needs for its picture and its text.
@@ -40,12 +40,12 @@ pub(crate) struct StagePlan {
 pub(crate) struct LogsPlan {
     /// The highest log index that gets a column. It is 0 if the logs stay empty or aren't shown.
     pub(crate) last: u64,
-    /// The width of each column, as a multiple of a narrow column's width. Empty if the logs are so long that they are collapsed.
-    pub(crate) widths: Vec<u64>,
-    /// The log indexes whose commands should get a wide column, each with the length of its longest command in characters.
-    pub(crate) commands: Vec<(u64, usize)>,
-    /// The log indexes that at least one step mentions.
-    pub(crate) named: Vec<u64>,
+    /// How many columns all steps have. It is 0 if the logs are so long that they may fold.
+    pub(crate) columns: u64,
+    /// The highest term of any entry.
+    pub(crate) term: Term,
+    /// The width of the longest command, in hundredths of an em.
+    pub(crate) command: u32,
     /// The servers that need an extra line below their log, for markers such as commitIndex that point at an entry.
     pub(crate) pointed: ServerSet,
     /// The number of text lines to reserve below the logs. `foot_lines` is for a table that a scenario's `show` statement requests.
@@ -55,8 +55,8 @@ pub(crate) struct LogsPlan {
     /// Whether any step shows an extra row below the logs, with deleted entries or with the log that a server should end up with. The
     /// heading of such a row needs a wide first column.
     pub(crate) has_ghost: bool,
-    /// The number of characters in the longest text that shows a state machine's contents.
-    pub(crate) state_letters: usize,
+    /// The width of the longest text that shows a state machine's contents, in hundredths of an em.
+    pub(crate) state: u32,
     /// Whether any step shows the value of one key in each server's state machine. If so, the column of state machines shows only those
     /// values.
     pub(crate) has_values: bool,

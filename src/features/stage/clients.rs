@@ -301,6 +301,14 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
         .iter()
         .find(|other| other.id() == client)
         .map_or(0, sim::Client::waiting);
+    // The automatic requests can come faster than they are answered. Those that find the queue full are never sent.
+    if 0 < queued && client == World::LOAD {
+        let is_full = sim::Client::MAX_WAITING <= queued + 1;
+        return (
+            Outcome::Waiting,
+            if is_full { tr!("queue is full") } else { tr!("{} waiting", queued + 1) },
+        );
+    }
     if 0 < queued {
         return (Outcome::Waiting, tr!("{} requests", queued + 1));
     }

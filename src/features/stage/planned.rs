@@ -117,20 +117,19 @@ pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
 }
 
 /// Reserves the space of the logs, so that labels don't cover them. The logs are a separate table underneath the picture, so their widths
-/// have to be calculated from the precomputed column widths in `plan`.
+/// have to be calculated from the number of columns in `plan`.
 fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     let (player, layout) = (inputs.player, space.layout);
     let hosts = inputs.run.world().hosts();
-    let width_up_to = |index: u64| plan.widths.iter().take(index as usize).sum::<u64>() as f64;
     let pointers = player.pointers();
-    let has_outgrown = hosts.iter().any(|host| (plan.widths.len() as u64) < host.log().last_index().0);
+    let has_outgrown = hosts.iter().any(|host| plan.columns < host.log().last_index().0);
     let has_desk = player.deciding_as().is_some();
     let argument = inputs.argument();
     let is_full = has_outgrown || argument.values.is_some();
     // The column that shows the state machines' values takes about a fifth of the log table's width.
     let share = if plan.has_values { 0.8 } else { 1.0 };
     for host in hosts {
-        let filled = width_up_to(host.log().last_index().0) / width_up_to(u64::MAX).max(1.0);
+        let filled = host.log().last_index().0 as f64 / plan.columns.max(1) as f64;
         space.reserve(layout.cells(host.id(), if is_full { 1.0 } else { share * filled }));
         if pointers.iter().any(|pointer| pointer.server == host.id()) {
             space.reserve(layout.below_cells(host.id()).inflated(-2.0));

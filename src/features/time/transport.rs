@@ -61,9 +61,10 @@ fn step_forward(command: time::Command, on: &Callback<Command>) -> Html {
 /// to the time instead of in the menu.
 pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let player = cx.player;
+    let seconds = text::seconds(player.world().now());
     let now = html! {
         // Hidden from screen readers, which would announce every change. They get the time from the timeline instead.
-        <span class="now" data-show="now" aria-hidden="true"><span><b>{ text::seconds(player.world().now()) }</b>{ " s" }</span></span>
+        <span class="now" data-show="now" aria-hidden="true" ~style={ui::style(format!("--letters:{}", seconds.len()))}><span><b>{ seconds }</b>{ " s" }</span></span>
     };
     let jump = |command: time::Command, label| {
         Some((cx.view.keeps_button(command.control().id), cx.view.menu_item(command.into(), label, on)?))

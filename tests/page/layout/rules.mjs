@@ -1,7 +1,7 @@
 // What a screen must be like. A fault reads "kind: what, by N px".
 
 /** Runs in the page, so it refers to nothing outside itself. */
-export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
+export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFaults, screen) {
   const CARDS = ".popup, .card, .entry-card";
   /** Whichever of these is drawn is wholly in sight. */
   const WORDS =
@@ -90,7 +90,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     return sight.thickness(circle) / 2 - Math.hypot(Math.max(box.left - x, x - box.right, 0), Math.max(box.top - y, y - box.bottom, 0));
   }
 
-  function nothingIsOverprinted() {
+  function nothingIsOverprinted(mayCover = isOnPurpose) {
     const { SLACK, common, thickness, overlap, boxOf, coversOf, shown, drawn } = sight;
     const lines = sight.texts
       .flatMap((text) => text.lines.map((line) => ({ ...text, box: common(line, text.now) })))
@@ -105,7 +105,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
       .map((element) => ({ element, box: boxOf(element), owner: element.closest(".server, .client") }))
       .filter(({ element, box }) => SLACK < overlap(box, drawn.get(element).now));
     lines.forEach((line, place) => {
-      const cover = coversOf(line.element, line.box).find((cover) => !isOnPurpose(cover));
+      const cover = coversOf(line.element, line.box).find((cover) => !mayCover(cover));
       if (cover) add(`covered: ${quote(line)} under ${nameOf(cover.element)}`, cover.depth);
       for (const other of lines.slice(place + 1)) {
         const depth = overlap(line.box, other.box);
@@ -451,11 +451,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
         // The columns fold if a log is longer than a lesson can show.
         "a cell": new Map(one(".logs .folded") ? [] : cells.map((cell) => [keyOf(cell), sight.boxOf(cell)])),
       },
-      // Elsewhere, the picture makes room for a text, for a new server, for the logs of free play, and for deleted entries.
+      // Elsewhere, the picture makes room for a text and for a new server.
       step: [
         one(".led") && [mode(), ...all(".caption:not(.changing) #sentence, .task-hint").map((words) => words.textContent)],
         Math.max(all(".server").length, all(".logs [data-log]").length),
-        all(".by-hand .logs, .deleted-row").length,
       ].join(),
       texts: new Map(sight.shown(".led :is(.sentence, .asked, .goals)").map((words) => [nameOf(words), sight.boxOf(words)])),
       back: sight.shown(".backward > *").map(sight.boxOf)[0],
@@ -537,6 +536,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     [sight, found] = [sightOf(root), new Map()];
     minTarget = playground.clientHeight < LOW_FRAME || (isCrowded() && one(".in-rows")) ? SMALL_TARGET : screen.target;
     textIsWhole();
+    for (const fault of numberFaults(playground, sight)) add(fault);
     nothingIsOverprinted();
     targetsCanBePressed();
     linksCanBePressed();
@@ -556,5 +556,22 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     return { faults, places: before ? remembered(before, places) : places };
   }
 
-  return { measure, faults: () => measure().faults };
+  /** The members and the servers' boxes at the previous stop of a long run. */
+  let lastStop;
+
+  /** Every number can be read, every cell has its term, and no server moves while the members stay the same. */
+  function faultsInLongRun() {
+    [sight, found] = [sightOf(root), new Map()];
+    nothingIsOverprinted((cover) => Boolean(cover.element.closest(".menu-body, .server-menu, .notices")));
+    const covered = [...found.keys()].filter((fault) => /\d[^“]*” in /.test(fault));
+    const members = String([all(".server").length, all(".roster").length]);
+    const boxes = new Map(sight.shown(".server .halo").map((halo) => [halo.closest("[data-server]").dataset.server, sight.boxOf(halo)]));
+    const hasMoved = ([id, box]) =>
+      ["left", "top", "right"].some((side) => sight.SLACK < Math.abs(box[side] - lastStop.boxes.get(id)?.[side]));
+    const moved = members === lastStop?.members ? [...boxes].filter(hasMoved).map(([id]) => `moves: S${id}`) : [];
+    lastStop = { members, boxes };
+    return [...numberFaults(playground, sight), ...covered, ...moved];
+  }
+
+  return { measure, faultsInLongRun, faults: () => measure().faults };
 }

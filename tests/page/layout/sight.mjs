@@ -92,7 +92,7 @@ export function sightOf(root) {
     return zoom === 1 ? box : new DOMRect(box.x * zoom, box.y * zoom, box.width * zoom, box.height * zoom);
   }
 
-  function addText(element, words, boxes, style, clip) {
+  function addText(element, words, boxes, style, clip, node) {
     const matrix = element.getScreenCTM?.();
     const letters = parseFloat(style.fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : zoomOf(element));
     if (letters === 0 || alphaOf(matrix ? style.fill : style.color) === 0) return;
@@ -111,14 +111,14 @@ export function sightOf(root) {
       top: top + height / 2 - letters * INK,
       bottom: top + height / 2 + letters * INK,
     }));
-    if (lines.length) texts.push({ element, words, letters, lines, ...clip });
+    if (lines.length) texts.push({ element, node, words, letters, lines, ...clip });
   }
 
   function addWritten(node, style, clip) {
     range.selectNodeContents(node);
     // A range doesn't know that `textLength` has narrowed its letters.
     const measured = node.parentElement.hasAttribute("textLength") ? node.parentElement : range;
-    addText(node.parentElement, node.data.trim(), measured.getClientRects(), style, clip);
+    addText(node.parentElement, node.data.trim(), measured.getClientRects(), style, clip, node);
   }
 
   /** Words from a style sheet have no box to ask for. They fill an element that has no others, such as the short label of a button. */

@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 
 use experiment::ObservedStep;
 use raft::{LogIndex, Reason, ServerId, Term};
-use sim::World;
+use sim::{Moment, World};
 
 use super::{Cause, Episode, Kind, Milestone};
 use crate::account::leadership::Leaders;
@@ -23,6 +23,12 @@ pub struct Repair {
     pub leader: ServerId,
     /// How many AppendEntries the follower rejected because the entry before the new entries didn't match.
     pub refusals: u32,
+    /// The refusal that has led the leader furthest back.
+    pub mismatch: Option<Mismatch>,
+    /// The last index of the snapshot that the leader has begun to send.
+    pub snapshot_sent: Option<LogIndex>,
+    /// The moment of the latest progress, once the follower has refused or needs a snapshot.
+    pub(in crate::account) progressed: Option<Moment>,
     /// The entries that the follower has deleted.
     pub deleted: Option<RangeInclusive<LogIndex>>,
     /// The entries that the follower has stored.
@@ -36,7 +42,45 @@ pub struct Repair {
     leader_term: Term,
 }
 
+/// A failed consistency check (§5.3).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Mismatch {
+    /// The entry that the leader asked about.
+    pub index: LogIndex,
+    /// The term of that entry in the leader's log.
+    pub leaders_term: Term,
+    /// The term of that entry in the follower's log, if the log is that long.
+    pub own_term: Option<Term>,
+    /// The lowered nextIndex, once the refusal has reached the leader.
+    pub next_index: Option<LogIndex>,
+}
+
 impl Repair {
+    /// Follows the search for the last shared entry, with one decision of the follower or the leader.
+    fn note_progress(&mut self, server: ServerId, reason: Reason, now: Moment) {
+        match reason {
+            // Each heartbeat repeats the leader's question, so only a refusal of an earlier entry is progress.
+            Reason::RefusedMismatch {
+                prev_log_index: index, prev_log_term: leaders_term, own_term, ..
+            } if server == self.follower && self.mismatch.is_none_or(|known| index < known.index) => {
+                self.mismatch = Some(Mismatch { index, leaders_term, own_term, next_index: None });
+            }
+            Reason::SteppedBack { follower, next_index }
+                if (server, follower) == (self.leader, self.follower) =>
+            {
+                let Some(mismatch) = &mut self.mismatch else { return };
+                mismatch.next_index = Some(next_index);
+            }
+            Reason::SentSnapshot { to, index, .. } if (server, to) == (self.leader, self.follower) => {
+                self.snapshot_sent = Some(index);
+            }
+            Reason::AppendedEntries { .. } | Reason::InstalledSnapshot { .. }
+                if server == self.follower && self.progressed.is_some() => {}
+            _ => return,
+        }
+        self.progressed = Some(now);
+    }
+
     /// Updates the repair with one decision of the follower. Returns whether the decision is important enough to list as a `KeyMoment` of
     /// the repair: the first rejection, a deletion, or the installation of a snapshot.
     fn note(&mut self, reason: Reason) -> bool {
@@ -66,7 +110,16 @@ impl Repair {
     }
 }
 
-fn open_repair(episode: &Episode) -> Option<&Repair> {
+/// Whether `leader` still leads `term`, and can exchange messages with `follower`. It needs no majority for that, so the old leader of a
+/// split network repairs logs, too.
+fn serves(leader: ServerId, term: Term, follower: ServerId, world: &World) -> bool {
+    let leads = world.host(leader).is_some_and(|host| host.leading().is_some() && host.term() == term);
+    // A server with a higher term accepts nothing from this leader (§5.1).
+    let accepts = world.host(follower).is_some_and(|host| host.term() <= term);
+    leads && accepts && world.peers(leader).contains(follower)
+}
+
+pub(in crate::account) fn open_repair(episode: &Episode) -> Option<&Repair> {
     if let Kind::Repair(repair) = &episode.kind { Some(repair).filter(|_| episode.is_open()) } else { None }
 }
 
@@ -78,18 +131,22 @@ impl Account {
         let newly_reached =
             if is_same_leader { self.leaders.peers.difference(before.peers) } else { self.leaders.peers };
         // A repair can also be needed if a message was lost, or if a new entry conflicts with an old entry. These cases only become visible
-        // when the follower rejects entries, deletes entries or installs a snapshot.
+        // when the follower rejects or deletes entries, or needs a snapshot.
+        let has_deleted = reasons(step).any(|(_, reason)| matches!(reason, Reason::DeletedConflict { .. }));
         for (server, reason) in reasons(step) {
-            if matches!(
-                reason,
-                Reason::RefusedMismatch { .. }
-                    | Reason::DeletedConflict { .. }
-                    | Reason::InstalledSnapshot { .. }
-            ) {
-                self.begin_repair(server, Cause::Timer, true, world);
+            match reason {
+                Reason::RefusedMismatch { leader, .. } | Reason::InstalledSnapshot { leader, .. } => {
+                    self.begin_repair(leader, server, Cause::Timer, true, world)
+                }
+                Reason::AppendedEntries { leader, .. } if has_deleted => {
+                    self.begin_repair(leader, server, Cause::Timer, true, world)
+                }
+                Reason::SentSnapshot { to, .. } => self.begin_repair(server, to, Cause::Timer, false, world),
+                _ => {}
             }
         }
         self.continue_repairs(step);
+        let Some((leader, _)) = self.leaders.heard else { return };
         for follower in newly_reached.iter() {
             let cause = match self
                 .episodes()
@@ -100,20 +157,25 @@ impl Account {
                 }
                 _ => self.actions.cause_of_step(self.now),
             };
-            self.begin_repair(follower, cause, false, world);
+            self.begin_repair(leader, follower, cause, false, world);
         }
     }
 
     /// Begins a repair if the follower lacks the leader's last entry, or if `is_under_way` is true. `is_under_way` means that the follower
     /// has just rejected or replaced entries.
-    fn begin_repair(&mut self, follower: ServerId, cause: Cause, is_under_way: bool, world: &World) {
-        let Some((leader, leader_term)) = self.leaders.heard else { return };
+    fn begin_repair(
+        &mut self,
+        leader: ServerId,
+        follower: ServerId,
+        cause: Cause,
+        is_under_way: bool,
+        world: &World,
+    ) {
         let Some((source, host)) = world.host(leader).zip(world.host(follower)) else { return };
         let target = source.log().end();
-        // A server with a higher term accepts nothing from this leader (§5.1).
-        let is_served = self.leaders.peers.contains(follower)
-            && source.membership().all().contains(follower)
-            && host.term() <= leader_term;
+        let leader_term = source.term();
+        let is_served =
+            serves(leader, leader_term, follower, world) && source.membership().all().contains(follower);
         let has_repair = self
             .episodes()
             .filter_map(|episode| open_repair(episode))
@@ -125,6 +187,9 @@ impl Account {
             follower,
             leader,
             refusals: 0,
+            mismatch: None,
+            snapshot_sent: None,
+            progressed: None,
             deleted: None,
             stored: None,
             snapshot: None,
@@ -141,14 +206,14 @@ impl Account {
 
     fn continue_repairs(&mut self, step: &ObservedStep) {
         let now = self.now;
-        let Leaders { heard, peers, .. } = self.leaders;
         self.update(&|episode| open_repair(episode).is_some(), &mut |episode| {
             let Kind::Repair(repair) = &mut episode.kind else { return false };
             let server = repair.follower;
+            reasons(step).for_each(|(by, reason)| repair.note_progress(by, reason, now));
             let own = reasons(step).filter(|(by, _)| *by == server).map(|(_, reason)| reason);
             let key_reasons: Vec<Reason> = own.filter(|reason| repair.note(*reason)).collect();
             repair.is_complete = step.world.host(server).is_some_and(|host| has_entry(host, repair.target));
-            let can_go_on = heard == Some((repair.leader, repair.leader_term)) && peers.contains(server);
+            let can_go_on = serves(repair.leader, repair.leader_term, server, step.world);
             let is_over = repair.is_complete || !can_go_on;
             key_reasons
                 .into_iter()

@@ -101,7 +101,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "repair",
             "Repair 136489-236792",
-            "S3 caught up with the leader S1 in 100 ms. S3 deleted its entries 3–4, and stored the leader's \
+            "Entry 2 matches, so S3 stores entries 3–5. S3 deleted its entries 3–4, and stored the leader's \
              entries 3–5. It refused 4 times, because their logs didn't match.",
         ),
         (
@@ -126,7 +126,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
              Request 943805-2207772, Request 1659702-1734766, Repair 1834766-1903539, Repair 2134766-2207772, \
              Repair 2134766-2206236, StepDown 2179622-2179622, Request 2334766-2381957, Election 2481957-2517896, \
              StepDown 2497861-2497861, Repair 2617896-2661893",
-            "S7 caught up with the leader S2 in 44 ms. It refused once, because their logs didn't match. S7 stored entry 4.",
+            "Entry 3 matches, so S7 stores entry 4. It refused once, because their logs didn't match. S7 stored entry 4.",
         ),
     ] {
         let player = played(name);

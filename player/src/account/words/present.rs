@@ -5,9 +5,9 @@ use experiment::{Experiment, Fate};
 use language::{tr, width};
 use sim::{Host, Status, World};
 
-use super::{Speaker, Voice, Words, joined};
+use super::{Speaker, Voice, Words, joined, repair_steps};
 use crate::account::{Account, Author, ElectionOutcome, Episode, Kind, Obstacle};
-use crate::{Remark, Situation};
+use crate::{Commits, Remark, Situation};
 
 /// How many characters fit on the gray line below the headline.
 const MAX_DETAIL: usize = 140;
@@ -21,8 +21,14 @@ pub(crate) fn headline(subject: Option<&Episode>, run: &Experiment, voice: Voice
             Situation::Led(leader, ..) if voice == Voice::Beginner => tr!("{} is the leader.", leader),
             _ => tr!("{}.", situation.headline()),
         };
-        return Words::new(headline, how_it_stands(situation, voice));
+        return Words::new(
+            headline,
+            held_back(run, voice).unwrap_or_else(|| how_it_stands(situation, voice)),
+        );
     };
+    if let Some(words) = step_of_repair(episode, run, voice) {
+        return words;
+    }
     let mut words = episode.words(run, voice);
     if episode.is_open() || episode.is_harm() {
         return words;
@@ -34,6 +40,42 @@ pub(crate) fn headline(subject: Option<&Episode>, run: &Experiment, voice: Voice
         words.detail = after_action(situation, voice);
     }
     words
+}
+
+/// The latest step of a repair that is making progress. Whatever else is going on takes the gray line: other repairs, and the visitor's
+/// request.
+fn step_of_repair(episode: &Episode, run: &Experiment, voice: Voice) -> Option<Words> {
+    const MAX_OTHERS: usize = 2;
+    let Kind::Repair(repair) = &episode.kind else { return None };
+    let account = Account::of(run)?;
+    let is_active = account.active_repairs().any(|(active, _)| active.number == episode.number);
+    if voice != Voice::Visitor || !is_active || episode.outlook(run).is_blocked() {
+        return None;
+    }
+    let mut words = repair_steps::latest(repair)?;
+    if repair.is_complete {
+        words.detail = episode.words(run, voice).detail;
+    }
+    let repairs = account.active_repairs().filter(|(other, _)| other.number != episode.number);
+    let request = account.subject_apart_from_repairs().filter(|other| other.request().is_some());
+    let others = repairs.filter_map(|(_, other)| repair_steps::latest(other));
+    let others = others.chain(request.map(|request| request.words(run, voice)));
+    let progress = joined(others.take(MAX_OTHERS).map(|words| words.headline));
+    if !progress.is_empty() {
+        words = Words { detail: String::new(), progress, ..words };
+    }
+    Some(words)
+}
+
+/// Says why an entry isn't committed although a majority has it.
+fn held_back(run: &Experiment, voice: Voice) -> Option<String> {
+    let (leader, entry) = Commits::of(run).held_back().filter(|_| voice != Voice::Beginner)?;
+    Some(tr!(
+        "Entry {} is on a majority, but it's from term {}. {} commits it only with a new entry (§5.4.2).",
+        entry.index,
+        entry.term,
+        leader
+    ))
 }
 
 fn how_it_stands(situation: Situation, voice: Voice) -> String {
@@ -72,7 +114,7 @@ fn reminder(subject: &Episode, run: &Experiment, voice: Voice) -> Option<String>
     let of_request = others
         .filter(|other| other.author() == Some(Author::Visitor))
         .find_map(|other| unfinished_request(other, account, run));
-    of_request.or_else(|| about_leaders(subject, run))
+    held_back(run, voice).or(of_request).or_else(|| about_leaders(subject, run))
 }
 
 fn unfinished_request(episode: &Episode, account: &Account, run: &Experiment) -> Option<String> {

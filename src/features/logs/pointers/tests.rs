@@ -99,10 +99,7 @@ fn a_question_about_now_shows_a_question_mark_and_one_about_later_shows_the_pres
 fn a_lesson_that_asks_for_match_index_hides_it_until_the_answer() {
     let mut seen = Vec::new();
     each_step("log-next-index", |page| {
-        assert!(
-            table(page).rows.iter().all(|row| row.progress.is_none()),
-            "pointers replace the small marks"
-        );
+        assert!(table(page).rows.iter().all(|row| row.next.is_none()), "pointers replace the small marks");
         seen.extend(pointed(page).into_iter().filter(|words| words.contains("matchIndex")));
     });
     assert_eq!(seen[..2], ["S2: S1's matchIndex ?", "S2: S1's matchIndex 0"]);
@@ -234,7 +231,7 @@ fn a_lesson_has_no_counter_and_no_row_of_deleted_entries_below_its_logs() {
             assert!(
                 table.counts.copies.is_none()
                     && table.counts.roster.is_none()
-                    && table.counts.deleted.is_empty()
+                    && table.counts.deleted.is_none()
             );
         });
     }
@@ -252,7 +249,7 @@ fn an_entry_that_is_named_by_its_value_stands_out_and_only_a_mark_shows_the_valu
 #[test]
 fn cells_say_what_they_are_in_the_words_of_their_lesson() {
     let cases: [(&str, &[&str]); 2] = [
-        ("client-retry-session", &["new session", "add 1 (#1)", "duplicate"]),
+        ("client-retry-session", &["session", "add 1 #1", "duplicate"]),
         ("membership-single-step", &["add S4, S5"]),
     ];
     for (lesson, expected) in cases {

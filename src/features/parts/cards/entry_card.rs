@@ -52,6 +52,9 @@ fn entry(player: &Player, on: &Callback<AnyCommand>) -> Html {
                 if index.is_some() {
                     { button(look::Command::Open(Tab::WhyNot), None, on) }
                 }
+                if index.is_some_and(|index| index < host.log().last_index()) {
+                    { button(logs::Command::End, None, on) }
+                }
                 { button(logs::Command::CloseEntry, None, on) }
             </div>
             { facts(&known) }

@@ -106,7 +106,7 @@ fn a_leader_sees_in_a_followers_log_what_was_confirmed_even_after_the_disk_is_wi
     let logs = |page: &Page| texts(logs::draw(&page.view_context(), &Callback::noop())).join(" ");
     update(&mut page, Tap(S3));
     assert!(
-        logs(&page).contains("S1 x←7 term 1 S1: entry 1, term 1, set x to 7, not known to be committed"),
+        logs(&page).contains("S1 term 1 x←7 S1: entry 1, term 1, set x to 7, not known to be committed"),
         "{}",
         logs(&page)
     );

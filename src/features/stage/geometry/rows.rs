@@ -20,7 +20,7 @@ const SERVERS_PX: f64 = 55.0;
 const CELLS_PX: f64 = 88.0;
 const MAX_RADIUS_PX: f64 = 27.0;
 /// The vertical gap between two logs. The gap is high enough for a label.
-const GAP_PX: f64 = 27.0;
+const GAP_PX: f64 = 26.0;
 const CELL_PX: (f64, f64) = (20.0, 44.0);
 
 impl Needs {

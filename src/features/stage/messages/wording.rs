@@ -81,6 +81,16 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
                 answers(true, tr!("Stored"))
             }
             AppendOutcome::Matches { .. } => answers(true, tr!("OK")),
+            AppendOutcome::Mismatch { prev_log_index: index, conflict_term, .. }
+                if run.scenario().lines.is_empty() =>
+            {
+                let words = if conflict_term.is_none() {
+                    tr!("No entry {index}")
+                } else {
+                    tr!("Entry {index} differs")
+                };
+                Wording { short: Some(tr!("No match")), ..answers(false, words) }
+            }
             AppendOutcome::Mismatch { .. } => answers(false, tr!("No match")),
             AppendOutcome::StaleTerm => answers(false, tr!("Old term")),
         },

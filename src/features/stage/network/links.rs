@@ -1,5 +1,5 @@
-//! Draws the links between the servers. If the cluster is large or its servers are arranged in a row, a link is only drawn if it is cut,
-//! has a fault, or can be tapped.
+//! Draws the links between the servers. If the servers are arranged in a row, or a large cluster's links can't be clicked, a link is only
+//! drawn if it is cut, has a fault, or can be tapped.
 
 use raft::Pace;
 use scenario::Symbol;
@@ -17,7 +17,7 @@ use crate::features::stage::inputs::{LinkUse, StageInputs, press_handlers};
 
 use crate::ui::point::Rect;
 
-/// The largest cluster in which all links are drawn. In a larger cluster, idle links would fill the picture. A larger cluster also has room
+/// The largest cluster in which all links are drawn even if they can't be clicked. In a larger cluster, idle links would fill the picture. A larger cluster also has room
 /// for round-trip times only on the leader's links.
 const MAX_WITH_ALL_LINKS: usize = 5;
 const NARROW_PX: u32 = 400;
@@ -205,7 +205,8 @@ impl LinkView {
 /// Draws the links. A click on a link cuts or heals it, if `view.usage` allows that.
 pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Command>)) -> Html {
     let are_buttons = view.usage != LinkUse::None;
-    let draws_idle = layout.shape.is_ring() && layout.servers.len() as usize <= MAX_WITH_ALL_LINKS;
+    let draws_idle = layout.shape.is_ring()
+        && (layout.servers.len() as usize <= MAX_WITH_ALL_LINKS || view.usage == LinkUse::Visible);
     let (role, label) = are_buttons.then_some(("group", translated("Links"))).unzip();
     // In a large ring, first draw the long links that run through the middle. If they were drawn last, they would completely cover a
     // shorter link.

@@ -53,7 +53,7 @@ fn a_reader_who_is_cut_off_sees_the_new_leader_only_after_deciding() {
 #[test]
 fn each_column_says_whether_its_entry_matches() {
     let steps = steps("log-you-append");
-    assert!(steps.iter().any(|shown| shown.contains("S1 matches differs")), "{steps:?}");
+    assert!(steps.iter().any(|shown| shown.contains("S1 matches ✓ differs ✕")), "{steps:?}");
 }
 
 #[test]
