@@ -300,6 +300,7 @@ pub const SITE: &[&str] = &[
     "tests/page/worksheet.",
     "tests/page/deployment.",
     "tests/page/incident.",
+    "tests/page/long_runs.",
     "tests/page/offline.",
     "tests/page/pages.",
     "tests/page/phone.",
