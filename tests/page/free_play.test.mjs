@@ -42,7 +42,7 @@ test("a write on the smaller side is overwritten, and its tick survives a new vi
   await says(page, "Your write x←8 is still waiting at S3.");
   assert.equal(await page.locator(".client .outcome").textContent(), "x←9 ✓");
   await appears(page, page.locator(".episode-list > :last-child", { hasText: "Your write x←8 is waiting at S3." }));
-  assert.match(await page.locator(".copies").last().textContent(), /x←8: 2 of 5, can't be committed/);
+  assert.match(await page.locator(".copies").last().textContent(), /Entry 2 \(x←8\): 2 of 5, can't be committed/);
   await control(page, "heal-all").click();
   await says(page, "Your write x←8 was overwritten.");
   assert.deepEqual(await page.locator(".deleted-row").allTextContents(), ["✕ Deleted from S3, S4 x←8 term 1"]);

@@ -1,12 +1,10 @@
 //! Draws the rows of the log table. A cell's color shows its term. A cell is pale and dashed while the entry is only stored, and solid once
 //! the server knows that the entry is committed.
-//!
-//! A cell has the same elements in every `Form`, and the style sheet hides those that the table's form leaves out.
 
 use raft::{LogIndex, Term};
 
 use super::columns::Column;
-use super::fit::Layout;
+use super::fit::{Form, Layout};
 use super::lengths::{Length, bold_width_of, command_width_of, is_condensed, shortened, width_of};
 use super::row::{Cell, Row};
 use super::sight::KnownLog;
@@ -17,12 +15,16 @@ use crate::ui::{only_spoken, spoken, style, with_spoken_forms};
 /// The element id of the selected cell.
 pub(super) const CHOSEN_ID: &str = "chosen-cell";
 
-/// Draws a number with the word that the wide forms add to it, as in *term 2*.
-fn worded(words: &str, number: u64) -> Html {
-    let number = number.to_string();
-    let (before, after) = words.split_once(&number).unwrap_or_default();
-    let word = |word: &str| (!word.is_empty()).then(|| html! { <span class="if-wide">{ word }</span> });
-    html! { <>{ word(before) }{ &number }{ word(after) }</> }
+/// Draws `words`, such as *term 2*, in the wide forms, and `short` in the others. A table that may be prerendered gets both, and the style
+/// sheet hides one, because only the browser can tell which form fits.
+pub(super) fn by_form(words: &str, short: &str, layout: &Layout) -> Html {
+    match layout.form {
+        _ if layout.may_be_prerendered => {
+            html! { <><span class="if-wide">{ words }</span><span class="unless-wide">{ short }</span></> }
+        }
+        Form::Wide | Form::WideLine => words.into(),
+        _ => short.into(),
+    }
 }
 
 /// Draws the contents of an entry's cell. `term` is `None` for beginners, who haven't learned about terms yet.
@@ -34,8 +36,8 @@ pub(super) fn entry(term: Option<Term>, label: &str, layout: &Layout) -> Html {
     };
     html! {
         <>
-            if let Some(term) = term { <b aria-hidden="true">{ worded(&tr!("term {term}"), term.0) }</b> }
-            if !label.is_empty() { <i class={is_condensed(&label).then_some("condensed")} aria-hidden="true">{ &label }</i> }
+            if let Some(term) = term { <b aria-hidden="true">{ by_form(&tr!("term {term}"), &term.to_string(), layout) }</b> }
+            if !label.is_empty() { <i data-condensed={is_condensed(&label).then_some("")} aria-hidden="true">{ &label }</i> }
         </>
     }
 }
@@ -80,7 +82,7 @@ pub(super) fn indexes(layout: &Layout, first: Option<&Rc<Row>>, header: Header<'
                 <><span aria-hidden="true">{ column.heading() }</span>{ only_spoken(scenario::entry_range(LogIndex(from), LogIndex(index))) }</>
             },
             _ if column.is_fold() => column.heading().into(),
-            _ => worded(&tr!("entry {index}"), index),
+            _ => by_form(&tr!("entry {index}"), &index.to_string(), layout),
         };
         let (width, prerendered) = percent(column);
         html! {
@@ -121,7 +123,7 @@ pub(super) fn log_row((row, layout): &(Rc<Row>, Rc<Layout>)) -> Html {
             if 0 < covered {
                 <td class={classes!("cell", "snapshot", unknown_snapshot, row.named.iter().any(|index| *index <= row.base).then_some("named"))} colspan={covered.to_string()} data-index={row.base.to_string()}
                     id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= row.base)).then_some(CHOSEN_ID)}>
-                    { snapshot(row, layout.width_of(&layout.columns[..covered])) }
+                    { snapshot(row, layout, covered) }
                 </td>
             }
             <>{ for (covered..layout.columns.len()).map(|place| cell(row, layout, place)) }</>
@@ -141,17 +143,17 @@ fn covered_by_snapshot(row: &Row, columns: &[Column]) -> usize {
     if is_in_first { 0 } else { columns.partition_point(|column| column.from <= row.base) }
 }
 
-/// Draws a server's snapshot, with the term of its last entry. Its name is left out if `width` has no room for it.
-fn snapshot(row: &Row, width: Length) -> Html {
+/// Draws a server's snapshot, with the term of its last entry. Its name is left out if its `columns` have no room for it.
+fn snapshot(row: &Row, layout: &Layout, columns: usize) -> Html {
     const AROUND_TERM: Length = 90;
     let term = Term(row.base_term);
     let title = tr!("snapshot up to entry {}, term {}", row.base, term);
     let last = tr!("term {term}");
-    let free = width.saturating_sub(bold_width_of(&last) + AROUND_TERM);
+    let free = layout.width_of(&layout.columns[..columns]).saturating_sub(bold_width_of(&last) + AROUND_TERM);
     let name = row.snapshot.iter().cloned().chain([tr!("snapshot")]).find(|name| width_of(name) <= free);
     html! {
         <div role="img" aria-label={tr!("{}: {}", row.server, title)} {title}>
-            <i>{ name }</i><b class={term_class(term)}>{ worded(&last, term.0) }</b>
+            <i>{ name }</i><b class={term_class(term)}>{ by_form(&last, &term.to_string(), layout) }</b>
         </div>
     }
 }
@@ -188,7 +190,12 @@ fn cell(row: &Row, layout: &Layout, place: usize) -> Html {
     let (class, contents, mut words) = match cell {
         None => {
             let mark = is_asked.then(|| html! { <b aria-hidden="true">{ "?" }</b> });
-            (classes!("none"), mark.unwrap_or_default(), tr!("no entry {}", column.from))
+            let words = if column.from == 1 && known.is_none() {
+                tr!("no entries")
+            } else {
+                tr!("no entry {}", column.from)
+            };
+            (classes!("none"), mark.unwrap_or_default(), words)
         }
         Some(cell) if column.is_gap => {
             (classes!("elided"), html! { <b aria-hidden="true">{ "…" }</b> }, describe(cell, column))

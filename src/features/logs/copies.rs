@@ -253,7 +253,7 @@ pub(super) fn draw_count(Count { term, name, share: (some, all), words }: &Count
     html! {
         <p class={classes!("copies", term_class(*term))}>
             <span aria-hidden="true">{ for (0..*all).map(pip) }</span>
-            <span>{ name }{ translated(": ") }</span><b>{ words }</b>
+            <span>{ crate::ui::with_spoken_forms(name) }{ translated(": ") }</span><b>{ words }</b>
         </p>
     }
 }

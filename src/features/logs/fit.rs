@@ -95,6 +95,8 @@ pub(crate) struct Layout {
     pub(super) command: Length,
     /// The width of the column of state machines, or 0 if it has no room.
     pub(super) state: Length,
+    /// Whether a prerendered picture may have the same table, whose form `www/site/poster.js` then switches.
+    pub(super) may_be_prerendered: bool,
 }
 
 /// Takes the widest form in which each entry has its own column. If not even the narrowest form fits, old columns fold.
@@ -120,7 +122,7 @@ pub(super) fn fit(contents: &Contents, room: Room) -> Layout {
     };
     let unit = (100 * width / percent_of(&columns)).min(MAX_UNIT.max(airy));
     let command = if chosen.form == Form::Narrow { 0 } else { unit - chosen.beside_command };
-    Layout { form: chosen.form, columns, least_unit: airy, unit, command, state }
+    Layout { form: chosen.form, columns, least_unit: airy, unit, command, state, may_be_prerendered: false }
 }
 
 impl Contents {

@@ -3,7 +3,9 @@
 use raft::LogIndex;
 use scenario::Symbol;
 
+use super::cells::by_form;
 use super::columns::Column;
+use super::fit::Layout;
 use crate::features::prelude::*;
 
 /// The row that the scenario statement `show matches` adds below the logs.
@@ -44,12 +46,12 @@ pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
 }
 
 impl Matches {
-    pub(super) fn draw(&self) -> Html {
+    pub(super) fn draw(&self, layout: &Layout) -> Html {
         html! {
             <tfoot><tr>
                 <th scope="row">{ self.follower.to_string() }</th>
                 for (words, sign, differs) in &self.cells {
-                    <td class={differs.then_some("marked")}><span class="if-wide">{ words }</span><span class="unless-wide">{ *sign }</span></td>
+                    <td class={differs.then_some("marked")}>{ by_form(words, sign, layout) }</td>
                 }
             </tr></tfoot>
         }

@@ -7,7 +7,6 @@ use web_sys::Element;
 use super::cells::{CHOSEN_ID, Header, indexes, log_row};
 use super::counts;
 use super::marks::Grid;
-use super::matches::Matches;
 use super::pointers;
 use super::probes::Probes;
 use super::reasons::Reason;
@@ -135,7 +134,8 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
         pointed: reserved.map_or(ServerSet::EMPTY, |reserved| reserved.pointed),
         has_terms: table.rows.iter().all(|row| !row.is_plain),
     };
-    let foot = steps::marks(&table.argument, grid).or_else(|| table.matches.as_ref().map(Matches::draw));
+    let foot = steps::marks(&table.argument, grid)
+        .or_else(|| table.matches.as_ref().map(|matches| matches.draw(layout)));
     let state =
         reserved.map_or(layout.state, |reserved| if reserved.hides_state { 0 } else { reserved.state });
     let class = classes!(

@@ -25,7 +25,7 @@ use crate::ui::style;
 use crate::words;
 
 /// The room for a figure's cells, which fits a column of a paper and a phone.
-const ROOM: Room = Room { width: 2_600, row: 275, target: 220 };
+const ROOM: Room = Room { width: 3_000, row: 275, target: 210 };
 /// The width to reserve next to each log when the table shows only what one server knows. This space holds either matchIndex and
 /// nextIndex, or the label of a cell that is being compared.
 const SIGHT_WIDTH: Length = 630;

@@ -149,7 +149,7 @@ impl Table {
             let texts = world.hosts().iter().filter_map(machine).map(|text| width_of(&text));
             contents.state = texts.fold(width_of(USUAL_STATE), Length::max) + STATE_PADDING;
         }
-        let layout = Rc::new(fit(&contents, room));
+        let layout = Rc::new(Layout { may_be_prerendered: planned.is_some(), ..fit(&contents, room) });
         let columns = &layout.columns;
 
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {
@@ -185,7 +185,8 @@ impl Table {
         Table {
             rows: logs.iter().map(row).collect(),
             matches: if has_free_foot { matches(player, columns) } else { None },
-            other_forms: (!cfg!(target_arch = "wasm32")).then(|| contents.forms_for_prerendering()),
+            other_forms: (!cfg!(target_arch = "wasm32") && planned.is_some())
+                .then(|| contents.forms_for_prerendering()),
             layout: layout.clone(),
             last,
             emphasized,

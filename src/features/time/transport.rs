@@ -62,9 +62,11 @@ fn step_forward(command: time::Command, on: &Callback<Command>) -> Html {
 pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let seconds = text::seconds(player.world().now());
+    // The clock has room for the end of the run, so that the timeline keeps its width while it is dragged.
+    let letters = text::seconds(player.run.end().at).len().max(seconds.len());
     let now = html! {
         // Hidden from screen readers, which would announce every change. They get the time from the timeline instead.
-        <span class="now" data-show="now" aria-hidden="true" ~style={ui::style(format!("--letters:{}", seconds.len()))}><span><b>{ seconds }</b>{ " s" }</span></span>
+        <span class="now" data-show="now" aria-hidden="true" ~style={ui::style(format!("--letters:{letters}"))}><span><b>{ seconds }</b>{ " s" }</span></span>
     };
     let jump = |command: time::Command, label| {
         Some((cx.view.keeps_button(command.control().id), cx.view.menu_item(command.into(), label, on)?))
