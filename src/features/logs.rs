@@ -41,8 +41,8 @@ pub type State = LogView;
 /// The view state of the logs panel: how large it is, and whether it is collapsed.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct LogView {
-    /// The room that the browser has measured.
-    pub room: Room,
+    /// The room for the table, once the browser has measured it.
+    pub room: Option<Room>,
     /// Whether the visitor has collapsed the logs to one row, in layouts that show the logs above the tools. `None` until the visitor
     /// collapses or expands them.
     pub fold: Option<bool>,

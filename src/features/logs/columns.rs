@@ -156,7 +156,7 @@ impl Outline {
         }
         let newest_runs = run_ends().take_while(|end| self.last <= end + NEWEST);
         for end in self.ends.iter().copied().filter(|end| *end > 0).chain(newest_runs) {
-            split_off(self.start_of_run(end), end);
+            _ = split_off(self.start_of_run(end), end) || split_off(end, end);
         }
         _ = newest_first().take(NEWEST as usize).all(|index| split_off(index, index));
         if run_ends().all(|end| split_off(self.start_of_run(end), end)) {

@@ -38,7 +38,7 @@ impl CommandHandler<State> for Command {
                 player.select_cell(Some(cell));
             }
             Command::Fold(is_folded) => state.fold = Some(is_folded),
-            Command::Resize(room) => state.room = room,
+            Command::Resize(room) => state.room = Some(room),
         }
     }
 }

@@ -15,10 +15,15 @@ pub struct Room {
     pub target: Length,
 }
 
-impl Default for Room {
+impl Room {
+    /// The room beside the servers of a lesson on a phone, without a height. The values of a key take a part of it.
+    pub(super) fn of_phone(has_values: bool) -> Room {
+        Room { width: if has_values { 2_000 } else { 2_400 }, row: 0, target: 0 }
+    }
+
     /// The room beside the cluster in a lesson's text, where nothing can be measured.
-    fn default() -> Room {
-        Room { width: 2_200, row: 240, target: 0 }
+    pub(super) fn of_text(has_values: bool) -> Room {
+        Room { width: Room::of_phone(has_values).width - 200, row: 240, target: 0 }
     }
 }
 

@@ -60,7 +60,7 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
                 { grid(table, on) }
             </div>
             if table.matches.is_none() {
-                <div class="logs-foot">{ deleted }{ foot }{ key }</div>
+                <div class="logs-foot">{ deleted }{ foot }{ key.filter(|_| table.pointers.is_empty()) }</div>
             }
         </div>
     }

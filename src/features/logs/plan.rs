@@ -13,9 +13,6 @@ use crate::features::shared::plan::LogsPlan;
 
 /// A lesson reserves columns for at most this many entries, because that many fit a phone. Longer logs fold.
 const MAX_COLUMNS: u64 = 14;
-/// The room for the cells on a phone, beside the servers, and what the values of a key take from it.
-const PHONE: Room = Room { width: 2_400, row: 0, target: 0 };
-const VALUES: Length = 400;
 /// The most that a lesson reserves for the text of a state machine.
 const MAX_STATE: Length = 700;
 
@@ -61,10 +58,10 @@ pub(crate) fn include(plan: &mut LogsPlan, player: &Player) {
 
 /// Whether a phone has room for more of the commands if the rows are high enough for two lines.
 pub(crate) fn needs_two_lines(plan: &LogsPlan) -> bool {
-    let width = PHONE.width - if plan.has_values { VALUES } else { 0 };
     let outline = Outline::empty(plan.columns);
     let contents =
         Contents { outline, term: Some(plan.term), ..Contents::default() }.with_command(plan.command);
-    let shown = |row| fit(&contents, Room { width, row, ..PHONE }).command.min(plan.command);
+    let shown =
+        |row| fit(&contents, Room { row, ..Room::of_phone(plan.has_values) }).command.min(plan.command);
     plan.columns > 0 && shown(0) < shown(Length::MAX)
 }

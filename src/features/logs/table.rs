@@ -129,19 +129,19 @@ impl Table {
         let last = outline.last.max(MIN_COLUMNS);
 
         let planned = plan.filter(|_| sight.is_none()).map(|plan| &plan.logs);
+        let room =
+            cx.state.room.unwrap_or_else(|| Room::of_text(planned.is_some_and(|plan| plan.has_values)));
         let machine = |host: &Host| {
             // For beginners, the state machine is shown next to each server in the cluster instead.
             let text =
                 host.server().filter(|_| !is_plain).map(|_| row::shown_machine(host, &argument, player))?;
-            let width = planned.map_or(cx.state.room.width / 4, |plan| plan.state).max(MIN_STATE);
+            let width = planned.map_or(room.width / 4, |plan| plan.state).max(MIN_STATE);
             Some(shortened(&text, width))
         };
         let (mut contents, room) = match planned.filter(|plan| outline.last <= plan.columns) {
             // All steps of a lesson have the same columns, however narrow those are.
-            Some(plan) => {
-                (contents_of_plan(plan, outline, &logs, player), Room { target: 0, ..cx.state.room })
-            }
-            None => (contents_now(outline, &logs, player), cx.state.room),
+            Some(plan) => (contents_of_plan(plan, outline, &logs, player), Room { target: 0, ..room }),
+            None => (contents_now(outline, &logs, player), room),
         };
         contents.term = contents.term.filter(|_| !is_plain);
         // In a lesson, and beside a leader's indexes, the style sheet reserves this column.

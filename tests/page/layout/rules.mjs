@@ -451,10 +451,11 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
         // The columns fold if a log is longer than a lesson can show.
         "a cell": new Map(one(".logs .folded") ? [] : cells.map((cell) => [keyOf(cell), sight.boxOf(cell)])),
       },
-      // Elsewhere, the picture makes room for a text and for a new server.
+      // Elsewhere, the picture makes room for a text, for a new server and for the tools.
       step: [
         one(".led") && [mode(), ...all(".caption:not(.changing) #sentence, .task-hint").map((words) => words.textContent)],
         Math.max(all(".server").length, all(".logs [data-log]").length),
+        all(".with-drawer").length,
       ].join(),
       texts: new Map(sight.shown(".led :is(.sentence, .asked, .goals)").map((words) => [nameOf(words), sight.boxOf(words)])),
       back: sight.shown(".backward > *").map(sight.boxOf)[0],
