@@ -264,3 +264,28 @@ test("with two leaders, the card for typed requests names the one that gets the 
   await control(page, "you").click();
   await appears(page, page.locator(".requests .hint", { hasText: `Your next request goes to ${target}.` }));
 });
+
+test("the links of six servers are drawn, and a click cuts one", async () => {
+  const { page } = await site.open("playground/?seed=7&servers=6", { firstVisit: true, ...LAPTOP });
+  assert.equal(await page.locator(".few-links .link[role=button]").count(), 15);
+  await page.getByRole("button", { name: "Link S1–S2: intact" }).dispatchEvent("click");
+  await page.getByRole("button", { name: "Link S1–S2: cut in both directions" }).waitFor({ state: "attached" });
+});
+
+test("automatic requests that come too fast say how many wait, and then that the queue is full", async () => {
+  const page = await play(LAPTOP);
+  const run = (lines) => page.evaluate((lines) => document.querySelector("raft-playground").run(lines), lines);
+  const others = (pattern) => shows(page, (root, pattern) => RegExp(pattern).test(root.querySelector(".picture").textContent), pattern);
+  await run("option load-interval 20ms\nwait 500ms");
+  await others("\\d+ waiting");
+  await run("wait 10s");
+  await others("queue is full");
+});
+
+test("a field grows with its request, so that it hides no digit", async () => {
+  const { page } = await site.open("?seed=7", LAPTOP);
+  await server(page, 1).click();
+  const field = page.locator(".card .field input").first();
+  await field.fill("set x 1234567");
+  assert.ok(await field.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
+});

@@ -129,9 +129,10 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     let members = membership(world);
     let leader =
         world.leader().and_then(|leader| world.host(leader)).filter(|leader| holders.contains(leader.id()));
-    // The number of copies alone decides whether the entry is committed only in the simple case: all servers are voters, the configuration
+    // The number of copies alone decides whether the entry is committed only in the simple case: all counted servers are voters, the configuration
     // isn't joint, and no deliberate bug is switched on.
-    let only_counts = members.voters == all_servers(world)
+    let shown = if player.is_free_play() { members.all() } else { all_servers(world) };
+    let only_counts = members.voters == shown
         && !members.is_joint()
         && world.setup().flaws().iter().next().is_none();
     let could_replace = |host: &Host| !holders.contains(host.id()) && term < host.log().last_term();
