@@ -38,7 +38,10 @@ test("logs with more terms than columns keep their end in sight, and the keys re
   const terms = Array.from({ length: 40 }, (_, index) => index + 1).join(" ");
   await page.evaluate((line) => document.querySelector("raft-playground").run(line), `state S1 term 40 log ${terms}`);
   await page.locator('[data-log="1"] td[data-index="40"].cell').click();
-  assert.deepEqual((await indexes(page)).filter((heading) => !/^\d+$/.test(heading)), ["…"]);
+  assert.deepEqual(
+    (await indexes(page)).filter((heading) => !/^\d+$/.test(heading)),
+    ["…"],
+  );
   await page.locator('.logs [role="grid"]').press("Home");
   await page.locator('#chosen-cell[data-index="1"]').waitFor();
   assert.equal(await page.locator("#chosen-cell").innerText(), "1");

@@ -132,9 +132,8 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
     // The number of copies alone decides whether the entry is committed only in the simple case: all counted servers are voters, the configuration
     // isn't joint, and no deliberate bug is switched on.
     let shown = if player.is_free_play() { members.all() } else { all_servers(world) };
-    let only_counts = members.voters == shown
-        && !members.is_joint()
-        && world.setup().flaws().iter().next().is_none();
+    let only_counts =
+        members.voters == shown && !members.is_joint() && world.setup().flaws().iter().next().is_none();
     let could_replace = |host: &Host| !holders.contains(host.id()) && term < host.log().last_term();
     let (committed_term, committed) = player.run.chronicle().committed();
     let is_superseded = player.is_free_play()
