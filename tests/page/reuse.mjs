@@ -51,7 +51,14 @@ export async function borrowPage(browser, { scripts, timeout, isNew, ...options 
     },
     addInitScript: async (...script) => void addedScripts.push(await target.addInitScript(...script)),
   });
-  const context = watched(tab.context, HARMLESS.context, recorded(tab.context));
+  /** A context keeps the viewport of its first test, so a further page needs that of this one. */
+  async function newPage() {
+    isReusable = false;
+    const page = await tab.context.newPage();
+    if (options.viewport) await page.setViewportSize(options.viewport);
+    return page;
+  }
+  const context = watched(tab.context, HARMLESS.context, { ...recorded(tab.context), newPage });
   const page = watched(tab.page, HARMLESS.page, {
     ...recorded(tab.page),
     context: () => context,
