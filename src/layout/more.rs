@@ -52,6 +52,7 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
                 stage::Command::Choose.into(),
                 translatable("Choose the sides of a network partition"),
             ),
+            item(is_free, cluster::Command::LineUpTimers.into(), translatable("Align the election timers")),
             item(lacks_actions, stage::Command::HealAll.into(), translatable("Heal all")),
         ],
         vec![

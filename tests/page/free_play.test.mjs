@@ -289,3 +289,31 @@ test("a field grows with its request, so that it hides no digit", async () => {
   await field.fill("set x 1234567");
   assert.ok(await field.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
 });
+
+test("a double click crashes only one server, and doesn't heal the split that it has made", async () => {
+  const page = await play(LAPTOP);
+  await named(page, "Crash the leader").dblclick();
+  await named(page, "Split the network").dblclick();
+  const { servers, cut } = await state(page);
+  assert.deepEqual([servers.filter(({ running }) => !running).length, 0 < cut.length], [1, true]);
+});
+
+test("three clicks make all followers stand for election at once", async () => {
+  const page = await play(LAPTOP);
+  await named(page, "Pause").click();
+  await page.evaluate(() => document.querySelector("raft-playground").run("until not message S3->all"));
+  await named(page, "Crash the leader").click();
+  await control(page, "line-up").click();
+  await named(page, "Play").click();
+  await holds(page, ({ servers }) => servers.filter(({ role }) => role === "candidate").length === 4);
+});
+
+test("the key ? opens the help at its shortcuts, and the button opens it at its symbols", async () => {
+  const page = await play(LAPTOP);
+  const firstHeading = () => page.locator("dialog.help h3").first().innerText();
+  await page.keyboard.press("?");
+  assert.equal(await firstHeading(), "Keyboard shortcuts");
+  await page.keyboard.press("Escape");
+  await page.locator("#site [data-control=help]").click();
+  assert.equal(await firstHeading(), "Symbols");
+});

@@ -83,16 +83,17 @@ function keepUsedKey(event) {
 
 /**
  * Ignores the second click of a double click in a lesson or on the start page. Many beginners double-click, and by then another
- * button can be there. The same holds for the question after Reset, which may scroll to where the pointer is. The four actions of
- * free play keep their places, and there a second click is a second request or crash.
+ * button can be there. The same holds for the question after Reset, which may scroll to where the pointer is. In free play, a
+ * second click is a second request or timeout, but it doesn't crash another server or heal the split that the first click made.
  *
  * @param {MouseEvent} event
  */
 function ignoreSecondClick(event) {
   const isSecond = 0 < event.detail && event.detail % 2 === 0;
   const target = /** @type {Element} */ (event.target);
-  const mayHaveMoved = target.closest(".frame:not(.with-tools) :is(.guide, .server), .progress .reset");
-  if (!isSecond || target.closest(".actions") || !mayHaveMoved) return;
+  const mayHaveMoved = target.closest(".frame:not(.with-tools) :is(.guide, .server), .progress .reset, .actions");
+  const mayRepeat = target.closest(".actions :is([data-control=send], [data-control=time-out])");
+  if (!isSecond || mayRepeat || !mayHaveMoved) return;
   event.stopImmediatePropagation();
   event.preventDefault();
 }

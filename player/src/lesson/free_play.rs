@@ -13,7 +13,7 @@ use crate::{NextRequest, Player, Speed};
 /// further run begins, the number no longer matches, and the suspended run can't be resumed.
 #[derive(Default)]
 pub(crate) struct FreePlay {
-    previous: Option<(u64, Box<SuspendedLesson>)>,
+    previous: Option<(u64, Box<(SuspendedLesson, String)>)>,
     own: Option<(u64, Box<OwnRun>)>,
 }
 
@@ -32,18 +32,16 @@ impl Player {
             self.start(self.seed());
             return self.skip_to_figure();
         }
-        let (mut setup, was_playing) = (self.world().setup().clone(), self.is_playing());
+        let mut setup = self.world().setup().clone();
         Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));
         let previous = self.suspend_for(fresh(setup));
+        // Other new runs skip the wait for the first timeout, but this one is for showing why an election begins.
         self.start = self.run.history().begins_at();
-        // Normally, a new run skips the wait for the first election timeout. At the *auto* speed, that wait is short enough to watch, so
-        // start at the very beginning.
-        if was_playing && self.speed().is_auto() {
-            self.run.seek(self.start);
-        }
-        self.lesson.free_play.previous = Some((self.runs, Box::new(previous)));
+        self.run.seek(self.start);
+        let request = std::mem::replace(&mut self.request.text, NextRequest::default().text);
+        self.lesson.free_play.previous = Some((self.runs, Box::new((previous, request))));
         self.deselect();
-        self.set_playing(was_playing);
+        self.set_playing(false);
     }
 
     /// Whether the next undo returns to the run before *Start again*.
@@ -54,7 +52,9 @@ impl Player {
     /// Returns to the run before *Start again*.
     pub fn undo_start(&mut self) {
         if let Some((_, previous)) = self.lesson.free_play.previous.take() {
-            self.resume(*previous);
+            let (run, request) = *previous;
+            self.resume(run);
+            self.request.text = request;
         }
     }
 

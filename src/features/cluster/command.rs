@@ -104,7 +104,14 @@ impl CommandHandler<State> for Command {
             None => player.end_demonstration(),
         }
         match self {
-            Command::StartAgain => player.start_again(),
+            Command::StartAgain => {
+                // Free play waits at the beginning, unless the visitor has no way to start it.
+                let plays_on = player.is_playing() && player.is_free_play() && !screen.allowed.allows("play");
+                player.start_again();
+                if plays_on {
+                    player.set_playing(true);
+                }
+            }
             Command::NewSeed => screen.effects.push(SideEffect::RandomSeed),
             Command::Start(seed) => player.start(seed),
             Command::Resize(servers) => player.begin_with_servers(servers),

@@ -153,9 +153,11 @@ fn the_first_election_is_on_the_timeline() {
 }
 
 #[test]
-fn start_again_shows_why_an_election_starts() {
+fn start_again_waits_at_the_beginning_and_then_shows_why_an_election_starts() {
     for mut page in seeds() {
         update(&mut page, cluster::Command::StartAgain);
+        assert_eq!((page.player.world().now(), page.player.is_playing()), (Time::ZERO, false));
+        update(&mut page, time::Command::Play);
         assert_eq!(
             said(&page),
             "The servers just started and have no leader yet. The first server whose timer runs out asks for votes."
@@ -324,13 +326,14 @@ fn the_run_pauses_at_the_harm_and_the_replay_with_the_rule_has_none() {
 fn start_again_switches_the_rules_on_keeps_the_ticks_and_can_be_undone() {
     let mut page = free_play(7);
     press(&mut page, &[RuleOff(Flaw::CommitWithoutQuorum), Send, DONE]);
-    let digest = page.player.world().digest();
+    let (digest, request) = (page.player.world().digest(), page.player.request.text.clone());
     update(&mut page, cluster::Command::StartAgain);
+    assert_eq!(page.player.request.text, "set x 1");
     assert!(
         page.player.world().setup().flaws().is_empty() && page.view_context().ticks().contains(Feat::Commit)
     );
     update(&mut page, time::Command::Undo);
-    assert_eq!(page.player.world().digest(), digest);
+    assert_eq!((page.player.world().digest(), page.player.request.text), (digest, request));
 }
 
 #[test]

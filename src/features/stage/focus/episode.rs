@@ -12,7 +12,6 @@ use super::{StageFocus, counters, messages};
 use crate::features::prelude::*;
 use crate::features::stage::inputs::{StageInputs, visible};
 use crate::features::stage::label::{Anchor, Label, Tone};
-use crate::features::stage::servers::timers;
 
 pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     let is_shown_branch = inputs.run.branch().id() == inputs.player.run.branch().id();
@@ -169,11 +168,5 @@ fn of_open_election(outlook: &Outlook, inputs: StageInputs<'_>) -> Vec<Label> {
     let others =
         others.into_iter().filter(|hindrance| outlook.is_blocked() || !has_hope && stands(hindrance.server));
     labels.extend(behind.into_iter().chain(others).filter_map(hindrance));
-    if labels.is_empty() {
-        let first = timers::running(inputs)
-            .filter(|(host, _)| outlook.able.contains(host.id()))
-            .min_by_key(|(_, timer)| timer.left);
-        labels.extend(first.map(|(host, _)| Label::at(host.id(), Tone::Neutral, tr!("Times out first"))));
-    }
     labels
 }
