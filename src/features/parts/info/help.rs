@@ -9,12 +9,19 @@ pub use command::Command;
 
 pub(in crate::features) const DIALOG: &str = "help";
 
-/// The help dialog. It has no state, because `Screen` and `Player` store the visitor's choices.
+/// The help dialog. `Screen` and `Player` store the visitor's choices.
 #[derive(Default)]
-pub struct State;
+pub struct State {
+    /// Whether the shortcuts come first, because the visitor has opened the dialog with a key.
+    begins_with_keys: bool,
+}
 
 impl Feature for State {
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-        if cx.screen.has_dialog(DIALOG) { dialog::help(cx, on) } else { Html::default() }
+        if cx.screen.has_dialog(DIALOG) {
+            dialog::help(cx, self.begins_with_keys, on)
+        } else {
+            Html::default()
+        }
     }
 }

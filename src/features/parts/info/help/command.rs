@@ -7,8 +7,10 @@ use crate::features::prelude::*;
 
 commands! {
     "look", "View" {
-        /// Open or close the help dialog, which lists the shortcuts.
-        Toggle = button("help", "", "Keyboard shortcuts").icon(icon::HELP).help("Show or hide the keyboard shortcuts").keys(&["?"]);
+        /// Open the help dialog at its shortcuts, or close it.
+        ToggleByKey = button("help", "", "Keyboard shortcuts").help("Show or hide the keyboard shortcuts").keys(&["?"]);
+        /// Open or close the help dialog.
+        Toggle = button("help", "", "Keyboard shortcuts").icon(icon::HELP).help("Show or hide the keyboard shortcuts");
         /// Switch single-character shortcuts on or off.
         Shortcuts = button("shortcuts", "", "Single-key shortcuts").always();
         /// Choose how much a screen reader announces.
@@ -17,10 +19,15 @@ commands! {
 }
 
 impl CommandHandler<State> for Command {
-    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Toggle if screen.has_dialog(DIALOG) => return screen.close_dialog(player),
-            Command::Toggle => return screen.open_dialog(DIALOG, player),
+            Command::Toggle | Command::ToggleByKey if screen.has_dialog(DIALOG) => {
+                return screen.close_dialog(player);
+            }
+            Command::Toggle | Command::ToggleByKey => {
+                state.begins_with_keys = self == Command::ToggleByKey;
+                return screen.open_dialog(DIALOG, player);
+            }
             Command::SetVerbosity(verbosity) => player.caption.choose(verbosity),
             Command::Shortcuts => screen.preferences.ignores_characters ^= true,
         }

@@ -24,9 +24,9 @@ const GESTURES: [[&str; 2]; 5] = translatable([
     ["Drag along the timeline", "Go back and forward in time"],
 ]);
 
-/// Draws the help dialog: the symbols and the glossary, followed by the keyboard shortcuts or touch gestures. The browser keeps the focus
+/// Draws the help dialog: the symbols, the glossary, and the keyboard shortcuts or touch gestures. The browser keeps the focus
 /// in the dialog while it is open.
-pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
+pub(crate) fn help(cx: &ViewContext, begins_with_keys: bool, on: &Callback<Command>) -> Html {
     let allowed = &cx.screen.allowed;
     let levels = Verbosity::ALL
         .map(|level| (translated(level.name()).to_owned(), help::Command::SetVerbosity(level).into()));
@@ -39,12 +39,21 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
                  remembers your choice.") }</small>
         </>
     };
+    let keys = html! {
+        <div class="keys">
+            <h3>{ translated("Keyboard shortcuts") }</h3>
+            { switch(help::Command::Shortcuts, !cx.screen.preferences.ignores_characters, None, about, on) }
+            { shortcut_groups(allowed) }
+        </div>
+    };
+    let (keys_first, keys_last) = if begins_with_keys { (Some(keys), None) } else { (None, Some(keys)) };
     html! {
         <dialog class="help" aria-labelledby="help-title" {onclose}>
             <div class="card-top"><h2 id="help-title">{ translated("Help") }</h2>{ button(look::Command::Close, None, on) }</div>
             if let Some(root) = cx.screen.root() {
                 <p class="also">{ for PAGES.map(|(path, title, _)| html! { <a href={page_href(path, root, &cx.screen.location.address)}>{ translated(title) }</a> }) }</p>
             }
+            { keys_first.clone().unwrap_or_default() }
             <h3>{ translated("Symbols") }</h3>
             <ul class="symbols">
                 { cx.slot(Slot::Symbols, on) }
@@ -66,11 +75,7 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     }
                 </dl>
             </div>
-            <div class="keys">
-                <h3>{ translated("Keyboard shortcuts") }</h3>
-                { switch(help::Command::Shortcuts, !cx.screen.preferences.ignores_characters, None, about, on) }
-                { shortcut_groups(allowed) }
-            </div>
+            { keys_last.clone().unwrap_or_default() }
             <label class="say">{ translated("Screen reader announces ") }
                 { menu("say", translatable("What a screen reader announces"), levels.into(), help::Command::SetVerbosity(cx.player.caption.verbosity), on) }
             </label>
