@@ -183,3 +183,14 @@ test("no tool covers the name of a server, whatever panel is open, and a double 
   assert.equal(await page.evaluate(() => String(getSelection())), "");
   assert.deepEqual(errors, []);
 });
+
+test("the middle mouse button draws no cut", async () => {
+  const { page } = await open("?seed=1&paused");
+  await control(page, "cut").click();
+  const [left, right] = [await middle(page, 5), await middle(page, 2)];
+  await page.mouse.move(left.x - 70, left.y - 70);
+  await page.mouse.down({ button: "middle" });
+  await page.mouse.move(right.x + 70, right.y - 70, { steps: 8 });
+  await page.mouse.up({ button: "middle" });
+  assert.deepEqual((await state(page)).cut, []);
+});

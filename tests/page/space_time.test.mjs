@@ -238,3 +238,17 @@ test("on a phone it has all lanes, and nothing is wider than the screen", async 
   assert.equal(await page.locator(".lane-names button").count(), 5);
   assert.deepEqual(errors, []);
 });
+
+test("on a slide that is scaled with CSS, a click goes to the same moment", async () => {
+  const momentAt = async (scale) => {
+    const { page } = await open("?seed=1&load=250&start=600ms");
+    await page.keyboard.press("S");
+    await strip(page).waitFor();
+    await page.evaluate((scale) => (document.querySelector("raft-playground").style.scale = scale), scale);
+    const { x, y, width } = await atRest(page, () => strip(page).boundingBox());
+    await page.mouse.click(x + width / 4, y + 4);
+    return (await state(page)).now_us;
+  };
+  const [plain, scaled] = [await momentAt(1), await momentAt(0.5)];
+  assert.ok(plain < 600_000 && Math.abs(plain - scaled) < 5_000, `${plain} and ${scaled}`);
+});

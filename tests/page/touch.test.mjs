@@ -139,6 +139,18 @@ test("the timeline follows a finger, even one that first slips off it", async ()
   assert.equal((await state(page)).now_us, expected);
 });
 
+test("a finger that swipes up from an embedded timeline scrolls the host page, and doesn't rewind", async () => {
+  const body = '<meta name="viewport" content="width=device-width"><raft-playground seed="1"></raft-playground><p style="height: 200vh">';
+  const { page } = await openPage(body, { ...PHONE, firstVisit: true });
+  await aLeader(page);
+  await page.evaluate(() => document.querySelector("raft-playground").pause());
+  const from = await pointOn(page.locator("[data-tape]"), 0.02);
+  const [{ now_us }, scrolled] = [await state(page), await page.evaluate(() => scrollY)];
+  await swipe(page, [from, moved(from, 0, -200)]);
+  await until(page, (scrolled) => scrolled < scrollY, scrolled);
+  assert.equal((await state(page)).now_us, now_us);
+});
+
 test("each handle of the timing diagram follows a finger, even one that first slips off it", async () => {
   const page = await paused(PHONE, "W");
   await unfoldWorld(page);

@@ -110,7 +110,7 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
             <div class="track" data-tape="" role="slider" tabindex="0" aria-label={translated("Time")} ref={track}
                 aria-valuemin={millis(timeline.scale.from)} aria-valuemax={&here.end_millis}
                 aria-valuenow={&here.now_millis} aria-valuetext={&here.description} aria-describedby="tape-summary"
-                onpointerdown={&pointer} onpointermove={&pointer} onpointerleave={&pointer}>
+                onpointerdown={&pointer} onpointermove={&pointer} onpointerup={&pointer} onpointerleave={&pointer}>
                 <div class="frames">
                     { memo(marks, (timeline.clone(), width)) }
                     <i class="ahead" ~style={moved(ahead)} />
@@ -143,13 +143,16 @@ fn pointer(track: NodeRef, scale: Scale, hover: SetHover, on: Callback<Command>)
         let Some(track) = track.cast::<Element>() else { return };
         let fraction = fraction(&track, event.client_x());
         let scrub = |fraction| on.emit(time::Command::Scrub(scale.time(fraction)).into());
+        let is_finger = event.pointer_type() == "touch";
         match &*event.type_() {
             "pointerdown" if event.button() == 0 => {
                 // This only fails if the pointer is gone, and then there is nothing to capture.
                 let _ = track.set_pointer_capture(event.pointer_id());
                 hover.set(None);
-                fraction.into_iter().for_each(scrub);
+                // A finger may be about to scroll the host page, so it only counts once it moves sideways or lifts.
+                fraction.into_iter().filter(|_| !is_finger).for_each(scrub);
             }
+            "pointerup" if is_finger => fraction.into_iter().for_each(scrub),
             "pointermove" if track.has_pointer_capture(event.pointer_id()) => {
                 fraction.into_iter().for_each(scrub)
             }

@@ -22,7 +22,7 @@ pub(crate) fn Pad(PadProps { layout, on }: &PadProps) -> Html {
     let points = points(&stroke);
     let pointer =
         Callback::from(move |event: PointerEvent| match (&*event.type_(), locate(&event, layout)) {
-            ("pointerdown", Some((pad, at))) => {
+            ("pointerdown", Some((pad, at))) if event.button() == 0 => {
                 event.prevent_default();
                 // If capturing the pointer fails, the line ends at the edge of the surface.
                 let _ = pad.set_pointer_capture(event.pointer_id());

@@ -46,26 +46,29 @@ pub(super) fn Diagram(DiagramProps { drawing, from, layout, words, overlay, on }
     let measured = emit.clone();
     use_size(&node, move |width, height| measured.emit(Measure(width, height)));
     let (layout, from, area, pointed) = (*layout, *from, node.clone(), emit.clone());
-    let is_far = |x: i32, event: &PointerEvent| DRAG_THRESHOLD < (event.client_x() - x).abs();
-    let pointer = Callback::from(move |event: PointerEvent| match (&*event.type_(), press.get()) {
-        ("pointerdown", _) if event.button() == 0 => {
-            // This only fails if the pointer is gone, and then there is nothing to capture.
-            let _ = area.cast::<Element>().map(|area| area.set_pointer_capture(event.pointer_id()));
-            press.set(Some(Press { x: event.client_x(), from, has_moved: false }));
+    let pointer = Callback::from(move |event: PointerEvent| {
+        match (&*event.type_(), press.get(), pixel_of(&area, &event)) {
+            ("pointerdown", _, Some(at)) if event.button() == 0 => {
+                // This only fails if the pointer is gone, and then there is nothing to capture.
+                let _ = area.cast::<Element>().map(|area| area.set_pointer_capture(event.pointer_id()));
+                press.set(Some(Press { x: at.x, from, has_moved: false }));
+            }
+            ("pointermove", Some(Press { x, from, has_moved }), Some(at))
+                if has_moved || DRAG_THRESHOLD < (at.x - x).abs() =>
+            {
+                press.set(Some(Press { x, from, has_moved: true }));
+                pointed.emit(BeginAt(layout.time(from, f64::from(x - at.x))));
+            }
+            ("pointermove", None, at) => pointed.emit(Hover(at)),
+            ("pointerup", Some(Press { has_moved, .. }), at) => {
+                press.set(None);
+                let clicked = at.filter(|_| !has_moved);
+                pointed.emit(clicked.map_or(EndDrag, space_time::Command::Press));
+            }
+            ("pointercancel", ..) => press.set(None),
+            ("pointerleave", ..) => pointed.emit(Hover(None)),
+            _ => {}
         }
-        ("pointermove", Some(Press { x, from, has_moved })) if has_moved || is_far(x, &event) => {
-            press.set(Some(Press { x, from, has_moved: true }));
-            pointed.emit(BeginAt(layout.time(from, f64::from(x - event.client_x()))));
-        }
-        ("pointermove", None) => pointed.emit(Hover(pixel_of(&area, &event))),
-        ("pointerup", Some(Press { has_moved, .. })) => {
-            press.set(None);
-            let clicked = pixel_of(&area, &event).filter(|_| !has_moved);
-            pointed.emit(clicked.map_or(EndDrag, space_time::Command::Press));
-        }
-        ("pointercancel", _) => press.set(None),
-        ("pointerleave", _) => pointed.emit(Hover(None)),
-        _ => {}
     });
     let onkeydown = move |event: KeyboardEvent| {
         let held = event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key();
@@ -95,9 +98,13 @@ pub(super) fn Diagram(DiagramProps { drawing, from, layout, words, overlay, on }
     }
 }
 
+/// Where the pointer is in the diagram's own pixels. Those differ from the screen's pixels on a slide that is scaled with CSS.
 fn pixel_of(node: &NodeRef, event: &PointerEvent) -> Option<Pixel> {
-    let bounds = node.cast::<Element>()?.get_bounding_client_rect();
-    Some(Pixel { x: event.client_x() - bounds.left() as i32, y: event.client_y() - bounds.top() as i32 })
+    let area = node.cast::<Element>()?;
+    let bounds = area.get_bounding_client_rect();
+    let scale = f64::from(area.client_width()) / bounds.width().max(1.0);
+    let own = |on_screen: i32, edge: f64| ((f64::from(on_screen) - edge) * scale).round() as i32;
+    Some(Pixel { x: own(event.client_x(), bounds.left()), y: own(event.client_y(), bounds.top()) })
 }
 
 fn translate_x(x: f64) -> JsValue {
