@@ -2,10 +2,12 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, look, notice, start } from "./visit.mjs";
+import { aLeader, drawn, look, notice, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
+
+const STILL = ".headline, .sentence, .asked, .server .body, .logs, .bottom button, .way button";
 
 const places = (page, selector) =>
   look(
@@ -22,7 +24,7 @@ for (const [width, height] of [
   [1280, 800],
   [390, 844],
 ]) {
-  test(`at ${width} pixels a notice leaves the playback in its place, covers no headline and no control, and goes with the next thing`, async () => {
+  test(`at ${width} pixels a notice moves nothing, leaves the playback free, and goes with the next thing`, async () => {
     const { page, errors } = await open("?seed=1&speed=1", { viewport: { width, height } });
     await aLeader(page);
     await page.keyboard.press("Space");
@@ -31,16 +33,13 @@ for (const [width, height] of [
       [["2", "d"], "Select a message first"],
     ]) {
       for (const key of keys.slice(0, -1)) await page.keyboard.press(key);
-      const before = await places(page, ".bottom button");
+      const before = await places(page, STILL);
       await page.keyboard.press(keys.at(-1));
       const told = notice(page, words);
       await told.waitFor();
-      assert.deepEqual(await places(page, ".bottom button"), before);
+      assert.deepEqual(await places(page, STILL), before);
       const { x, y, width, height } = await told.boundingBox();
-      const controls = await places(
-        page,
-        ".headline, .server .body, .top :is(button, select, summary), .card-top button, .bottom button, [role=tab]",
-      );
+      const controls = await places(page, ".server .body, .actions button, .bottom button");
       const isOver = ([left, top, right, bottom]) => left < x + width && x < right && top < y + height && y < bottom;
       assert.deepEqual(controls.filter(isOver), []);
       assert.equal(await page.locator("[data-say]", { hasText: words }).count(), 1, "a screen reader says it once");
@@ -50,3 +49,14 @@ for (const [width, height] of [
     assert.deepEqual(errors, []);
   });
 }
+
+test("a notice at a lesson's question moves nothing", async () => {
+  const { page } = await open("?scenario=log-you-late", { firstVisit: true });
+  await page.locator(".quiz").waitFor();
+  await drawn(page);
+  const before = await places(page, STILL);
+  await page.keyboard.press("PageDown");
+  await page.locator(".notice").waitFor();
+  await drawn(page);
+  assert.deepEqual(await places(page, STILL), before);
+});
