@@ -1,12 +1,14 @@
 //! Text about actions: what a visitor or a scenario does to the cluster.
 
 use language::{tr, translatable, translated, translated_with};
-use raft::ServerSet;
-use sim::{Action, ClusterAction, LinkAction, Links, MessageAction, MessageId, ServerAction, Setting};
+use raft::{ServerId, ServerSet};
+use sim::{
+    Action, ClusterAction, LinkAction, Links, MessageAction, MessageId, Permille, ServerAction, Setting,
+};
 
-use super::words::{client_name, list, millis, operation_phrase};
+use super::settings::{self, percent, span};
+use super::words::{client_name, client_subject, list, millis, operation_phrase};
 use super::{Sentence, interception, membership, plain};
-use crate::Instruction;
 use crate::servers::{NO_MAJORITY, OperandValue, Verb};
 
 pub(super) fn describe(action: &Action) -> Sentence {
@@ -15,17 +17,6 @@ pub(super) fn describe(action: &Action) -> Sentence {
             return interception::begins(*pattern, *how);
         }
         Action::Cluster(ClusterAction::StopIntercepting(pattern)) => return interception::ends(*pattern),
-        Action::Server(server, action)
-            if let Some((Verb { sentence: [does, detail], .. }, value)) = Verb::of(action) =>
-        {
-            let value = match value {
-                OperandValue::None => String::new(),
-                OperandValue::Duration(length) => millis(length),
-                OperandValue::Entry(None) => tr!("its last entry"),
-                OperandValue::Entry(Some(index)) => tr!("entry {index}"),
-            };
-            (Some(*server), translated_with(does, &[server, &value]), *detail)
-        }
         Action::Cluster(ClusterAction::Request { client, via, operation }) => {
             let request = tr!("New request for {}: {}", client_name(*client), operation_phrase(*operation));
             let headline = match via {
@@ -34,11 +25,6 @@ pub(super) fn describe(action: &Action) -> Sentence {
             };
             return Sentence { server: *via, ..plain(headline, "") };
         }
-        Action::Server(server, ServerAction::SetState(_)) => (
-            Some(*server),
-            tr!("{server}'s state is set by hand"),
-            translatable("It starts from the given state, which it did not reach by itself."),
-        ),
         Action::Set(Setting::ApplyTime(Some(time)))
         | Action::Server(_, ServerAction::Set(Setting::ApplyTime(Some(time)))) => {
             let server = if let Action::Server(server, _) = action { Some(*server) } else { None };
@@ -54,8 +40,12 @@ pub(super) fn describe(action: &Action) -> Sentence {
                 ),
             )
         }
-        Action::Links(links, LinkAction::Cut) => (None, links_are(*links, true), ""),
-        Action::Links(links, LinkAction::Heal) => (None, links_are(*links, false), ""),
+        Action::Server(server, action) => {
+            let (headline, detail) = of_server(*server, action);
+            (Some(*server), headline, detail)
+        }
+        Action::Set(setting) => (None, settings::headline(*setting), ""),
+        Action::Links(links, action) => (None, of_links(*links, *action), ""),
         Action::Message(id, action) => {
             let (headline, detail) = fate(*id, *action);
             (None, headline, detail)
@@ -84,24 +74,62 @@ pub(super) fn describe(action: &Action) -> Sentence {
             tr!("From here on, the servers follow Raft"),
             translatable("They keep their terms, votes and logs, and the messages in flight."),
         ),
-        // The remaining actions have no sentence of their own, so the headline shows them as statements of the scenario language.
-        action => (None, Instruction::from(action).to_string(), ""),
+        Action::Cluster(ClusterAction::GiveUp(client)) => {
+            (None, tr!("{} gives up its request", client_subject(*client)), "")
+        }
     };
     Sentence { server, ..plain(headline, translated(detail)) }
 }
 
+/// The headline and the detail for an action on a server.
+fn of_server(server: ServerId, action: &ServerAction) -> (String, &'static str) {
+    if let Some((Verb { sentence: [does, detail], .. }, value)) = Verb::of(action) {
+        let value = match value {
+            OperandValue::None => String::new(),
+            OperandValue::Duration(length) => millis(length),
+            OperandValue::Entry(None) => tr!("its last entry"),
+            OperandValue::Entry(Some(index)) => tr!("entry {index}"),
+        };
+        return (translated_with(does, &[&server, &value]), detail);
+    }
+    match *action {
+        ServerAction::SetDiskLatency(time) => {
+            (tr!("{server}'s disk now takes {} for a write", span(time)), "")
+        }
+        ServerAction::SetClock(rate) => {
+            (tr!("{server}'s clock now runs at {} of the true speed", percent(rate.get().into())), "")
+        }
+        ServerAction::Set(setting) => (tr!("{} for {server} only", settings::headline(setting)), ""),
+        // Only `SetState` is left, because every other action has a verb.
+        _ => (
+            tr!("{server}'s state is set by hand"),
+            translatable("It starts from the given state, which it did not reach by itself."),
+        ),
+    }
+}
+
 /// The headline for an action on links: *The link from S1 to S2 is cut*.
-fn links_are(Links { from, to, both_ways }: Links, is_cut: bool) -> String {
+fn of_links(Links { from, to, both_ways }: Links, action: LinkAction) -> String {
     let whom = if to == Links::ALL.to { tr!("the others") } else { list(to) };
     let who = list(from);
     let ends = if both_ways { tr!("between {who} and {whom}") } else { tr!("from {who} to {whom}") };
-    match (from.len() == 1 && to.len() == 1, is_cut) {
-        (_, true) if from == to => tr!("All links are cut"),
-        (_, false) if from == to => tr!("All links are healed"),
-        (true, true) => tr!("The link {ends} is cut"),
-        (true, false) => tr!("The link {ends} is healed"),
-        (false, true) => tr!("The links {ends} are cut"),
-        (false, false) => tr!("The links {ends} are healed"),
+    let is_one = from.len() == 1 && to.len() == 1;
+    let messages =
+        if from == Links::ALL.from && from == to { tr!("Messages") } else { tr!("Messages {ends}") };
+    let chance = |share: Permille| percent(share.get().into());
+    match action {
+        LinkAction::Cut if from == to => tr!("All links are cut"),
+        LinkAction::Heal if from == to => tr!("All links are healed"),
+        LinkAction::Cut if is_one => tr!("The link {ends} is cut"),
+        LinkAction::Heal if is_one => tr!("The link {ends} is healed"),
+        LinkAction::Cut => tr!("The links {ends} are cut"),
+        LinkAction::Heal => tr!("The links {ends} are healed"),
+        LinkAction::SetLatency(time) => tr!("{messages} now take {}", span(time)),
+        LinkAction::SetLoss(share) => tr!("{messages} are now lost {} of the time", chance(share)),
+        LinkAction::SetDuplication(share) => {
+            tr!("{messages} are now duplicated {} of the time", chance(share))
+        }
+        LinkAction::SetReordering(share) => tr!("{messages} are now reordered {} of the time", chance(share)),
     }
 }
 
@@ -130,7 +158,42 @@ fn partition(groups: &[ServerSet]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft::{Change, Duration, ServerId};
+    use raft::{Change, Duration};
+    use sim::{ClockRate, Span};
+
+    #[test]
+    fn a_changed_setting_is_a_sentence_with_the_new_value() {
+        let check = |action: Action, expected: &str| assert_eq!(describe(&action).headline, expected);
+        let on_s2 = |action| Action::Server(ServerId::new(2), action);
+        let from_s1 = Links { from: ServerSet::first(1), ..Links::ALL };
+        let latency = Span { min: Duration::from_micros(500), max: Duration::from_millis(20) };
+        check(Action::Links(Links::ALL, LinkAction::SetLatency(latency)), "Messages now take 0.5–20 ms");
+        check(
+            Action::Links(from_s1, LinkAction::SetLoss(Permille::new(25).unwrap())),
+            "Messages from S1 to the others are now lost 2.5% of the time",
+        );
+        check(
+            Action::Links(Links::ALL, LinkAction::SetLoss(Permille::ZERO)),
+            "Messages are now lost 0% of the time",
+        );
+        check(
+            on_s2(ServerAction::SetDiskLatency(Span::millis(100, 100))),
+            "S2's disk now takes 100 ms for a write",
+        );
+        check(
+            on_s2(ServerAction::SetClock(ClockRate::MAX)),
+            "S2's clock now runs at 1000% of the true speed",
+        );
+        check(
+            on_s2(ServerAction::Set(Setting::PreVote(true))),
+            "The pre-vote option is switched on for S2 only",
+        );
+        check(Action::Set(Setting::MaxBatch(3)), "The max-batch option is now 3");
+        check(
+            Action::Set(Setting::LoadInterval(Some(Duration::from_millis(20)))),
+            "A client now sends a request every 20 ms",
+        );
+    }
 
     #[test]
     fn actions_are_narrated() {

@@ -19,7 +19,8 @@ pub(super) fn when_effective(index: LogIndex, membership: Membership, leaves_joi
 }
 
 /// The requested change as a verb phrase, such as *add S4 as a voter*.
-pub(super) fn requested_change(change: Change) -> String {
+#[must_use]
+pub fn requested_change(change: Change) -> String {
     match change {
         Change::AddLearner(server) => tr!("add {server} as a learner"),
         Change::AddVoter(server) => tr!("add {server} as a voter"),

@@ -5,22 +5,11 @@ use raft::ServerSet;
 use sim::{Action, ClusterAction, EventKind, LinkAction, Links, ServerAction, Setting, SettingUnit};
 
 use super::Words;
-use crate::text::servers;
+use crate::text::{duration, servers};
 
 /// The sentence for an action, whoever did it.
 pub(super) fn what_happened(action: &Action) -> String {
-    change_of_setting(action).unwrap_or_else(|| Words::of_event(EventKind::Acted(action.clone())).headline)
-}
-
-/// The sentence for an action that changes a setting. It is needed because the event list shows such an action only as a scenario
-/// statement.
-pub(super) fn change_of_setting(action: &Action) -> Option<String> {
-    let is_narrated = matches!(
-        action,
-        Action::Set(Setting::ApplyTime(Some(_)))
-            | Action::Server(_, ServerAction::Set(Setting::ApplyTime(Some(_))))
-    );
-    Some(tr!("Changed: {}.", setting_of(action).filter(|_| !is_narrated)?))
+    Words::of_event(EventKind::Acted(action.clone())).headline
 }
 
 /// The name of the setting that an action changes, if it changes one.
@@ -79,6 +68,13 @@ pub(super) fn you_did(action: &Action) -> String {
             Some(tr!("You asked the leader to hand over to {to}."))
         }
         Action::Cluster(ClusterAction::GiveUp(_)) => Some(tr!("You made a client give up.")),
+        Action::Cluster(ClusterAction::ChangeMembership { change, .. }) => {
+            Some(tr!("You asked the leader to {}.", scenario::requested_change(*change)))
+        }
+        Action::Set(Setting::LoadInterval(Some(interval))) => {
+            Some(tr!("You made a client send a request every {}.", duration(*interval)))
+        }
+        Action::Set(Setting::LoadInterval(None)) => Some(tr!("You stopped the automatic requests.")),
         Action::Set(setting) => switched(*setting),
         _ => None,
     };

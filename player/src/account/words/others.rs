@@ -7,7 +7,7 @@ use raft::{LogIndex, Reason, ServerId, Term};
 use scenario::entry_range;
 use sim::{Action, Endpoint, EventKind, LossCause, MessageAction, ServerAction, Setting, SettingUnit};
 
-use super::{Speaker, Voice, Words, deeds, joined, why_it_stood, with_rule_off};
+use super::{Speaker, Voice, Words, joined, why_it_stood, with_rule_off};
 use crate::account::{Delivery, Effect, HandledMessage, MembershipChange, MessageKind, Motive, Repair};
 use crate::text::{self, configuration, servers};
 
@@ -151,10 +151,7 @@ impl Speaker<'_> {
             }
             (_, Effect::AllHealed) => only(tr!("All links work again.")),
             (_, Effect::Decided { server, reason }) => Words::of_sentence(text::reason(server, reason)),
-            (_, Effect::None | Effect::LostVote { .. }) => match deeds::change_of_setting(action) {
-                Some(change) => only(change),
-                None => Words::of_event(EventKind::Acted(action.clone())),
-            },
+            (_, Effect::None | Effect::LostVote { .. }) => Words::of_event(EventKind::Acted(action.clone())),
         }
     }
 
