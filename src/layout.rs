@@ -57,7 +57,7 @@ pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -
             if cx.player.scene.is_list() && cx.player.scene != Scene::Figure && cx.screen.location.site.is_none() {
                 <div class="top">{ button(look::Command::Show(Scene::Frame), None, on) }</div>
             }
-            { notices::notices(cx.player.notices.list(), on) }
+            { notices::notices(cx, on) }
             { content }
             // This view is empty unless the browser is printing.
             if cx.player.scene == Scene::Frame {

@@ -1,6 +1,5 @@
 //! Short texts that several views share.
 
-use experiment::translated_branch_name;
 use language::tr;
 use raft::Duration;
 use sim::{BranchId, Host, Status};
@@ -77,9 +76,9 @@ pub(crate) fn letter(branch: BranchId) -> String {
     }
 }
 
-/// The name of a branch with its letter: *B: crash S1 instead*.
-pub(crate) fn full_name(branch: BranchId, name: &str) -> String {
-    tr!("{}: {}", letter(branch), translated_branch_name(name))
+/// The name of a branch with its letter: *B: Crash S1 instead*.
+pub(crate) fn full_name(branch: BranchId, name: impl std::fmt::Display) -> String {
+    tr!("{}: {}", letter(branch), name)
 }
 
 #[cfg(test)]

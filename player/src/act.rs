@@ -2,18 +2,18 @@
 //!
 //! [`Player::check`] asks the simulation whether an action is possible, so that each rule is implemented once.
 
-use language::translatable;
+use language::{translatable, translated};
 use raft::{Change, ChangeRefusal, Leader, ServerId, State, TransferRefusal};
 use scenario::Instruction;
 use sim::{ClusterAction, Host, LinkAction, Refused, ServerAction, World};
 
-use crate::Player;
 use crate::changed::Changed;
 use crate::event::{Dropped, PlayerEvent};
 use crate::explain::caption::describe_last_step;
 use crate::reading::QUESTIONS_FIRST;
 use crate::refusal::Unavailable;
 use crate::servers::{all_servers, has_quorum, is_unresponsive, membership, sides};
+use crate::{Player, Scene};
 
 /// After the visitor crashes a server or cuts a link, the *auto* speed waits this long (in wall-clock time) before it accelerates playback.
 /// This leaves time for a second action.
@@ -113,11 +113,13 @@ impl Player {
         if is_done {
             self.undo.record(here);
             self.changed = Changed::since(before);
-        }
-        if is_done {
             self.caption.sync(self.run.feed());
             self.caption.announce_result(describe_last_step(&self.run));
             self.caption.is_about_step = false;
+        }
+        // A lesson says in its own words how to get back to its course.
+        if self.run.branch().id() != here.branch && self.scene == Scene::Frame && !self.has_words() {
+            self.inform_of_branch(translated("The old future is kept as a branch."), here.branch);
         }
         result
     }

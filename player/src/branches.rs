@@ -8,9 +8,9 @@ use language::tr;
 use raft::Time;
 use sim::{Branch, BranchError, BranchId, Target};
 
-use crate::Player;
 use crate::run::BranchMoment;
 use crate::undo::Undo;
+use crate::{Player, text};
 
 pub use compare::BranchComparison;
 pub use without::NO_FLAW;
@@ -34,9 +34,14 @@ impl Player {
         }
     }
 
-    /// The name of a branch, or an empty string if the branch doesn't exist.
-    pub fn branch_name(&self, branch: BranchId) -> &str {
-        self.branch(branch).map_or("", Branch::name)
+    /// The name of a branch as the visitor reads it, or an empty string if the branch doesn't exist. Links and the API have another name
+    /// for a branch that is named after an action: the action's statement in the scenario language.
+    pub fn branch_name(&self, branch: BranchId) -> String {
+        let Some(branch) = self.branch(branch) else { return String::new() };
+        match experiment::naming_action(branch).map(text::action) {
+            Some(action) => tr!("{action} instead"),
+            None => experiment::translated_branch_name(branch.name()),
+        }
     }
 
     /// Switches to another branch at `time`. If `time` is `None`, the current virtual time is kept, provided that the branch forked before
@@ -59,6 +64,7 @@ impl Player {
     pub fn rename(&mut self, branch: BranchId, name: &str) {
         let name = name.trim();
         if !name.is_empty()
+            && name != self.branch_name(branch)
             && let Err(error) = self.run.rename(branch, name)
         {
             self.notify(self.refusal_of(error));
@@ -75,7 +81,7 @@ impl Player {
     }
 
     fn refusal_of(&self, error: BranchError) -> String {
-        let name = |branch| format!("“{}”", experiment::translated_branch_name(self.branch_name(branch)));
+        let name = |branch| format!("“{}”", self.branch_name(branch));
         match error {
             BranchError::CursorIsThere(branch) => {
                 tr!("Can't delete {}, because it is open. Switch to another branch first", name(branch))

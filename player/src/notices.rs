@@ -1,5 +1,7 @@
 //! Notices for the visitor. Most notices respond to the visitor's latest action, so the next action removes them.
 
+use sim::BranchId;
+
 use crate::Player;
 use crate::refusal::Unavailable;
 
@@ -12,6 +14,8 @@ pub struct Notice {
     pub text: String,
     /// Whether the notice reports a failure.
     pub is_error: bool,
+    /// A branch that the notice offers to compare with the current one.
+    pub other_branch: Option<BranchId>,
     until: Until,
 }
 
@@ -88,6 +92,14 @@ impl Player {
         self.push_notice(text.to_owned(), false, Until::NextAction);
     }
 
+    /// Reports that the run has left `branch` for a new branch, and offers to compare the two.
+    pub(crate) fn inform_of_branch(&mut self, text: &str, branch: BranchId) {
+        self.inform(text);
+        if let Some(notice) = self.notices.list.last_mut() {
+            notice.other_branch = Some(branch);
+        }
+    }
+
     /// Warns that a run from another version of the playground may differ. `Notices::drop_version_warning` removes the warning if a
     /// more specific notice follows.
     pub(crate) fn warn_of_version(&mut self, text: String) {
@@ -108,7 +120,7 @@ impl Player {
             self.notices.list.remove(0);
         }
         self.notices.count += 1;
-        self.notices.list.push(Notice { id: self.notices.count, text, is_error, until });
+        self.notices.list.push(Notice { id: self.notices.count, text, is_error, other_branch: None, until });
     }
 
     /// Shows the note from the sender of a link. The note stays until it is dismissed, because the visitor may want to read it again

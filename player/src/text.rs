@@ -6,7 +6,10 @@ use raft::{
     AppendOutcome, Body, Command, InstallOutcome, Membership, ServerId, ServerSet, Time, VotePurpose,
 };
 use scenario::{ScenarioErrors, Sentence};
-use sim::{Answer, Ask, Endpoint, EventKind, Operation, Packet};
+use sim::{
+    Action, Answer, Ask, ClusterAction, Endpoint, EventKind, LinkAction, Links, Operation, Packet,
+    ServerAction,
+};
 
 /// Shortens a text so that it can be quoted.
 pub fn short(text: &str) -> String {
@@ -62,6 +65,25 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
 pub fn reason(server: ServerId, reason: raft::Reason) -> Sentence {
     let event = sim::Event { at: Time::ZERO, step: 0, kind: sim::EventKind::Explained { server, reason } };
     scenario::narrate(&event).expect("each reason has a sentence")
+}
+
+/// A short name for an action, such as *Crash S1*. An action that has no button in free play is named by its headline.
+pub fn action(action: &Action) -> String {
+    match *action {
+        Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced) => tr!("Crash {server}"),
+        Action::Server(server, ServerAction::Restart) => tr!("Restart {}", server),
+        Action::Server(server, ServerAction::TimeOut) => tr!("Time out {server}"),
+        Action::Cluster(ClusterAction::Partition(_)) => tr!("Split the network"),
+        Action::Links(Links::ALL, LinkAction::Heal) => tr!("Heal all"),
+        Action::Cluster(ClusterAction::Request { operation: Operation::Get { key }, .. }) => {
+            tr!("Read {key}")
+        }
+        Action::Cluster(ClusterAction::Request { operation: write, .. }) => tr!("Send {}", operation(write)),
+        _ => {
+            let event = sim::Event { at: Time::ZERO, step: 0, kind: EventKind::Acted(action.clone()) };
+            scenario::narrate(&event).map_or_else(String::new, |sentence| sentence.headline)
+        }
+    }
 }
 
 /// The text with a capital first letter.

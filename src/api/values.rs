@@ -67,9 +67,7 @@ pub const WHOLE: &[Named<Page>] = &[
     named("speed", "the playback speed: `1/50`, also for `auto`", |page| {
         page.player.speed().ratio().to_string()
     }),
-    named("branch", "the name of the current branch", |page| {
-        page.player.branch_name(page.player.run.branch().id()).to_owned()
-    }),
+    named("branch", "the name of the current branch", |page| page.player.run.branch().name().to_owned()),
     named("scenario", "the title of the scenario, or `none`", |page| {
         page.player.scenario_title().unwrap_or(NONE).to_owned()
     }),

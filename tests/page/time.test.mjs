@@ -104,7 +104,7 @@ test("an action in the past creates a branch that can be opened, compared, renam
   // Compare the two branches.
   await page.locator(`[data-branch="${first}"] [data-control="compare"]`).click();
   await page.locator(".difference").waitFor();
-  assert.match(await page.locator(".difference").innerText(), /the first run/);
+  assert.match(await page.locator(".difference").innerText(), /^The first difference:\nBranch B\b.*\.\nBranch A\b.*\.$/);
   assert.equal(await page.locator(".pictures .picture").count(), 2);
   const role = (picture) => page.locator(picture).locator(`[data-server="${leader}"]`).getAttribute("data-role");
   assert.deepEqual([await role(".pictures > .picture"), await role(".beside .picture >> visible=true")], ["crashed", "leader"]);
@@ -132,6 +132,35 @@ test("an action in the past creates a branch that can be opened, compared, renam
   await holds(page, (now) => now.branches.length === 1);
   assert.deepEqual(errors, []);
 });
+
+test("the notice about a new branch opens the comparison", async () => {
+  const { page } = await ran(4_000_000);
+  const { leader } = await state(page);
+  await drag(page, 0.6, 0.4);
+  await page.keyboard.press(String(leader));
+  await page.keyboard.press("c");
+  await page.locator(".notice", { hasText: "The old future is kept" }).getByRole("button", { name: "Compare" }).click();
+  await page.locator(".difference").waitFor();
+  assert.equal(await page.locator(".notice").count(), 0);
+});
+
+for (const [width, staysOpen] of [
+  [390, false],
+  [1280, true],
+]) {
+  test(`at ${width} px, a replay without the flaw ${staysOpen ? "leaves Details open" : "closes Details, which covers it"}`, async () => {
+    const { page } = await open("tools/world/?seed=7&speed=1", { firstVisit: true, viewport: { width, height: 664 } });
+    await page.locator(".drawer").waitFor();
+    await page.evaluate(() => document.querySelector("raft-playground").run("flaw vote-twice on"));
+    const { now_us } = await state(page);
+    await holds(page, (now, us) => us + 500_000 < now.now_us, now_us);
+    await page.locator(".app").press("Y");
+    await holds(page, (now) => now.branches.length === 2);
+    await page.locator(".actions").waitFor();
+    assert.equal(await page.locator(".drawer").isVisible(), staysOpen);
+    assert.equal(await page.locator(".notice [data-control=compare]").count(), Number(staysOpen));
+  });
+}
 
 test("undo goes back to before the last action, and redo returns", async () => {
   const { page, errors } = await ran(2_000_000);

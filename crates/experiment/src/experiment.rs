@@ -1,11 +1,11 @@
 //! The experiment and its main loop.
 
 use check::Judges;
-use language::translatable;
 use raft::{ServerId, Time};
-use scenario::{Director, Failure, Instruction, Scenario, scenario_of};
+use scenario::{Director, Failure, Scenario, scenario_of};
 use sim::{Action, Branch, BranchError, BranchId, Event, History, Moment, Refused, Setup, SetupError, World};
 
+use crate::branch_name::{self, named_after};
 use crate::chronicle::Chronicle;
 use crate::destination::Seek;
 use crate::extension::Extension;
@@ -70,7 +70,7 @@ impl Experiment {
     }
 
     /// The name of the first branch.
-    pub const FIRST_BRANCH: &str = translatable("the first run");
+    pub const FIRST_BRANCH: &str = branch_name::FIRST;
 
     // ── Queries at the cursor ──
 
@@ -442,14 +442,14 @@ impl<W: Watch> Experiment<W> {
     ///
     /// If the action is refused, or there are too many branches. Then nothing changes.
     pub fn act(&mut self, action: Action) -> Result<(), Refused> {
-        let (branch, name) = (self.branch().id(), Instruction::from(&action));
+        let (branch, name) = (self.branch().id(), named_after(&action));
         let before = self.happened.len();
         self.history.act(action, &mut self.happened)?;
         self.happened.drain(..before);
         self.pending_seek = None;
         let new = self.branch().id();
         if new != branch {
-            self.history.rename(new, &format!("{name} instead")).expect("the cursor is on it");
+            self.history.rename(new, &name).expect("the cursor is on it");
         }
         Ok(())
     }

@@ -51,7 +51,7 @@ impl Player {
                 let Repetition { redo, reports, plays } = repetition;
                 self.arrive(None);
                 if reports {
-                    self.inform(&self.replay_summary(&redo));
+                    self.inform_of_branch(&self.replay_summary(&redo), redo.of());
                 }
                 if plays {
                     self.play_rerun(&redo);
@@ -105,8 +105,6 @@ impl Player {
                 ),
             };
         }
-        summary += language::gap();
-        summary += translated("Press b to compare both branches.");
         summary
     }
 }

@@ -1,12 +1,10 @@
 //! Labels the visitor's actions in a replay with the names of the buttons that triggered them.
 
 use experiment::Experiment;
-use language::{lesson_line, tr};
+use language::lesson_line;
 use raft::Time;
-use scenario::{Scenario, Statement, narrate};
-use sim::{
-    Action, ClusterAction, Event, EventKind, LinkAction, Links, Moment, Operation, ServerAction, World,
-};
+use scenario::{Scenario, Statement};
+use sim::{Action, ClusterAction, Event, EventKind, Moment, ServerAction, World};
 
 use crate::text;
 
@@ -65,20 +63,7 @@ pub(super) fn of_free_play(actions: &[(Moment, Event)]) -> Vec<(Time, String)> {
 
 fn name(event: &Event) -> Option<String> {
     let EventKind::Acted(action) = &event.kind else { return None };
-    Some(match *action {
-        Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced) => tr!("Crash {server}"),
-        Action::Server(server, ServerAction::Restart) => tr!("Restart {}", server),
-        Action::Server(server, ServerAction::TimeOut) => tr!("Time out {server}"),
-        Action::Cluster(ClusterAction::Partition(_)) => tr!("Split the network"),
-        Action::Links(Links::ALL, LinkAction::Heal) => tr!("Heal all"),
-        Action::Cluster(ClusterAction::Request { operation: Operation::Get { key }, .. }) => {
-            tr!("Read {key}")
-        }
-        Action::Cluster(ClusterAction::Request { operation, .. }) => {
-            tr!("Send {}", text::operation(operation))
-        }
-        _ => narrate(event)?.headline,
-    })
+    Some(text::action(action))
 }
 
 /// If the recorded actions in `deeds` begin with exactly the actions that `button` performs, returns the number of those actions.

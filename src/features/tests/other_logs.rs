@@ -124,8 +124,5 @@ fn the_faults_of_a_log_can_be_tried_on_correct_raft() {
     arrive(&mut page);
     assert!(!page.player.world().is_replaying());
     assert_eq!(page.player.run.branch().name(), "correct Raft");
-    assert_eq!(
-        notices(&page),
-        ["On correct Raft, no guarantee is broken. Press b to compare both branches."]
-    );
+    assert_eq!(notices(&page), ["On correct Raft, no guarantee is broken."]);
 }

@@ -206,6 +206,18 @@ fn a_rule_that_the_moves_never_needed_has_no_stop_in_free_play() {
     assert!(page.player.is_at_end_of_rerun());
 }
 
+#[test]
+fn a_replay_from_details_offers_to_compare_the_branches() {
+    let mut page = visit("at=playground/&seed=7");
+    let first = page.player.run.branch().id();
+    update(&mut page, crate::features::look::Command::Open(Tab::World));
+    page.act(Action::Set(Setting::Flaw(Flaw::SkipElectionRestriction, true)));
+    update(&mut page, stage::Command::Send);
+    wait(&mut page, 5);
+    update(&mut page, evidence_card::Command::WithoutFlaws);
+    assert_eq!(page.player.notices.list()[0].other_branch, Some(first));
+}
+
 /// Returns a page that has just begun to replay a network split, a long pause and a request.
 fn replay_of_lone_commit() -> Page {
     let mut page = visit("at=playground/&seed=7");

@@ -5,9 +5,11 @@ use check::Property;
 use experiment::{Evidence, Witness};
 use player::{NO_FLAW, Spotlight, moment_of};
 use scenario::narrate_verdict;
+use web_sys::HtmlElement;
 
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, evidence, look};
+use crate::platform::find;
 use crate::ui::with_spoken_forms;
 
 /// The evidence card. It has no state of its own, because the `Player` stores the evidence.
@@ -44,6 +46,9 @@ impl CommandHandler<State> for Command {
                     && screen.panels.shows(Panel::Caption)
                     && screen.allowed.allows("play");
                 player.begin_without_flaws(!screen.plays_by_hand(player), plays);
+                if plays && screen.has_sheet(player) {
+                    screen.effects.push(SideEffect::of_part(|root, _| uncover_replay(&root)));
+                }
             }
             Command::Show(moment, index) => {
                 player.deselect();
@@ -52,6 +57,14 @@ impl CommandHandler<State> for Command {
                 screen.focus(Focus::Evidence);
             }
         }
+    }
+}
+
+/// Closes *Details* if it covers the buttons of free play, as it does on a phone. Only the style sheet knows whether it does.
+fn uncover_replay(root: &HtmlElement) {
+    let is_covered = find::<HtmlElement>(root, ".actions").is_some_and(|buttons| buttons.offset_width() == 0);
+    if is_covered && let Some(close) = find::<HtmlElement>(root, "[data-control='all-tools']") {
+        close.click();
     }
 }
 

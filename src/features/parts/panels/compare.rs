@@ -3,11 +3,12 @@
 
 mod command;
 
-use experiment::{Comparison, Item, News};
+use experiment::{Feed, News, Told};
 use player::BranchComparison;
 
 use crate::features::prelude::*;
 use crate::features::shared::context::Slot;
+use crate::ui::{spoken, with_spoken_forms};
 
 pub use command::Command;
 
@@ -42,19 +43,30 @@ fn comparison(player: &Player) -> Option<(&BranchComparison, [String; 2])> {
     Some((compare, compare.branches.map(|branch| text::full_name(branch, player.branch_name(branch)))))
 }
 
-fn difference(found: &Comparison, names: &[String; 2], ends: [Time; 2]) -> String {
-    let shorter = usize::from(ends[1] < ends[0]);
-    let (name, end) = (&names[shorter], text::seconds(ends[shorter]));
-    // If the branches differ only in an action, `found.difference` stays `None` until that action has a consequence.
-    match (&found.difference, found.actions_differ) {
-        (Some(_), _) => tr!("{}.", found),
-        _ if found.gave_up => tr!("The first difference is too far away to find."),
-        (_, true) if ends[0] == ends[1] => tr!("Only the actions differ so far."),
-        (_, false) if ends[0] == ends[1] => tr!("There is no difference so far."),
-        // The branches end at different times. Compare only up to the earlier end, because after that only one branch has events.
-        (_, true) => tr!("{name} ends at {end} s. Only the actions differ up to that time."),
-        (_, false) => tr!("{name} ends at {end} s. There is no difference up to that time."),
+/// The sentences about the first difference. They call the branches by their letters, because a name can be a sentence of its own.
+fn difference(compare: &BranchComparison, ends: [Time; 2]) -> Vec<String> {
+    let found = &compare.found;
+    let letters = compare.branches.map(text::letter);
+    if let Some(events) = &found.difference {
+        let on_branch = |(letter, event): (&String, &Option<Told>)| match event {
+            Some(Told { moment, sentence }) => {
+                tr!("Branch {letter}, at {} s: {}.", text::seconds(moment.at), sentence.headline)
+            }
+            None => tr!("Branch {letter} continues as before."),
+        };
+        return letters.iter().zip(events).map(on_branch).collect();
     }
+    let shorter = usize::from(ends[1] < ends[0]);
+    let (letter, end) = (&letters[shorter], text::seconds(ends[shorter]));
+    // If the branches differ only in an action, `found.difference` stays `None` until that action has a consequence.
+    vec![match found.actions_differ {
+        _ if found.gave_up => tr!("The first difference is too far away to find."),
+        true if ends[0] == ends[1] => tr!("Only the actions differ so far."),
+        false if ends[0] == ends[1] => tr!("There is no difference so far."),
+        // The branches end at different times. Compare only up to the earlier end, because after that only one branch has events.
+        true => tr!("Branch {letter} ends at {end} s. Only the actions differ up to that time."),
+        false => tr!("Branch {letter} ends at {end} s. There is no difference up to that time."),
+    }]
 }
 
 fn describe_host(host: Option<&Host>) -> String {
@@ -101,14 +113,17 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
                 { button(Command::CompareNone, None, on) }
             </div>
             <div class="compare-scroller" role="group" aria-label={translated("Differences")}>
-                <p class="difference">{ difference(found, &names, [player.run.end().at, other.end().at]) }</p>
+                <p class="difference">
+                    if found.difference.is_some() { { translated("The first difference:") } }
+                    for sentence in difference(compare, [player.run.end().at, other.end().at]) { <span>{ sentence }</span> }
+                </p>
                 if !differ.is_empty() {
                     <table>
                         <thead>
                             <tr>
                                 <th scope="col">{ translated("now") }</th>
                                 for (name, time) in names.iter().zip(times) {
-                                    <th scope="col">{ name }{ time }</th>
+                                    <th scope="col">{ with_spoken_forms(name) }{ time }</th>
                                 }
                             </tr>
                         </thead>
@@ -124,34 +139,41 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
                     </table>
                 }
                 <div class="both">
-                    { events_since_split(&names[0], player.run.told_since(found.parted), found.parted.at) }
-                    { events_since_split(&names[1], other.told_since(found.parted), found.parted.at) }
+                    { events_since_split(&names[0], &player.run, found.parted) }
+                    { events_since_split(&names[1], other, found.parted) }
                 </div>
             </div>
         </div>
     }
 }
 
-/// The events on a branch since the split.
-fn events_since_split<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> Html {
+/// The first events on a branch since the split, oldest first.
+fn events_since_split(name: &str, run: &Experiment, parted: Moment) -> Html {
+    let mut items: Vec<_> = run.told_since(parted).collect();
+    let lacks_beginning = Feed::KEPT <= items.len() && items.len() == run.feed().latest(false).count();
     // Leave out the items that are lines of the scenario's script, because they could reveal a lesson step that the
     // reader hasn't reached yet.
-    let events = items.filter(|item| !matches!(item.news, News::Line(..)));
-    let lines = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
-    let lines: Vec<_> = lines.take(MAX_LINES).collect();
+    items.retain(|item| !matches!(item.news, News::Line(..)));
+    let lines = items.iter().rev().take(MAX_LINES).filter_map(|item| Some((item, item.sentence()?.headline)));
     html! {
-        <section aria-label={tr!("On {name}")}>
-            <h3>{ name }</h3>
-            if lines.is_empty() {
+        <section aria-label={spoken(&tr!("On {name}"))}>
+            <h3>{ with_spoken_forms(name) }</h3>
+            if items.is_empty() {
                 <p>{ translated("Nothing but routine messages.") }</p>
+            }
+            if lacks_beginning {
+                <p>{ translated("To see the earlier events, go back in time.") }</p>
             }
             <ul>
                 for (item, headline) in lines {
                     <li key={item.number}>
-                        <time>{ format!("+{}", text::millis(item.moment().at.since(parted))) }</time>{ headline }
+                        <time>{ format!("+{}", text::millis(item.moment().at.since(parted.at))) }</time>{ headline }
                     </li>
                 }
             </ul>
+            if MAX_LINES < items.len() {
+                <p>{ tr!("The list shows {} of {} events.", MAX_LINES, items.len()) }</p>
+            }
         </section>
     }
 }
@@ -162,8 +184,8 @@ mod tests {
 
     use super::*;
     use crate::features::shared::options::Options;
-    use crate::features::tests::{TestAction, texts};
-    use crate::features::{Page, time};
+    use crate::features::tests::{TestAction, texts, update, visit};
+    use crate::features::{Page, notices, stage, time};
 
     #[test]
     fn a_branch_that_ends_soon_after_the_split_is_reported_as_ended() {
@@ -181,12 +203,69 @@ mod tests {
         act(time::Command::End.into());
         act(Command::CompareLast.into());
         let shown_texts = texts(compared(&page.view_context(), &Callback::noop()));
-        let (_, [_, other]) = comparison(&page.player).expect("two are compared");
-        assert!(
-            shown_texts.iter().any(|text| text.starts_with(&format!("{other} ends at "))),
-            "{shown_texts:?}"
-        );
+        assert!(shown_texts.iter().any(|text| text.starts_with("Branch B ends at ")), "{shown_texts:?}");
         assert!(shown_texts.iter().any(|text| text == "now"), "they differ where the first one has come to");
+    }
+
+    /// A busy run that was rewound by a second.
+    fn rewound() -> Page {
+        let mut page = visit("at=playground/&seed=1&load=100");
+        run_for(&mut page, 2_000);
+        update(&mut page, time::Command::Pause);
+        let earlier = page.player.world().now().as_micros() - 1_000_000;
+        page.change(|player| player.go_to_branch(player.run.branch().id(), Some(Time::from_micros(earlier))));
+        page
+    }
+
+    fn run_for(page: &mut Page, millis: u64) {
+        page.change(|player| {
+            player.run.run_until(player.world().now() + Duration::from_millis(millis), u64::MAX)
+        });
+    }
+
+    #[test]
+    fn acting_after_a_rewind_says_that_the_old_future_is_kept_and_offers_to_compare_it() {
+        let mut page = rewound();
+        let first = page.player.run.branch().id();
+        update(&mut page, stage::Command::Send);
+        let said = texts(notices::notices(&page.view_context(), &Callback::noop()));
+        assert_eq!(said[..2], ["The old future is kept as a branch.", "Compare"]);
+        assert_eq!(page.player.notices.list()[0].other_branch, Some(first));
+        update(&mut page, stage::Command::Send);
+        assert_eq!(page.player.notices.list(), [], "the second action stays on the new branch");
+    }
+
+    #[test]
+    fn the_lists_begin_at_the_split_and_say_what_they_leave_out() {
+        let mut page = rewound();
+        page.act(sim::Action::Server(ServerId::new(5), ServerAction::Crash));
+        run_for(&mut page, 800);
+        update(&mut page, Command::CompareLast);
+        let shown = |page: &Page| texts(compared(&page.view_context(), &Callback::noop()));
+        let said = shown(&page);
+        let times: Vec<f64> = said
+            .iter()
+            .filter_map(|text| text.strip_prefix('+')?.strip_suffix(" ms")?.parse().ok())
+            .collect();
+        assert!(times[0] == 0.0 && times[..MAX_LINES].is_sorted(), "{said:?}");
+        assert!(said.iter().any(|text| text.starts_with("The list shows 24 of ")), "{said:?}");
+        let lacks_beginning =
+            |said: Vec<String>| said.iter().any(|text| text.starts_with("To see the earlier"));
+        assert!(!lacks_beginning(said));
+        run_for(&mut page, 10_000);
+        assert!(lacks_beginning(shown(&page)));
+    }
+
+    #[test]
+    fn a_branch_is_named_in_words_until_the_visitor_renames_it() {
+        let mut page = rewound();
+        page.act(sim::Action::Links(sim::Links::ALL, sim::LinkAction::Cut));
+        let branch = page.player.run.branch().id();
+        assert_eq!(page.player.branch_name(branch), "All links are cut instead");
+        page.player.rename(branch, "All links are cut instead");
+        assert_eq!(page.player.run.branch().name(), "cut all -> all instead", "the name hasn't changed");
+        page.player.rename(branch, "healed");
+        assert_eq!(page.player.branch_name(branch), "healed");
     }
 
     #[test]

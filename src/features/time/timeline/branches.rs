@@ -34,17 +34,15 @@ fn Branches(BranchesProps { timeline, on }: &BranchesProps) -> Html {
         <div class="branched" role="group" aria-label={translated("Branches")}>
             <div class="row lane shown" data-branch={shown.branch.0.to_string()}>
                 <Label branch={shown.branch} name={shown.name.clone()} is_shown={true} {on} />
+                <p class="lane-state">{ translated("shown") }</p>
                 <div class="lane-track" ref={track}>{ lane(timeline, shown, width, on) }</div>
-                <p class="lane-acts">{ translated("shown") }</p>
             </div>
             for row in timeline.rows.iter().skip(1) {
                 <div class="row lane" key={row.branch.0} data-branch={row.branch.0.to_string()}>
                     <Label branch={row.branch} name={row.name.clone()} is_shown={false} {on} />
+                    <p class="lane-state">{ button(compare::Command::Compare(row.branch), None, on) }</p>
                     <div class="lane-track">{ lane(timeline, row, width, on) }</div>
-                    <p class="lane-acts">
-                        { button(compare::Command::Compare(row.branch), None, on) }
-                        { button(branches::Command::Delete(row.branch), None, on) }
-                    </p>
+                    { button(branches::Command::Delete(row.branch), None, on) }
                 </div>
             }
         </div>

@@ -1,6 +1,5 @@
 //! The name of a branch: a button to switch to it, and an input to rename it.
 
-use experiment::translated_branch_name;
 use sim::BranchId;
 use web_sys::HtmlInputElement;
 
@@ -8,6 +7,7 @@ use crate::control::icon;
 use crate::features::branches;
 use crate::features::prelude::*;
 use crate::features::shared::draw;
+use crate::ui::spoken;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LabelProps {
@@ -41,9 +41,9 @@ pub(super) fn Label(props: &LabelProps) -> Html {
     html! {
         <p class="label">
             <button type="button" class="plain" data-control={go_to.id()} title={full_name.clone()}
-                aria-label={tr!("Switch to branch {full_name}")} aria-pressed={is_shown.to_string()}
+                aria-label={spoken(&tr!("Switch to branch {full_name}"))} aria-pressed={is_shown.to_string()}
                 onclick={click(&go_to, on)}>
-                { dot }<b>{ text::letter(*branch) }</b><span>{ translated_branch_name(name) }</span>
+                { dot }<b>{ text::letter(*branch) }</b><span>{ name }</span>
             </button>
             <button type="button" class="plain" data-control="rename-branch" title={translated("Rename this branch")}
                 aria-label={translated("Rename this branch")} onclick={move |_| is_edited.set(true)}>

@@ -2,7 +2,7 @@
 
 use experiment::{MarkKind, Timeline, TimelineMark};
 use raft::Term;
-use sim::{Branch, BranchId, ClusterAction, TimedAction, sorted_places};
+use sim::{Branch, BranchId, TimedAction, sorted_places};
 use trials::Chance;
 
 use crate::features::prelude::*;
@@ -173,7 +173,7 @@ impl RowView {
             MarkKind::Action if action.is_some_and(|action| player::is_by_page(action, true)) => {
                 (MarkCategory::Request, String::new())
             }
-            MarkKind::Action => (MarkCategory::Action, action.map(name).unwrap_or_default()),
+            MarkKind::Action => (MarkCategory::Action, action.map(text::action).unwrap_or_default()),
             MarkKind::Violation(property) => {
                 (MarkCategory::Violation, tr!("{} broken", translated(property.name())))
             }
@@ -274,7 +274,7 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
     let actions: Vec<&[TimedAction]> = own_path.iter().map(|(along, _)| along.actions()).collect();
     let mut row = RowView {
         branch: branch.id(),
-        name: branch.name().to_owned(),
+        name: player.branch_name(branch.id()),
         from,
         end: if is_shown { scale.round_down(branch.end().at) } else { branch.end().at },
         rise: index - parent_row,
@@ -285,14 +285,6 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
         row.add_mark(mark, &actions);
     }
     row
-}
-
-/// Describes an action in the scenario language. A client request instead gets the text that its entry has in the table of logs.
-fn name(action: &sim::Action) -> String {
-    match action {
-        sim::Action::Cluster(ClusterAction::Request { operation, .. }) => text::operation(*operation),
-        action => scenario::Instruction::from(action).to_string(),
-    }
 }
 
 /// The action that was executed as event number `events`, if that event was an action.

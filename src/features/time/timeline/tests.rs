@@ -65,7 +65,7 @@ fn bands_show_leaders_and_the_gaps_between_them() {
     assert_eq!(timeline.describe(at(1_900), near), format!("1.900 s · term 1 · {old} leads"));
     assert_eq!(
         timeline.describe(crashed, near),
-        format!("{} s · no leader · you: crash {old}", text::seconds(crashed))
+        format!("{} s · no leader · you: Crash {old}", text::seconds(crashed))
     );
 }
 
@@ -87,7 +87,7 @@ fn marks_that_would_overlap_are_merged_with_a_number() {
         marks.map(|mark| (mark.count, mark.describe())).collect::<Vec<_>>()
     };
     let one = |count: u32, description: &str| (count, description.to_owned());
-    assert_eq!(actions(1_000), [one(2, "2 manual actions"), one(1, "you: crash S4")]);
+    assert_eq!(actions(1_000), [one(2, "2 manual actions"), one(1, "you: Crash S4")]);
     assert_eq!(actions(3), [one(3, "3 manual actions")]);
     for width in [10, 300, 1_000, 10_000] {
         let count = |marks: &[MarkView]| marks.iter().map(|mark| mark.count).sum::<u32>();
@@ -99,7 +99,7 @@ fn marks_that_would_overlap_are_merged_with_a_number() {
     );
     assert!(timeline.summary.ends_with("3 manual actions"), "{}", timeline.summary);
     assert_eq!(timeline.named.len(), 3);
-    assert!(timeline.named[2].ends_with(" s: you: crash S4"), "{:?}", timeline.named);
+    assert!(timeline.named[2].ends_with(" s: you: Crash S4"), "{:?}", timeline.named);
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn a_branch_starts_at_its_first_difference_and_is_connected() {
     update(&mut page, Command::Branches(branches::Command::GoTo(ids[0], None)));
     assert_eq!(lanes(&page), [shown("A"), lane("B", 2_000, 1), lane("C", 3_000, 1)]);
     let names: Vec<String> = timeline(&page).rows.into_iter().map(|row| row.name).collect();
-    assert_eq!(names, ["the first run", "crash S1 instead", "crash S2 instead"]);
+    assert_eq!(names, ["the first run", "Crash S1 instead", "Crash S2 instead"]);
     // History that several branches share is drawn only once.
     let rows = timeline(&page).rows;
     for row in &rows[1..] {

@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 commands! {
     "branches", "Time" {
         /// Compare a branch with the current one.
-        Compare(BranchId) = button("compare", "Compare", "Compare").icon(icon::COMPARE)
+        Compare(BranchId) = button("compare", "Compare", "Compare")
             .help("Compare it with the current branch").leads_to("compare");
         /// Compare the current branch with the newest other branch. If a comparison is already open, stop comparing.
         CompareLast = button("compare-last", "Compare", "Compare branches").icon(icon::COMPARE).keys(&["b"]).leads_to("compare");
