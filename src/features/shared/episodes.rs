@@ -41,6 +41,10 @@ pub(crate) fn look_of(episode: &Episode) -> Classes {
         _ if episode.has_succeeded() => "succeeded",
         _ => "unfinished",
     };
+    marker(shape, episode)
+}
+
+fn marker(shape: &'static str, episode: &Episode) -> Classes {
     classes!(shape, term_class(episode.term().unwrap_or_default()))
 }
 
@@ -89,7 +93,7 @@ impl EpisodeList<'_> {
         };
         let inside = is_open.then(|| self.inside(&row, account));
         Row {
-            look: look_of(episode),
+            look: if row.is_action { marker("acted", episode) } else { look_of(episode) },
             time: moment.map(|moment| moment.at),
             headline: row.headline,
             detail: if self.is_brief { String::new() } else { row.detail },

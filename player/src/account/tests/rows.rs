@@ -5,6 +5,8 @@ use super::played_by_hand;
 use crate::Player;
 use crate::account::words::Voice;
 use crate::account::words::rows::{Row, When, rows};
+use crate::explain::random_runs::free_play;
+use crate::text;
 
 fn played(statements: &str) -> Player {
     played_by_hand(&statements.replace("; ", "\n"), &mut |_| {})
@@ -140,7 +142,7 @@ fn each_gesture_has_one_row_that_says_what_the_visitor_did() {
 }
 
 #[test]
-fn the_rows_of_random_runs_are_in_order_and_show_no_statement() {
+fn the_rows_of_random_runs_are_in_order_and_no_row_action_or_branch_shows_a_statement() {
     for seed in 0..6 {
         let player = super::random::play(seed, &mut |_| {});
         let all = rows(&player.run);
@@ -148,8 +150,12 @@ fn the_rows_of_random_runs_are_in_order_and_show_no_statement() {
             if let When::Past(moment) | When::Later(moment) = when { moment } else { player.run.moment() }
         };
         assert!(all.is_sorted_by_key(|row| moment(row.when).events), "seed {seed}");
-        for row in &all {
-            let sentence = row.headline.trim_start_matches("You did this: ");
+        let branches = player.run.history().branches();
+        let actions = branches.iter().flat_map(sim::Branch::actions).map(|timed| text::action(&timed.action));
+        let names = branches[1..].iter().map(|branch| player.branch_name(branch.id()));
+        let headlines = all.iter().map(|row| row.headline.trim_start_matches("You did this: ").to_owned());
+        // Every statement begins with a lowercase word.
+        for sentence in headlines.chain(actions).chain(names) {
             assert!(
                 sentence.starts_with(|first: char| first.is_ascii_uppercase()),
                 "seed {seed}: {sentence}"
@@ -193,8 +199,12 @@ fn a_leader_that_removes_itself_steps_down_after_the_change() {
         "servers 3; timeout S1; until a leader; request C11 set x 1; wait 100ms; remove S1; wait 100ms",
     );
     assert_eq!(
-        headlines(&player)[3..5],
-        ["The members have changed to S2, S3.", "S1 steps down as leader of term 1."]
+        headlines(&player)[3..6],
+        [
+            "You asked the leader to remove S1.",
+            "The members have changed to S2, S3.",
+            "S1 steps down as leader of term 1."
+        ]
     );
 }
 
@@ -225,4 +235,41 @@ fn the_headline_says_no_repair_of_a_server_with_a_higher_term_and_ends_on_the_la
     let unblocked =
         headline("crash S2 S3; request C11 S1 set x 1; wait 100ms; restart S2 S3; until C11 answered");
     assert_eq!(unblocked, "Your write x←1 is committed.");
+}
+
+#[test]
+fn a_membership_change_has_a_row_from_the_moment_that_the_visitor_asks_for_it() {
+    let player = played(&format!(
+        "servers 3; timeout S1; {SETTLED}; request C11 set x 1; wait 100ms; add S4; wait 1ms"
+    ));
+    assert_eq!(
+        headlines(&player)[3..5],
+        ["You asked the leader to add S4 as a voter.", "S1 is changing the members to S1–S4."]
+    );
+}
+
+#[test]
+fn the_first_write_says_how_long_its_client_looked_for_the_leader() {
+    let first_write = |seed| {
+        let player = free_play(&sim::Setup { seed, ..sim::Setup::default() });
+        numbers(&player, "x←7 is committed")[0][0].clone()
+    };
+    assert_eq!(first_write(4), "108 ms to commit (51 ms to find the leader)");
+    assert!(first_write(1).ends_with(" ms from sending to commit"), "the client asks S1 first, which leads");
+}
+
+#[test]
+fn an_election_names_all_candidates_whose_messages_it_counts() {
+    let player = played("servers 5; timeout S1; timeout S2; until a leader; wait 100ms");
+    assert_eq!(
+        numbers(&player, "won the election")[0][1..],
+        ["16 vote messages", "S1 and S2 asked for votes"]
+    );
+}
+
+#[test]
+fn changing_the_load_says_how_often_requests_are_sent() {
+    let player = played(&format!("servers 3; timeout S1; {SETTLED}; option load-interval 20ms; wait 1ms"));
+    assert_eq!(player.narration(Voice::Visitor).headline, "A client now sends a request every 20 ms.");
+    assert_eq!(headlines(&player)[2], "You made a client send a request every 20 ms.");
 }

@@ -4,15 +4,16 @@
 
 use experiment::{Experiment, Fate};
 use language::tr;
-use raft::{LogIndex, Reason};
-use sim::{Action, LinkAction, Moment};
+use raft::{LogIndex, Reason, Time};
+use sim::{Action, ClusterAction, LinkAction, Moment};
 
-use super::{Speaker, Voice, Words, deeds, joined};
+use super::{Speaker, Voice, Words, deeds, joined, of_action};
 use crate::account::episode::on_the_clock;
 use crate::account::{
-    Account, Author, Copies, Election, ElectionOutcome, Episode, KeyMoment, Kind, Milestone, Request, Retry,
+    Account, Author, Cause, Copies, Election, ElectionOutcome, Episode, KeyMoment, Kind, Milestone, Request,
+    Retry,
 };
-use crate::text::{duration, operation, thousands};
+use crate::text::{duration, operation, servers, thousands};
 
 /// If at least this many settings change at once, the list assumes that the visitor chose a preset, and shows the changes in a single row.
 const MIN_PRESET: usize = 3;
@@ -37,6 +38,8 @@ pub struct Row<'a> {
     pub part: usize,
     /// If the row is about the retry of a write, the index of the log entry that the retry created.
     retry: Option<LogIndex>,
+    /// Whether the row is about the action that began its episode, rather than about the episode's outcome.
+    pub is_action: bool,
     /// When the row's event happened.
     pub when: When,
     /// What happened.
@@ -59,7 +62,7 @@ impl Row<'_> {
             } => retries.iter().map(|retry| retry.index).find(|retry| *retry == index),
             _ => None,
         };
-        self.episode.key_moments.iter().filter(move |key| retry_of(key) == self.retry)
+        self.episode.key_moments.iter().filter(move |key| !self.is_action && retry_of(key) == self.retry)
     }
 }
 
@@ -69,17 +72,19 @@ pub fn rows(run: &Experiment) -> Vec<Row<'_>> {
     let mut rows = Vec::new();
     for episode in whole.episodes().filter(|episode| !episode.has_come_to_nothing()) {
         let first = rows.len();
+        let request = request_for_change(episode, run);
         rows.extend(dated_rows(episode, run));
         let has_past = rows[first..].iter().any(|row: &Row| matches!(row.when, When::Past(_)));
         if let Some(open) = now.episode(episode.number).filter(|open| open.is_open() && !has_past) {
             rows.push(row_for_now(open, run));
-        } else if rows.len() == first && episode.start > run.moment() {
+        } else if rows.len() == first && episode.start > run.moment() && request.is_none() {
             rows.push(row(
                 episode,
                 When::Later(episode.start),
                 Words::new(beginning_of(episode), String::new()),
             ));
         }
+        rows.extend(request);
         (0..).zip(&mut rows[first..]).for_each(|(part, row)| row.part = part);
     }
     let order = sim::sorted_places(rows.iter().map(|row| place_of(row, run.moment())));
@@ -91,6 +96,7 @@ pub fn rows(run: &Experiment) -> Vec<Row<'_>> {
 fn place_of(row: &Row, cursor: Moment) -> u64 {
     let (moment, rank) = match (row.when, &row.episode.kind) {
         (When::Now, _) => (cursor, 4),
+        (When::Past(moment) | When::Later(moment), _) if row.is_action => (moment, 0),
         (When::Past(moment) | When::Later(moment), Kind::Action { .. }) => (moment, 0),
         (When::Past(moment) | When::Later(moment), Kind::Membership(_)) => (moment, 1),
         (When::Past(moment) | When::Later(moment), Kind::StepDown { .. }) => (moment, 2),
@@ -104,6 +110,7 @@ fn row(episode: &Episode, when: When, words: Words) -> Row<'_> {
         episode,
         part: 0,
         retry: None,
+        is_action: false,
         when,
         headline: words.headline,
         detail: words.detail,
@@ -111,11 +118,21 @@ fn row(episode: &Episode, when: When, words: Words) -> Row<'_> {
     }
 }
 
+fn when(moment: Moment, run: &Experiment) -> When {
+    if moment <= run.moment() { When::Past(moment) } else { When::Later(moment) }
+}
+
+/// The row for the action that began a membership change. Unlike other actions, it has no episode of its own.
+fn request_for_change<'a>(episode: &'a Episode, run: &Experiment) -> Option<Row<'a>> {
+    let (Kind::Membership(_), Cause::Action(deed)) = (&episode.kind, &episode.cause) else { return None };
+    let words = Words::new(of_action(&deed.action, deed.author == Author::Visitor), String::new());
+    Some(Row { is_action: true, ..row(episode, when(episode.start, run), words) })
+}
+
 /// The rows for the outcomes that `episode` has reached by the end of the current branch. Each of these rows has a time.
 fn dated_rows<'a>(episode: &'a Episode, run: &Experiment) -> Vec<Row<'a>> {
-    let when = |moment| if moment <= run.moment() { When::Past(moment) } else { When::Later(moment) };
     if let Some(request) = episode.request().filter(|request| request.commit.is_some()) {
-        return rows_of_write(episode, request, run, &when);
+        return rows_of_write(episode, request, run);
     }
     let Some(end) = episode.end else { return Vec::new() };
     let mut words = match &episode.kind {
@@ -140,16 +157,11 @@ fn dated_rows<'a>(episode: &'a Episode, run: &Experiment) -> Vec<Row<'a>> {
         }
         _ => {}
     }
-    vec![Row { numbers, ..row(episode, when(end), words) }]
+    vec![Row { numbers, ..row(episode, when(end, run), words) }]
 }
 
 /// The rows of a committed write: one for the commit, one for each retry, and one more if the write was later lost.
-fn rows_of_write<'a>(
-    episode: &'a Episode,
-    request: &Request,
-    run: &Experiment,
-    when: &dyn Fn(Moment) -> When,
-) -> Vec<Row<'a>> {
+fn rows_of_write<'a>(episode: &'a Episode, request: &Request, run: &Experiment) -> Vec<Row<'a>> {
     let Some(commit) = request.commit else { return Vec::new() };
     let speaker = Speaker::new(episode, run, Voice::Visitor);
     let receipt = &request.receipt;
@@ -162,20 +174,40 @@ fn rows_of_write<'a>(
     } else {
         Words::new(tr!("{name} is committed."), speaker.majority_had_it(request))
     };
-    let time = tr!("{} from sending to commit", duration(on_the_clock(episode.start.at, commit.moment.at)));
+    let after = |time| duration(on_the_clock(episode.start.at, time));
+    let time = match end_of_search(episode).filter(|found| *found <= commit.moment.at) {
+        Some(found) => tr!("{} to commit ({} to find the leader)", after(commit.moment.at), after(found)),
+        None => tr!("{} from sending to commit", after(commit.moment.at)),
+    };
     let messages = messages_of_write(request.copies);
     let mut rows = vec![Row {
         numbers: [time].into_iter().chain(messages).collect(),
-        ..row(episode, when(commit.moment), words)
+        ..row(episode, when(commit.moment, run), words)
     }];
     rows.extend(request.retries.iter().map(|retry| Row {
         retry: Some(retry.index),
-        ..row(episode, when(retry.moment), of_retry(request, *retry))
+        ..row(episode, when(retry.moment, run), of_retry(request, *retry))
     }));
     if receipt.fate == Fate::Lost {
-        rows.push(row(episode, when(receipt.changed), speaker.words()));
+        rows.push(row(episode, when(receipt.changed, run), speaker.words()));
     }
     rows
+}
+
+/// When a write reached the leader, if its client had first asked another server.
+fn end_of_search(episode: &Episode) -> Option<Time> {
+    let Milestone::Acted(Action::Cluster(ClusterAction::Request { via, .. })) =
+        episode.key_moments.first()?.milestone
+    else {
+        return None;
+    };
+    let (leader, time) = episode.key_moments.iter().find_map(|key| match key.milestone {
+        Milestone::Decided { server, reason: Reason::AppendedCommand { .. } } => {
+            Some((server, key.moment.at))
+        }
+        _ => None,
+    })?;
+    (via != Some(leader)).then_some(time)
 }
 
 fn of_retry(request: &Request, retry: Retry) -> Words {
@@ -216,7 +248,22 @@ fn numbers_of_election(election: &Election, until: Moment) -> Vec<String> {
         1 => Some(tr!("1 vote message")),
         count => Some(tr!("{} vote messages", thousands(count))),
     };
-    time.into_iter().chain(messages).collect()
+    time.into_iter().chain(messages).chain(why_more_messages(election)).collect()
+}
+
+/// Says why an election took more than one round of vote messages, if it did.
+fn why_more_messages(election: &Election) -> Option<String> {
+    let attempts = election.campaigns + election.pre_votes;
+    let candidates = servers(election.candidates);
+    if attempts < 2 {
+        None
+    } else if attempts == election.candidates.len() {
+        Some(tr!("{candidates} asked for votes"))
+    } else if election.pre_votes > 0 {
+        Some(tr!("{candidates} asked for votes {attempts} times, counting pre-votes"))
+    } else {
+        Some(tr!("{candidates} asked for votes {attempts} times"))
+    }
 }
 
 fn row_for_now<'a>(episode: &'a Episode, run: &Experiment) -> Row<'a> {
@@ -237,7 +284,6 @@ fn beginning_of(episode: &Episode) -> String {
         Kind::Election(election) if election.candidates.is_empty() => tr!("The cluster loses its leader."),
         Kind::Election(_) => tr!("An election begins."),
         Kind::Repair(repair) => tr!("The repair of {}'s log begins.", repair.follower),
-        Kind::Membership(_) => tr!("A membership change begins."),
         _ => tr!("A message is held or delayed."),
     }
 }
