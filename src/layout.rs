@@ -37,6 +37,7 @@ mod welcome;
 use crate::features::opening::overlay;
 use crate::features::prelude::*;
 use crate::features::{Page, loading, look, notices};
+use crate::ui::announcement::{Due, announcement};
 pub(crate) use drawings::Drawings;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use {board::shows_logs, drawings::PaneSlot, spoken::summary};
@@ -68,8 +69,15 @@ pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -
             for dialog in [LazyFeature::Help, LazyFeature::Share, LazyFeature::Embed, LazyFeature::Files] {
                 { cx.feature_view_if_loaded(dialog, on).unwrap_or_default() }
             }
+            { closing_of_dialog(cx) }
         </>
     }
+}
+
+/// Announces that a dialog has closed, because Orca says nothing when the focus returns to the button that it came from.
+fn closing_of_dialog(cx: &ViewContext) -> Html {
+    let words = if cx.screen.has_any_dialog() { "" } else { translated("Dialog closed.") };
+    announcement(cx.player, "dialog", Due::WhenUsualAgain, words)
 }
 
 // These tests render the page natively, without a browser.

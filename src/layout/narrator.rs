@@ -10,7 +10,7 @@ use super::spoken::{hears_single_events, single_event};
 use crate::features::prelude::*;
 use crate::features::shared::things_to_try::{next_try, title};
 use crate::features::{time, tries};
-use crate::ui::announcement::{Due, announcement};
+use crate::ui::announcement::{Due, announcement, silently};
 use crate::ui::{memo, with_spoken_forms};
 use crate::words::{Explained, marked};
 
@@ -22,9 +22,12 @@ const MAX_WIDTH_BESIDE_SUGGESTION: usize = 90;
 /// A phone has room for this many letters in two gray lines.
 const MAX_WIDTH_OF_TWO_LINES: usize = 95;
 
+fn voice(cx: &ViewContext) -> Voice {
+    if cx.screen.detail(cx.player) == Detail::Values { Voice::Beginner } else { Voice::Visitor }
+}
+
 fn narration(cx: &ViewContext) -> Words {
-    let is_beginner = cx.screen.detail(cx.player) == Detail::Values;
-    cx.player.narration(if is_beginner { Voice::Beginner } else { Voice::Visitor })
+    cx.player.narration(voice(cx))
 }
 
 /// The headline and the gray line of detail below it, in words that suit the reader's level.
@@ -36,18 +39,31 @@ pub(super) fn words(cx: &ViewContext) -> (String, String) {
 /// Returns the rendered headline with its line of detail, and the announcements for screen readers.
 pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let player = cx.player;
-    if let Some(sight) = &cx.player.inspection.sight {
-        return of_server(sight, player);
-    }
+    let (drawn, spoken) = of_run(cx, on);
+    let Some(sight) = &player.inspection.sight else {
+        return (drawn, html! { <>{ spoken }{ announcement(player, "card", Due::WhenChanged, "") }</> });
+    };
+    // The run's announcements go on while a card is open, so that closing the card doesn't bring up old news. After a step, they count
+    // as said, because the card has its own words for that step.
+    let spoken = if player.caption.is_about_step { silently(spoken) } else { spoken };
+    (
+        of_server(sight, player),
+        html! { <>{ spoken }{ as_news(player, "card", &sight.headline, &sight.spoken) }</> },
+    )
+}
+
+/// The headline and the announcements while no server is selected.
+fn of_run(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
+    let player = cx.player;
     if let Some(words) = of_others(cx) {
         return (memo(draw, words), if player.has_guests() { Html::default() } else { single_event(player) });
     }
     if let Some((headline, detail)) = of_replay(player) {
-        let spoken = as_news(player, &headline, &detail);
+        let spoken = as_news(player, "outcome", &headline, &detail);
         return (memo(draw, (headline, detail)), spoken);
     }
     let words = narration(cx);
-    let spoken = announce(player, &words);
+    let spoken = announce(cx, &words);
     let mut detail = words.gray_line();
     let next = suggestion(cx).filter(|_| language::width(&detail) <= MAX_WIDTH_BESIDE_SUGGESTION);
     if next.is_some() && player.last_action().is_none() {
@@ -73,27 +89,44 @@ pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html)
 
 /// Only the screen reader announcements, for a run whose headline is drawn by another view.
 pub(super) fn announcements(cx: &ViewContext) -> Html {
-    announce(cx.player, &narration(cx))
+    announce(cx, &narration(cx))
 }
 
 /// Announces the visitor's action and its outcome. The steps in between are skipped, because they would only delay the outcome.
-fn announce(player: &Player, Words { headline, detail, .. }: &Words) -> Html {
+fn announce(cx: &ViewContext, Words { headline, detail, .. }: &Words) -> Html {
+    let player = cx.player;
     if hears_single_events(player) {
         return html! { <>{ single_event(player) }{ action(player) }</> };
     }
     let subject = player.subject();
-    let is_outcome = |episode: &Episode| {
-        !episode.is_open() || episode.is_harm() || episode.outlook(&player.run).is_blocked()
-    };
     // Don't announce the outcome if the clients have names, as in the ticket shop lessons. Such clients have their own screen reader
     // announcements for their outcomes.
-    let outcome = (subject.is_none_or(is_outcome) && !player.names().are_given()).then(|| {
-        let repeats_action = subject.is_some_and(|episode| {
-            matches!(episode.kind, Kind::Action { .. }) && episode.author() == Some(Author::Visitor)
+    let outcome = (subject.is_none_or(|episode| has_outcome(episode, player)) && !player.names().are_given())
+        .then(|| {
+            let repeats_action = subject.is_some_and(|episode| {
+                matches!(episode.kind, Kind::Action { .. }) && episode.author() == Some(Author::Visitor)
+            });
+            as_news(player, "outcome", if repeats_action { "" } else { headline }, detail)
         });
-        as_news(player, if repeats_action { "" } else { headline }, detail)
-    });
-    html! { <>{ action(player) }{ outcome.unwrap_or_default() }</> }
+    html! { <>{ action(player) }{ latest_request(cx) }{ outcome.unwrap_or_default() }</> }
+}
+
+fn has_outcome(episode: &Episode, player: &Player) -> bool {
+    !episode.is_open() || episode.is_harm() || episode.outlook(&player.run).is_blocked()
+}
+
+/// Announces the outcome of the visitor's latest request, because the headline may be about an election or about an earlier request.
+/// If the headline says the same, the announcer says it only once.
+fn latest_request(cx: &ViewContext) -> Html {
+    let player = cx.player;
+    let is_own =
+        |episode: &&Episode| episode.request().is_some() && episode.author() == Some(Author::Visitor);
+    let latest = player.account().and_then(|account| account.episodes().map(AsRef::as_ref).rfind(is_own));
+    let is_new = |episode: &Episode| episode.is_open() || player.caption.arrived_at < episode.end;
+    let due = latest
+        .filter(|episode| is_new(episode) && has_outcome(episode, player) && !player.names().are_given());
+    let headline = due.map_or_else(String::new, |episode| episode.words(&player.run, voice(cx)).headline);
+    as_news(player, "request", &headline, "")
 }
 
 /// Announces the action that the visitor has just taken.
@@ -112,14 +145,14 @@ fn action(player: &Player) -> Html {
 }
 
 /// Announces the headline and its explanation. During playback, the announcement waits until the previous one has finished.
-fn as_news(player: &Player, headline: &str, detail: &str) -> Html {
+fn as_news(player: &Player, subject: &str, headline: &str, detail: &str) -> Html {
     let detail = if player.caption.verbosity == Verbosity::Changes { "" } else { detail };
     let due = if player.is_playing() { Due::AsNews } else { Due::WhenChanged };
-    announcement(player, "outcome", due, &joined([headline.to_owned(), detail.to_owned()]))
+    announcement(player, subject, due, &joined([headline.to_owned(), detail.to_owned()]))
 }
 
-/// Returns the headline and the screen reader announcements that describe the selected server or its decision.
-fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
+/// The headline that describes the selected server or its decision.
+fn of_server(sight: &Sight, player: &Player) -> Html {
     // The server's card may cover the list of request outcomes. So if a request's status has changed since the card was opened, report that
     // change at the start of the gray line below the headline.
     let has_news =
@@ -127,11 +160,7 @@ fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
     let request = player.subject().filter(has_news).filter(|_| !player.shows_decision());
     let news =
         request.map_or_else(String::new, |episode| episode.words(&player.run, Voice::Visitor).headline);
-    let spoken = as_news(player, &joined([news.clone(), sight.headline.clone()]), &sight.spoken);
-    (
-        memo(draw, (sight.headline.clone(), joined([news, sight.detail.clone()]))),
-        html! { <>{ action(player) }{ spoken }</> },
-    )
+    memo(draw, (sight.headline.clone(), joined([news, sight.detail.clone()])))
 }
 
 /// The headline and detail while the visitor's moves are replayed with the disabled Raft rule switched back on. If that rule has just

@@ -15,6 +15,8 @@ pub(crate) enum Due {
     /// Like `AsNews`, but for a text that describes the normal state, such as *All links work again*. It is spoken only if something else
     /// was announced about the same subject before.
     AsReturnToUsual,
+    /// Like `AsReturnToUsual`, but without waiting for the previous announcement.
+    WhenUsualAgain,
     /// As soon as the text or this number changes. Change the number to have the same text spoken again.
     Again(u64),
 }
@@ -28,7 +30,12 @@ pub(crate) fn subject(player: &Player, name: &str) -> Option<String> {
 /// An announcement for screen readers that isn't visible on the screen.
 pub(crate) fn announcement(player: &Player, name: &str, due: Due, words: &str) -> Html {
     let again = if let Due::Again(number) = due { Some(number.to_string()) } else { None };
-    let usual = (due == Due::AsReturnToUsual).then_some("");
-    let news = (due == Due::AsNews).then_some("").or(usual);
+    let usual = matches!(due, Due::AsReturnToUsual | Due::WhenUsualAgain).then_some("");
+    let news = matches!(due, Due::AsNews | Due::AsReturnToUsual).then_some("");
     html! { <i hidden=true data-say={subject(player, name)} data-again={again} data-news={news} data-usual={usual} data-spoken={spoken(words)} /> }
+}
+
+/// Makes announcements count as said, without saying them.
+pub(crate) fn silently(announcements: Html) -> Html {
+    html! { <i hidden=true data-silent="">{ announcements }</i> }
 }

@@ -61,6 +61,17 @@ test("a write and an election each get one announcement for the action and one f
   assert.match(election, /^You crashed S1\. S\d won term \d/);
 });
 
+test("the cluster's summary follows its heading, and closing Help is announced", async () => {
+  await open("playground/?seed=1", /Send a request push button/);
+  await answerTo("ctrl+Home", /Skip to the/);
+  await answerTo("h", /Playground heading/);
+  await answerTo("h", /Cluster heading/);
+  await answerTo("Down", /5 servers\. S1 is the leader/);
+  await page.locator(".actions button").first().focus();
+  await answerTo("question", /Help dialog/);
+  await answerTo("Escape", /Dialog closed/);
+});
+
 test("homework begins with the title and the first sentence of its lesson", async () => {
   await page.goto(`${site.url}homework.html#do=election-one-vote`);
   await hears(/Your student number/);

@@ -7,6 +7,7 @@
 //   data-again    The text is also said when this value changes.
 //   data-news     The text waits until the previous announcement is over. If it changes meanwhile, only the latest one is said.
 //   data-usual    The text describes the usual state, so it is only said after another text about the subject.
+//   data-silent   Around such an element: its text counts as said, because another element has other words for it.
 //   data-spoken   Inside such an element, words that aren't on the screen (src/ui/symbols.rs).
 
 /** Changes within this time belong to one announcement. */
@@ -146,7 +147,7 @@ export class Announcer {
     /** @type {string[]} */
     const sentences = [];
     for (const { source, text, subject, version } of changed) {
-      const isNoNews = "usual" in source.dataset && !this.#said.has(subject);
+      const isNoNews = ("usual" in source.dataset && !this.#said.has(subject)) || source.closest("[data-silent]") !== null;
       if (mustWait && text.trim() && !isNoNews) continue;
       this.#said.set(subject, version);
       // The screen reader has just read what has got the focus.
