@@ -202,6 +202,49 @@ test("an outcome that is out of date before it can be said is dropped", async ()
   );
 });
 
+/** All that is announced in so many seconds, as one text. */
+const wordsIn = async (page, seconds) => (await listen(page, seconds)).map(({ words }) => words).join(" ");
+const act = (page, id) => page.locator(`.actions [data-control="${id}"]`).press("Enter");
+
+test("a write that fails is announced, although the headline is about the election", async () => {
+  const { page } = await visit("playground/?seed=1&speed=1");
+  await pass(page, 1_000);
+  await act(page, "crash");
+  await pass(page, 100);
+  await act(page, "send");
+  const said = await wordsIn(page, 8);
+  assert.equal(said.split("Your write set x to 8 will get no answer").length, 2, said);
+  assert.match(said, /won term 2/);
+});
+
+test("a write that overwrites an earlier one is announced along with the earlier one's fate", async () => {
+  const { page } = await visit("playground/?seed=1&speed=1");
+  for (const id of ["part", "send", "heal-all", "send"]) {
+    await listen(page, 2);
+    await act(page, id);
+  }
+  const said = await wordsIn(page, 8);
+  assert.match(said, /Your write set x to 9 is committed\./);
+  assert.match(said, /Your write set x to 8 was overwritten\./);
+});
+
+test("closing a card repeats no news, and closing a dialog is announced", async () => {
+  const { page } = await visit("playground/?seed=1&speed=1");
+  await act(page, "send");
+  assert.match(await wordsIn(page, 8), /is committed/);
+  for (let time = 0; time < 2; time += 1) {
+    await page.keyboard.press("2");
+    assert.match(await wordsIn(page, 5), /S2/);
+    await page.keyboard.press("Escape");
+    assert.equal(await wordsIn(page, 5), "");
+  }
+  await page.keyboard.press("?");
+  await page.locator("dialog").waitFor();
+  assert.equal(await wordsIn(page, 0), "");
+  await page.keyboard.press("Escape");
+  assert.equal(await wordsIn(page, 0), "Dialog closed.");
+});
+
 for (const [level, expected] of [
   ["nothing", /^$/],
   ["only leaders and faults", /^You crashed S1\. \| S\d won term \d+, [^.]*\.$/],
@@ -245,4 +288,21 @@ test("homework begins at the title and the first sentence of its lesson", async 
   await page.keyboard.press("Enter");
   await page.locator(".lesson:focus").waitFor();
   assert.match(await focusedText(page), /^S\d voted for itself\. Step 1 of 5\. S\d and S\d /);
+});
+
+test("in homework, the introduction isn't repeated, the code has its length, and copying is announced", async () => {
+  const { page } = await newPage(browser, { scripts: [installEars], permissions: ["clipboard-write"] });
+  await page.goto(`${site.url}homework.html#do=election-one-vote`);
+  await page.getByLabel("Your student number").fill("s1234");
+  const described = await page.locator("#number").getAttribute("aria-describedby");
+  for (const id of described.split(" ")) assert.equal(await page.locator(`#${id}`).getAttribute("aria-live"), null, id);
+  await page.keyboard.press("Enter");
+  await page.locator(".lesson:focus").waitFor();
+  await page.locator("#early").dispatchEvent("click");
+  await page.locator("#code:focus").waitFor();
+  await page.locator("#copy").press("Enter");
+  await page.getByText("Copied").waitFor();
+  await elapse(page, 200);
+  assert.deepEqual([...(await hear(page)), ...(await hear(page))], ["Copied"]);
+  assert.match(await page.locator("#length").textContent(), RegExp(`has ${(await page.locator("#code").inputValue()).length} characters`));
 });

@@ -36,20 +36,3 @@ export function playgroundFor(number, { name, text }, answers) {
   if (text) playground.append(element("script", { type: "text/raft" }, [text]));
   return playground;
 }
-
-/**
- * Copies a text, and confirms that on the button. If the clipboard is blocked, a prompt shows the text.
- *
- * @param {string} text
- * @param {HTMLElement} button
- */
-export async function copy(text, button) {
-  const label = button.textContent;
-  try {
-    await navigator.clipboard.writeText(text);
-    button.textContent = "Copied";
-  } catch {
-    prompt("Copy this:", text);
-  }
-  setTimeout(() => (button.textContent = label), 2_000);
-}

@@ -1,9 +1,10 @@
 // The form in which a lecturer chooses lessons, adds scenarios of their own, and gets the links.
 import { load as loadProgram } from "../element/program/load.js";
 import { element } from "../element/screens.js";
+import { copy } from "../site/copy.js";
 import { byId } from "./by-id.js";
 import { isLocal, linkTo, linkWith, packScenario, WRITE_PREFIX } from "./homework-link.js";
-import { copy, counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
 import { listLessons } from "./lesson-list.js";
 import { isStudentNumber, NUMBER_RULE, numberIn } from "./student-number.js";
 

@@ -1,11 +1,12 @@
 // Takes a student through a homework: asks for their number, shows one lesson after another, and then the code to hand in.
 import { load as loadProgram } from "../element/program/load.js";
 import { element } from "../element/screens.js";
+import { copy } from "../site/copy.js";
 import { unpack } from "../write/storage/packed.js";
 import { storeOf } from "../write/storage/saved-code.js";
 import { byId } from "./by-id.js";
 import { linkTo, MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
-import { copy, counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
 import { mergeAnswers } from "./saved-answers.js";
 import { isStudentNumber, NUMBER_RULE, numberIn, patternOf } from "./student-number.js";
 import { pointsOf } from "./student-points.js";
@@ -73,6 +74,7 @@ function askForNumber({ lessons, sampleNumber }) {
   show("work", false);
   show("who");
   byId("number").value = "";
+  byId("mistake").replaceChildren();
   const format = sampleNumber ? `It should look like ${sampleNumber}` : NUMBER_RULE;
   byId("takes").textContent = `${format}. Check it carefully: your questions and your code depend on it.`;
   byId("number").focus();
@@ -94,9 +96,9 @@ function submitNumber(homework) {
   const { sampleNumber } = homework;
   const number = numberIn(byId("number"));
   if (sampleNumber && patternOf(number) !== patternOf(sampleNumber)) {
-    showError("takes", `${number} doesn't look like ${sampleNumber}. Check your number.`);
+    showError("mistake", `${number} doesn't look like ${sampleNumber}. Check your number.`);
   } else if (!isStudentNumber(number)) {
-    showError("takes", `“${number}” isn't a student number. ${NUMBER_RULE}.`);
+    showError("mistake", `“${number}” isn't a student number. ${NUMBER_RULE}.`);
   } else {
     homework.setStudent(homework.knownSpellingOf(number));
     goOn(homework);
@@ -212,7 +214,10 @@ async function showCodes(homework, codes) {
   // If other codes are shown in the meantime, this text is no longer on the page.
   const score = new Text("Counting your points …");
   byId("score").replaceChildren(score);
-  byId("code").value = codes.join("+");
+  const code = codes.join("+");
+  byId("code").value = code;
+  // A screen reader reads only one line of the field, which sounds like a whole code.
+  byId("length").textContent = `The code has ${code.length} characters. Use Copy code to get all of them.`;
   score.data = await describePoints(homework, codes, linkTo(homework.lessons));
 }
 

@@ -4,6 +4,7 @@
 
 import { VERSION } from "../element/program/addresses.js";
 import { importFrom } from "../element/program/import.js";
+import { copy } from "./copy.js";
 import { followOverlays } from "./overlays.js";
 
 const SHARE = '[data-control="share"]';
@@ -50,17 +51,7 @@ export function keepOffline() {
 export function shareAddress(signal) {
   const button = header()?.querySelector(SHARE);
   if (!(button instanceof HTMLElement)) return;
-  const label = button.textContent;
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(location.href);
-      button.textContent = button.dataset.copied ?? "";
-      setTimeout(() => button.replaceChildren(label), 2_000);
-    } catch {
-      prompt(button.dataset.prompt, location.href);
-    }
-  };
-  button.addEventListener("click", copy, { signal });
+  button.addEventListener("click", () => copy(location.href, button, button.dataset.copied, button.dataset.prompt), { signal });
 }
 
 /**

@@ -1,5 +1,6 @@
 // Helpers that make DOM elements. None of them parses text as HTML.
 import { tr } from "../../language/tr.js";
+import { copy } from "../../site/copy.js";
 
 /** @typedef {Node | string | false | null | undefined} Child Falsy values are left out. */
 /** @typedef {Child | Child[]} Content */
@@ -105,16 +106,7 @@ export const factList = (facts, hasChanged = () => false) =>
  * @param {Record<string, unknown>} [properties]
  */
 export function copyButton(label, text, properties) {
-  const copy = async () => {
-    const copied = await text();
-    try {
-      await navigator.clipboard.writeText(copied);
-      element.textContent = tr("Copied");
-      setTimeout(() => (element.textContent = label), 2_000);
-    } catch {
-      prompt(tr("Copy this:"), copied);
-    }
-  };
-  const element = button(label, copy, properties);
+  const onclick = async () => copy(await text(), element, tr("Copied"), tr("Copy this:"));
+  const element = button(label, onclick, properties);
   return element;
 }
