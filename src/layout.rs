@@ -19,6 +19,7 @@ mod frame;
 mod inspector;
 mod last_entries;
 mod lesson;
+mod moment;
 mod more;
 mod narrator;
 mod planned;

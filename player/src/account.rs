@@ -22,6 +22,7 @@ mod leadership;
 mod next_index;
 mod outlook;
 mod own_messages;
+mod recording;
 mod steps;
 mod subject;
 pub mod words;
@@ -45,6 +46,8 @@ pub use episode::{Cause, Episode, KeyMoment, Kind, Milestone};
 use leadership::Leaders;
 pub use next_index::NextIndex;
 pub use outlook::{Hindrance, Obstacle, Outlook, Remedy, StaleLog};
+pub use recording::RECORDED;
+pub(crate) use recording::Recording;
 
 /// How many finished episodes an `Account` keeps. Episodes that are still in progress don't count toward this limit.
 const MAX_CLOSED: usize = 64;
@@ -67,6 +70,7 @@ pub struct Account {
     /// The message totals since the start of the run. Messages sent or lost in the current step are only added at the end of `observe`.
     sent: MessageCounts,
     actions: Actions,
+    pub(crate) recording: Recording,
     leaders: Leaders,
     /// How many violations of Raft's properties had been found before the current step.
     violations: usize,
@@ -91,6 +95,7 @@ impl Default for Account {
             now: Moment { events: 0, at: Time::ZERO },
             sent: MessageCounts::default(),
             actions: Actions::default(),
+            recording: Recording::default(),
             leaders: Leaders::default(),
             violations: 0,
         };
@@ -102,12 +107,17 @@ impl Default for Account {
 /// The entry points of this module as function pointers, so that the rest of the player can call them without linking this code in.
 #[derive(Clone, Copy)]
 pub(crate) struct Code {
-    new: fn() -> Box<dyn Extension>,
+    new: fn(Recording) -> Box<dyn Extension>,
+    pub(crate) recorded_line: fn(&Recording, &experiment::Session) -> Option<String>,
     pub(crate) subject: fn(&Account) -> Option<&Episode>,
 }
 
 crate::linked! {
-    static CODE: Code = Code { new: || Box::new(Account::default()), subject: Account::subject };
+    static CODE: Code = Code {
+        new: |recording| Box::new(Account { recording, ..Account::default() }),
+        recorded_line: Recording::line,
+        subject: Account::subject,
+    };
     pub(crate) fn code();
     /// Links in the code that summarizes a run as an `Account`. A lesson needs no such summary until its reader changes the run, so a
     /// lesson page doesn't download this code up front.
@@ -132,14 +142,14 @@ impl Account {
 
     /// A new `Account` for a run with this setup. Returns `None` if `link` hasn't been called, or if the run replays a trace of another
     /// Raft implementation: such a trace lacks the `Reason` events that an `Account` is built from.
-    pub(crate) fn for_setup(setup: &sim::Setup) -> Option<Box<dyn Extension>> {
-        if setup.trace.is_some() { None } else { Some((code()?.new)()) }
+    pub(crate) fn for_setup(setup: &sim::Setup, recording: Recording) -> Option<Box<dyn Extension>> {
+        if setup.trace.is_some() { None } else { Some((code()?.new)(recording)) }
     }
 
     /// Attaches a new `Account` to the run, unless the run already has one.
     pub(crate) fn attach_to(run: &mut Experiment) {
         if Account::of(run).is_none()
-            && let Some(account) = Account::for_setup(run.world().setup())
+            && let Some(account) = Account::for_setup(run.world().setup(), Recording::default())
         {
             run.attach(account);
         }

@@ -125,7 +125,7 @@ pub use run::{fresh, is_by_page};
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
 pub use selection::{Inspection, LogCell, Selected};
-pub use session::{MAX_NOTE_LENGTH, comments_for_view, printed_with};
+pub use session::{MAX_NOTE_LENGTH, comments_for_view, moment_at_start_of, moment_in_line, printed_with};
 pub use taps::Tap;
 
 /// Links in two optional functions. The first finds the reason for a quiz answer. The second finds the first server decision that differs
@@ -179,6 +179,8 @@ pub struct LessonParts {
     /// Whether the host page has chosen which panels to show. If so, a lesson opens with the tools visible, and starts at its description
     /// instead of its first step.
     pub host_panels: bool,
+    /// Whether free play is shown without its actions, because the host page has set `panels="moment"`.
+    pub moment: bool,
     /// Whether the page shows which flaws (deliberate bugs) the servers have. They are hidden from a visitor who wants to find them.
     pub flaws: bool,
     /// Whether a lecturer presents the lesson to a class.
@@ -194,7 +196,13 @@ impl Player {
             start: run.moment(),
             run,
             runs: 0,
-            shows: LessonParts { steps: true, host_panels: false, flaws: true, to_class: false },
+            shows: LessonParts {
+                steps: true,
+                host_panels: false,
+                moment: false,
+                flaws: true,
+                to_class: false,
+            },
             inspection: Default::default(),
             branches: None,
             seek: None,

@@ -12,7 +12,7 @@ use experiment::{Experiment, Opening, Session};
 use raft::Time;
 use scenario::Instruction;
 
-use crate::account::Account;
+use crate::account::{Account, Recording};
 use crate::event::SessionSource;
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::seek::StartPosition;
@@ -27,6 +27,8 @@ pub use log::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, 
 pub(crate) struct LoadState {
     /// The number of the run that this state belongs to.
     run_number: u64,
+    /// The number of the run, if it was opened from a session whose card is to stay open.
+    run_with_card: Option<u64>,
     /// The session that is being opened.
     session: Option<Box<dyn InProgress>>,
     incoming: Option<Box<dyn InProgress>>,
@@ -96,6 +98,11 @@ impl Player {
         self.opening.session.is_some() || self.is_opening_log()
     }
 
+    /// Whether the current run was opened from a session whose card is to stay open. Any other new run closes the card.
+    pub fn keeps_card_of_session(&self) -> bool {
+        self.opening.run_with_card == Some(self.runs)
+    }
+
     /// Whether a log file is being opened.
     pub fn is_opening_log(&self) -> bool {
         self.opening.incoming.is_some()
@@ -136,7 +143,7 @@ impl Player {
         }
         self.stop();
         self.opening.sync(self.runs);
-        let account = Account::for_setup(&session.scenario.setup);
+        let account = Account::for_setup(&session.scenario.setup, Recording::of(&session));
         let mut opening = match Opening::new(session) {
             Ok(opening) => opening,
             Err(error) => return self.refuse_to_open(source, &error.to_string()),
@@ -169,6 +176,10 @@ impl Player {
         self.host_requests = host_requests;
         let notices = self.notices.count();
         self.restore_view(view, source);
+        self.opening.sync(self.runs);
+        // Older snippets store whatever their author had selected, but have never opened its card.
+        let keeps_card = source != SessionSource::HostPage || self.shows_decision();
+        self.opening.run_with_card = keeps_card.then_some(self.runs);
         self.arrive(None);
         match warning {
             Some(warning) if has_skipped => self.inform(&warning),

@@ -4,6 +4,7 @@ use experiment::{Fate, Feat, Feats, Receipt};
 use raft::ClientId;
 use sim::{Client, World};
 
+use crate::account::Author;
 use crate::{Player, Scene};
 
 /// Whether `client` is one of the clients that send the visitor's requests in free play. These are one-shot clients: they never retry by
@@ -19,6 +20,20 @@ impl Player {
             && !self.has_scenario()
             && self.world().setup().trace.is_none()
             && !self.has_guests()
+    }
+
+    /// Whether the visitor is looking at an embedded moment of free play, and hasn't chosen *Try it yourself* yet.
+    pub fn only_watches(&self) -> bool {
+        self.shows.moment && self.is_free_play()
+    }
+
+    /// Whether the visitor's client stands for someone else: the visitor only watches, or the host page's author sent the latest request.
+    pub fn shows_recorded_client(&self) -> bool {
+        let is_recorded = || {
+            let account = self.account().filter(|account| !account.recording.is_empty())?;
+            Some(account.request(self.receipts().last()?.number)?.author()? == Author::Recording)
+        };
+        self.only_watches() || is_recorded() == Some(true)
     }
 
     /// The requests that belong to the client labeled *You* in the picture, in the order in which they were sent.

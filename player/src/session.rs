@@ -3,18 +3,19 @@
 
 use experiment::{Session, SessionError};
 use lessons::Lesson;
-use raft::{ClientId, LogIndex, ServerId};
+use raft::{ClientId, LogIndex, ServerId, Time};
 use scenario::focus::{Placed, placed_in, with_comments};
 use scenario::{Question, Scenario};
-use sim::MessageId;
+use sim::{MessageId, Moment};
 
-use crate::Player;
 use crate::event::{PlayerEvent, SessionSource};
+use crate::explain::spotlight::{Spotlight, moment_of};
 use crate::playback::{Motion, Speed};
 use crate::reading::OpenScenario;
 use crate::scene::Scene;
 use crate::selection::{LogCell, Selected};
 use crate::servers::all_servers;
+use crate::{Player, account};
 
 /// The maximum number of characters in the note that a visitor can add to a shared link.
 pub const MAX_NOTE_LENGTH: usize = 200;
@@ -40,6 +41,8 @@ impl Player {
             None => format!("cell {}", server.number()),
         }));
         view.extend(self.inspection.asked.map(line_of));
+        view.extend(self.lines_of_explanations());
+        view.extend(self.shows.moment.then(|| "watches".to_owned()));
         view.extend(self.is_playing().then(|| "plays".to_owned()));
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
         view.extend(self.reading.opened.as_ref().and_then(|opened| opened.recipe.clone()));
@@ -50,8 +53,39 @@ impl Player {
         view.extend(
             self.reading.text().map(|text| comments_for_view(text, run.scenario())).unwrap_or_default(),
         );
-        let text = Session::of(run, view)?.to_string();
+        let mut session = Session::of(run, view)?;
+        if let Some((code, account)) = account::code().zip(account::Account::of(run)) {
+            session.view.extend((code.recorded_line)(&account.recording, &session));
+        }
+        let text = session.to_string();
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
+    }
+
+    /// The lines for the explanations that are open. The page restores the causes, the evidence and the comparison, because their code is
+    /// in lazy chunks.
+    fn lines_of_explanations(&self) -> impl Iterator<Item = String> {
+        let is_chosen = self.caption.visited_episode.is_some() || self.caption.chosen_episode.is_some();
+        let spotlight = match &self.inspection.spotlight {
+            Spotlight::Story(story, _) => {
+                let number = story.number.map_or_else(String::new, |number| format!(" {number}"));
+                Some(format!("causes {}{number}", moment_in_line(story.moment)))
+            }
+            Spotlight::Evidence(found, ..) => {
+                let verdict = &found.verdict;
+                Some(format!("evidence {} {}", moment_in_line(moment_of(verdict)), verdict.property.id()))
+            }
+            Spotlight::Off | Spotlight::Awaited(..) => None,
+        };
+        let compared = self.comparison().and_then(|comparison| {
+            self.run.history().branches().iter().position(|branch| branch.id() == comparison.branches[1])
+        });
+        let lines = [
+            self.shows_decision().then(|| "decision".to_owned()),
+            self.subject().filter(|_| is_chosen).map(|episode| format!("episode {}", episode.number)),
+            spotlight,
+            compared.map(|index| format!("compare {}", index + 1)),
+        ];
+        lines.into_iter().flatten()
     }
 
     /// The lesson that a serialized session refers to, if any. [`Player::restore_view`] compares the run with that lesson's text.
@@ -87,7 +121,9 @@ impl Player {
         // A shared moment opens paused, so that the reader can see it.
         (self.inspection.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = Scene::Frame;
+        self.playback.decision = None;
         self.shows.to_class &= !source.is_restore();
+        self.shows.moment &= !source.is_restore() || lines.iter().any(|line| line == "watches");
         self.restore_comments(&lines);
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
@@ -109,6 +145,15 @@ impl Player {
                         self.server_numbered(number).map(|server| LogCell { server, index });
                 }
                 ("why-not", words) => self.inspection.asked = question_in(words, self),
+                ("decision", _) => {
+                    let is_here =
+                        self.run.last_decision().is_some_and(|(moment, _)| moment == self.run.moment());
+                    self.playback.decision = is_here.then(|| self.here());
+                }
+                ("episode", number) => {
+                    self.caption.visited_episode =
+                        number.parse().ok().map(|number| (number, self.run.moment()))
+                }
                 ("note", note) if !source.is_restore() => {
                     let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
                     self.show_sender_note(format!("The sender writes: “{note}”"));
@@ -130,6 +175,19 @@ impl Player {
         }
         self.events.push(PlayerEvent::Reopened(source, lines));
     }
+}
+
+/// Writes a moment for a line of view state, as its event count and its time in microseconds.
+pub fn moment_in_line(moment: Moment) -> String {
+    format!("{} {}", moment.events, moment.at.as_micros())
+}
+
+/// Reads a moment that [`moment_in_line`] has written, and returns it with the rest of `words`.
+pub fn moment_at_start_of(words: &str) -> Option<(Moment, &str)> {
+    let mut words = words.splitn(3, ' ');
+    let events = words.next()?.parse().ok()?;
+    let at = Time::from_micros(words.next()?.parse().ok()?);
+    Some((Moment { events, at }, words.next().unwrap_or_default()))
 }
 
 /// Builds the lines of view state that store the `# focus` comments and the closing summary of `text`. If `scenario` doesn't include

@@ -6,12 +6,13 @@ use experiment::{Fate, Receipt};
 use raft::{Body, ClientId, Message, ServerId, ServerSet};
 use scenario::Instruction;
 use sim::{
-    Action, Answer, Client, ClusterAction, Flight, Host, LinkAction, Links, MessageAction, Operation, Packet,
-    ServerAction, Status, World,
+    Action, Answer, Client, ClusterAction, Endpoint, Flight, Host, LinkAction, Links, MessageAction,
+    Operation, Packet, ServerAction, Status, World,
 };
 
 use crate::Player;
 use crate::receipts::is_visitors;
+use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::servers::{all_servers, available, has_quorum, sides};
 use crate::traffic::will_arrive;
 
@@ -229,6 +230,25 @@ impl Player {
         self.act_all_or_report(
             [Action::Server(server, ServerAction::CrashSynced)].into_iter().chain(drops).collect(),
         );
+    }
+
+    /// Makes all election timers expire at once. In free play, the last messages of a crashed leader arrive first, because they would
+    /// restart the timers with random lengths again.
+    pub fn align_timers(&mut self) {
+        let world = self.world();
+        let is_from_crashed = |flight: &Flight| matches!(flight.packet.from(), Endpoint::Server(sender) if world.server(sender).is_none());
+        // On a slow network, the election could begin before those messages have arrived.
+        let limit = world.now() + world.setup().config.heartbeat_interval;
+        let flights = world.flights().map(|(_, flight)| flight);
+        let last_arrival = flights
+            .filter(|flight| is_from_crashed(flight) && flight.held.is_none() && flight.arrives <= limit)
+            .map(|flight| flight.arrives)
+            .max();
+        if let Some(time) = last_arrival.filter(|_| self.is_free_play()) {
+            self.stop();
+            self.run.run_until(time, MAX_EVENTS_PER_FRAME);
+        }
+        self.act(Action::Cluster(ClusterAction::LineUpTimers));
     }
 
     /// The server that the *Time out* button acts on. Followers are preferred, so that repeated presses create several candidates.

@@ -102,7 +102,7 @@ impl Page {
             let sequel = Sequel::of(&command);
             let events = self.player.world().events();
             self.update_for_host(command, out);
-            if runs != self.player.runs() {
+            if runs != self.player.runs() && !self.player.keeps_card_of_session() {
                 self.close_inspector();
             }
             if let Some(sequel) = sequel
@@ -211,7 +211,8 @@ impl Page {
         ticks.update(player, screen);
         let is_decorative =
             player.scene == Scene::Welcome && screen.motion.is_reduced && !player.has_changed_run();
-        player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_decorative);
+        let is_choosing = screen.has_any_dialog() || features.cluster.awaits_choice(player, screen);
+        player.set_waiting(is_choosing || screen.is_unpacking || is_decorative);
         if std::mem::take(&mut screen.preferences.has_changed) {
             let mut lines = Vec::new();
             features.each().for_each(|feature| feature.preferences(player, screen, &mut lines));

@@ -8,7 +8,7 @@ use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::draw;
 use crate::features::{cluster, figure, help, lesson, look, scenarios, share, stage, time, tries};
-use crate::ui::{Select, menu};
+use crate::ui::{Select, watched_menu};
 
 /// A control, with its id.
 type Item = (&'static str, Html);
@@ -185,5 +185,6 @@ pub(super) fn more(cx: &ViewContext, heading: Html, on: &Callback<Command>) -> H
         </>
     };
     let name = html! { <><span>{ translated("More") }</span>{ draw::icon(icon::MENU) }</> };
-    menu(classes!("of-items"), name, content)
+    let ontoggle = on.reform(|is_open| cluster::Command::MoreToggled(is_open).into());
+    watched_menu(classes!("of-items"), name, content, Some(ontoggle))
 }

@@ -7,7 +7,7 @@
 use std::cell::Cell;
 
 use super::{
-    account, drawer, last_entries, lesson, more, narrator, playing, signs, timeline, verdict, welcome,
+    account, drawer, last_entries, lesson, moment, more, narrator, playing, signs, timeline, verdict, welcome,
 };
 use crate::features::prelude::*;
 use crate::features::shared::context::Narrator;
@@ -33,6 +33,7 @@ const LESSON: LessonViews =
 pub(super) struct PlayingViews {
     guide: fn(&ViewContext, Html, &On) -> Html,
     actions: View,
+    try_it: View,
     narrator: Narrator,
 
     pub(super) signs: View,
@@ -49,6 +50,7 @@ pub(super) struct PlayingViews {
 const PLAYING: PlayingViews = PlayingViews {
     guide: playing::guide,
     actions: playing::actions,
+    try_it: moment::try_it,
     narrator: Narrator { words: narrator::words, announcements: narrator::announcements },
 
     signs: signs::in_bar,
@@ -145,7 +147,7 @@ pub(super) fn guide(cx: &ViewContext, mode: Mode, on: &On) -> Option<Html> {
     Some(match mode {
         Mode::Welcome => (lesson?.welcome)(cx, on),
         Mode::Playing => (playing?.guide)(cx, (playing?.actions)(cx, on), on),
-        Mode::Watching => (playing?.guide)(cx, Html::default(), on),
+        Mode::Watching => (playing?.guide)(cx, (playing?.try_it)(cx, on), on),
         Mode::Trying => (lesson?.trial)(cx, (playing?.actions)(cx, on), on),
         Mode::Lesson(phase) => (lesson?.guide)(cx, phase, on),
     })

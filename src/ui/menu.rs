@@ -9,6 +9,13 @@ use crate::platform::{focus, is_in};
 /// Renders a menu with the label `name`, which opens `content` below that label. The menu closes after a choice, on Escape, and when the
 /// focus moves elsewhere.
 pub(crate) fn menu(class: Classes, name: Html, content: Html) -> Html {
+    watched_menu(class, name, content, None)
+}
+
+/// Like [`menu`], but tells `on` when the menu opens (`true`) or closes.
+pub(crate) fn watched_menu(class: Classes, name: Html, content: Html, on: Option<Callback<bool>>) -> Html {
+    let ontoggle =
+        on.map(|on| on.reform(|event: Event| event.target_unchecked_into::<Element>().has_attribute("open")));
     let onclick = |event: MouseEvent| {
         let Some((menu, target)) = menu_of(&event) else {
             return;
@@ -45,7 +52,7 @@ pub(crate) fn menu(class: Classes, name: Html, content: Html) -> Html {
         }
     };
     html! {
-        <details class={classes!("menu", class)} {onclick} {onkeydown} {onfocusout}>
+        <details class={classes!("menu", class)} {onclick} {onkeydown} {onfocusout} {ontoggle}>
             <summary>{ name }</summary>
             <div class={BODY} tabindex="-1">{ content }</div>
         </details>

@@ -115,6 +115,24 @@ test("a session with manual actions is embedded as a link with its history", asy
   assert.deepEqual(errors, []);
 });
 
+test("a moment of free play opens without its actions, and Try it yourself adds them", async () => {
+  const { page, errors } = await open("playground/?seed=7");
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await control(page, "send").click();
+  await page.keyboard.press("<");
+  const { digest } = await state(page);
+  await preview(page, isAt, digest);
+  const { page: other, comesTo, close } = await openSnippet(browser, site, "tag", await copied(page, "copy-tag"));
+  await comesTo(digest);
+  assert.match(await other.locator(".headline").textContent(), /^A client's write /);
+  assert.equal(await other.locator('.top, .account, .more-menu, [data-control="send"]').count(), 0);
+  await control(other, "try-yourself").press("Enter");
+  await other.locator('[data-control="send"]:focus').press("Enter");
+  await other.locator(".headline", { hasText: "Your write" }).waitFor();
+  await close();
+  assert.deepEqual(errors, []);
+});
+
 test("it can start at another moment or line, and an invalid one is reported", async () => {
   const { page, errors } = await openDialog("?scenario=election-first&speed=1", 20);
   const before = await state(page);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { appears, axeFindings, control, drawn, holds, inMore, look, named, ready, shows, start, state, until } from "./visit.mjs";
+import { appears, axeFindings, control, drawn, holds, inMore, look, named, pass, ready, shows, start, state, until } from "./visit.mjs";
 
 const site = await start();
 after(site.stop);
@@ -301,11 +301,24 @@ test("a double click crashes only one server, and doesn't heal the split that it
 test("three clicks make all followers stand for election at once", async () => {
   const page = await play(LAPTOP);
   await named(page, "Pause").click();
-  await page.evaluate(() => document.querySelector("raft-playground").run("until not message S3->all"));
+  await page.evaluate(() => document.querySelector("raft-playground").run("until message S3->S1"));
   await named(page, "Crash the leader").click();
   await control(page, "line-up").click();
   await named(page, "Play").click();
   await holds(page, ({ servers }) => servers.filter(({ role }) => role === "candidate").length === 4);
+});
+
+test("the election waits while More is open, and a phone then shows each vote of the split", async () => {
+  const page = await play(PHONE);
+  await control(page, "crash").click();
+  const align = await inMore(page, "[data-control=line-up]");
+  await named(page, "Play").waitFor();
+  const { now_us } = await state(page);
+  await pass(page, 1000);
+  assert.equal((await state(page)).now_us, now_us);
+  await align.click();
+  await says(page, "Term 2 is a tie");
+  assert.deepEqual((await page.locator(".server .vote").allTextContents()).sort(), ["voted S1", "voted S2", "voted S4", "voted S5"]);
 });
 
 test("the key ? opens the help at its shortcuts, and the button opens it at its symbols", async () => {

@@ -94,7 +94,7 @@ export interface RaftPlaygroundSettings {
   servers: string | null;
   /** The interval between automatic requests. */
   load: string | null;
-  /** The visible panels: names, `all` or `none`. */
+  /** The visible panels: names, `default`, `moment`, `all` or `none`. */
   panels: string | null;
   /** The controls that visitors may use: names, `all`, `none`, or the locked ones, as in `-crash`. */
   controls: string | null;

@@ -18,7 +18,7 @@ export function firstViews(settings) {
   const scenario = settings.scenarioText?.trim() || settings.get("scenario") || "";
   const hasScenario = scenario !== "" || /^(learn|practice)\/./.test(place);
   const panels = settings.get("panels");
-  if ((panels && !panels.startsWith("default")) || place.startsWith("tools/")) return hasScenario ? VIEWS : ["playing", "details"];
+  if ((panels && !/^(default|moment)/.test(panels)) || place.startsWith("tools/")) return hasScenario ? VIEWS : ["playing", "details"];
   // A scenario without steps ends as free play.
   if (/\s/.test(scenario) && !/^\s*(say|ask)\s/m.test(scenario)) return ["lesson", "playing"];
   if (hasScenario) return ["lesson"];

@@ -122,8 +122,13 @@ impl Session {
 
     /// The manual actions on all branches.
     pub fn instructions(&self) -> impl Iterator<Item = &Instruction> {
+        self.timed_instructions().map(|(_, instruction)| instruction)
+    }
+
+    /// The manual actions on all branches, each with the moment just before it.
+    pub fn timed_instructions(&self) -> impl Iterator<Item = (Moment, &Instruction)> {
         let actions = self.branches.iter().flat_map(|saved| &saved.actions);
-        actions.map(|(_, _, instruction)| instruction)
+        actions.map(|(_, moment, instruction)| (*moment, instruction))
     }
 
     /// The session's text without its first two lines, which contain the format number and the checksum.

@@ -104,6 +104,27 @@ impl Player {
         self.inspection.spotlight = Spotlight::Story(story, Collector(Spotlight::collect));
     }
 
+    /// Shows the causes and effects of an event as a session's sender saw them, without leaving the current moment.
+    pub fn reopen_causes(&mut self, moment: Moment, number: Option<u64>) {
+        let mut run = self.run.clone();
+        run.seek(run.end());
+        let mut story = Box::new(Story::new(&run, moment, number));
+        run.seek(moment);
+        story.visit(&run);
+        self.inspection.spotlight = Spotlight::Story(story, Collector(Spotlight::collect));
+    }
+
+    /// Shows the evidence that the guarantee with the id `property` breaks at `moment`, without leaving the current moment.
+    pub fn reopen_evidence(&mut self, moment: Moment, property: &str) {
+        let mut run = self.run.clone();
+        run.seek(moment);
+        let violations = run.judges().violations();
+        if let Some(index) = violations.iter().rposition(|verdict| verdict.property.id() == property) {
+            self.inspection.spotlight = Spotlight::awaiting(moment, Some(index));
+            self.inspection.spotlight.sync(&run);
+        }
+    }
+
     /// Goes to an event, and shows its causes and effects.
     pub fn go_and_explain(&mut self, moment: Moment, number: Option<u64>) {
         self.explain(moment, number);

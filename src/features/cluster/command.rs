@@ -7,6 +7,9 @@ use sim::{ClusterAction, MessagePattern};
 use super::State;
 use crate::features::prelude::*;
 
+/// The ids of the action buttons of free play.
+const ACTIONS: [&str; 4] = ["send", "time-out", "crash", "part"];
+
 commands! {
     "cluster", "Cluster" {
         /// Start again with the same seed.
@@ -50,6 +53,11 @@ commands! {
         /// Remove a rule that intercepts future messages.
         EndRule(MessagePattern) = button("end-rule", "Remove", "Remove this rule")
             .help("Remove this rule. Held messages stay held until you release them");
+        /// Add the actions of free play to an embedded moment.
+        TryYourself = button("try-yourself", translatable("Try it yourself"), translatable("Try it yourself"))
+            .help(translatable("Show the buttons that act on this cluster")).always();
+        /// The *More* menu has opened (`true`) or closed.
+        MoreToggled(bool) = IDLE;
         /// Start a run with this seed.
         Start(u64) = one_of(&["new-seed"]);
         /// Run statements from the host page. Each statement is checked separately for whether it uses a control that the host page has
@@ -59,7 +67,7 @@ commands! {
 }
 
 impl Command {
-    /// The simulator action that this command performs. Returns `None` if the command starts a new run or comes from the host page.
+    /// The simulator action that this command performs. Returns `None` if the command doesn't act on the current run, or comes from the host page.
     fn action(&self) -> Option<sim::Action> {
         let change = |change| ClusterAction::ChangeMembership { via: None, change };
         Some(sim::Action::Cluster(match *self {
@@ -77,6 +85,8 @@ impl Command {
             | Command::NewSeed
             | Command::Start(_)
             | Command::Resize(_)
+            | Command::TryYourself
+            | Command::MoreToggled(_)
             | Command::CarryOut(_) => {
                 return None;
             }
@@ -94,16 +104,26 @@ impl CommandHandler<State> for Command {
             None if matches!(self, Command::Resize(_)) => Availability::visible_if(
                 !cx.player.has_scenario() && cx.player.world().setup().trace.is_none(),
             ),
+            None if *self == Command::TryYourself => Availability::visible_if(
+                cx.player.only_watches() && ACTIONS.iter().any(|id| cx.screen.allowed.allows(id)),
+            ),
             None => Availability::Enabled,
         }
     }
 
-    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self.action() {
+            Some(_) if self == Command::LineUpTimers => player.align_timers(),
             Some(action) => player.act(action),
+            None if matches!(self, Command::MoreToggled(_)) => {}
             None => player.end_demonstration(),
         }
         match self {
+            Command::TryYourself => {
+                player.shows.moment = false;
+                screen.focus(Focus::Control("send"));
+            }
+            Command::MoreToggled(is_open) => state.is_more_open = is_open,
             Command::StartAgain => {
                 // Free play waits at the beginning, unless the visitor has no way to start it.
                 let plays_on = player.is_playing() && player.is_free_play() && !screen.allowed.allows("play");

@@ -115,7 +115,7 @@ impl Screen {
             Mode::Trying
         } else if player.has_words() {
             Mode::Lesson(Phase::of(player))
-        } else if self.offers_actions(player) {
+        } else if self.offers_actions(player) && !player.only_watches() {
             Mode::Playing
         } else {
             Mode::Watching

@@ -57,6 +57,8 @@ pub struct Options {
     pub panels: Panels,
     /// Whether the host page has listed the panels explicitly. If so, the tools are visible from the start.
     pub names_panels: bool,
+    /// Whether free play hides its actions until the visitor chooses *Try it yourself*.
+    pub shows_moment: bool,
     /// The controls that visitors may use.
     pub controls: Allowed,
     /// Whether the playground is light, is dark, or follows the host page.
@@ -70,6 +72,7 @@ impl Default for Options {
             logs: None,
             route: None,
             names_panels: false,
+            shows_moment: false,
             scenario: None,
             student: None,
             answers: None,
@@ -232,12 +235,16 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .describe("The interval between automatic requests in free play.")
         .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
     attribute("panels", "names", "default")
-        .allowed("default, all, none, or panel names, with a - prefix to hide a panel")
+        .allowed("default, moment, all, none, or panel names, with a - prefix to hide a panel")
         .describe("The panels to show from the start. The first one in the list is open, unless it is `compare`. \
-             If the list begins with `default`, the tools stay behind Details: `default -tape` only removes the timeline.")
+             If the list begins with `default`, the tools stay behind Details: `default -tape` only removes the timeline. \
+             `moment` is like `default -header`, but free play hides its actions until the visitor chooses Try it yourself.")
         .read(|options, value| {
-            let changes = value.strip_prefix("default");
-            let list = changes.map_or_else(|| value.to_owned(), |changes| format!("all{changes}"));
+            let of_moment = value.strip_prefix("moment");
+            options.shows_moment = of_moment.is_some();
+            let changes = of_moment.or(value.strip_prefix("default"));
+            let base = if options.shows_moment { "all -header" } else { "all" };
+            let list = changes.map_or_else(|| value.to_owned(), |changes| format!("{base}{changes}"));
             let result = set_list(&mut options.panels, Panels::read(&list));
             let names_any = !value.is_empty() && result.is_ok() || options.panels != Panels::default();
             options.names_panels = names_any && changes.is_none();
@@ -325,10 +332,11 @@ impl Options {
         (player, is_open)
     }
 
-    /// Tells the player whether a lesson's steps are visible, and whether the host page has listed the panels.
+    /// Tells the player what the `panels` setting means for lessons and for free play.
     pub(crate) fn adapt(&self, player: &mut Player) {
         player.shows.steps = self.panels.shows(Panel::Caption);
         player.shows.host_panels = self.names_panels;
+        player.shows.moment = self.shows_moment;
     }
 
     /// Parses a query such as `seed=42&servers=5&speed=1/50&load=250ms&paused`.

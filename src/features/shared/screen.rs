@@ -99,6 +99,10 @@ pub enum Detail {
 /// scenes, the session has a different `scene` line.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
+/// The panels of an embedded moment. It has no cards, because they offer actions.
+const WHILE_WATCHING: [Panel; 5] =
+    [Panel::Caption, Panel::Header, Panel::Tab(Tab::Logs), Panel::Transport, Panel::Timeline];
+
 /// A saved session can contain unfinished edits to a captioned figure. Each line of those edits starts with this prefix.
 pub(crate) const FIGURE_LINE: &str = "figure ";
 
@@ -181,7 +185,10 @@ impl Screen {
 
     /// Whether the visitor is in the basic view of free play: the picture and its four buttons, without the tools.
     pub(crate) fn plays_by_hand(&self, player: &Player) -> bool {
-        player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
+        player.is_free_play()
+            && !player.only_watches()
+            && self.detail(player) == Detail::Logs
+            && self.panels.shows(Panel::Caption)
     }
 
     /// Whether the *Details* view is open and has at least one tool panel to put in its drawer. There is no such panel if the host page
@@ -276,6 +283,7 @@ impl Screen {
             _ if player.scene != Scene::Frame => &all[..1],
             Detail::Values if !player.shows_logs() => &all[..3],
             Detail::Logs if !player.has_taught_entries() => &all[..3],
+            Detail::Logs if player.only_watches() => &WHILE_WATCHING,
             Detail::Logs if is_free_play => &all,
             Detail::Values | Detail::Logs => &all[..4],
         })
@@ -418,6 +426,7 @@ impl Screen {
             _ if player.scene == Scene::Frame && !self.shows_tools => view.push(WITHOUT_TOOLS.to_owned()),
             _ => {}
         }
+        view.extend(self.filter.lines());
         view.extend(player.origin().regions().iter().map(|site| format!("site {site}")));
         view
     }

@@ -186,6 +186,8 @@ fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (Outcome, 
 fn name(client: ClientId, inputs: StageInputs<'_>) -> String {
     if let Some(name) = inputs.player.names().client(client) {
         name
+    } else if client == World::VISITOR && inputs.player.shows_recorded_client() {
+        tr!("A client")
     } else if inputs.controls.visitor == Some(client)
         && inputs.player.scene == Scene::Frame
         && !inputs.player.shows_solution()

@@ -22,6 +22,7 @@ mod sight;
 mod step;
 pub(super) mod still;
 
+use player::account::Account;
 use player::sight::Sight;
 use sim::MessageId;
 
@@ -76,6 +77,14 @@ impl StageFocus {
         }
         focus
     }
+}
+
+/// The candidate that a running server has voted for, while the vote in the server's term is split.
+pub(super) fn split_vote(host: &Host, inputs: StageInputs<'_>) -> Option<ServerId> {
+    let round = Account::of(inputs.run)?.open_election()?.election()?.standing_tie()?;
+    let is_shown = follows_account(inputs) && inputs.viewpoint.sight.is_none();
+    let is_voter = host.server().is_some() && host.term() == round.term;
+    host.vote().filter(|_| is_shown && is_voter)
 }
 
 /// Whether the labels in the picture illustrate the generated summary of the run (`Account`) instead of a lesson's step. They do in free

@@ -183,6 +183,7 @@ impl<'a> StageInputs<'a> {
                 offers_restart: plays_freely
                     && (has_tools || sight.is_none())
                     && screen.visible(player).shows(Panel::Caption)
+                    && !player.only_watches()
                     && screen.allowed.allows("restart"),
                 links,
                 ..base.controls

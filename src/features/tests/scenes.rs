@@ -124,7 +124,8 @@ fn share_offers_the_short_address_until_the_visitor_changes_the_run() {
             update(page, share::Command::Close);
             effects
         };
-        assert_eq!(copied(&mut page), [SideEffect::Copy(format!("https://raft.example/{path}"))]);
+        let query = if page.player.is_free_play() { "?seed=1" } else { "" };
+        assert_eq!(copied(&mut page), [SideEffect::Copy(format!("https://raft.example/{path}{query}"))]);
         update(&mut page, stage::Command::Send);
         assert_eq!(copied(&mut page), [SideEffect::Copy("https://raft.example/#r1.long".to_owned())]);
     }

@@ -172,6 +172,11 @@ fn check(name: &str, value: &str) {
             let Page { screen, .. } = open("panels=default+-tape");
             assert!(!screen.shows_tools && !screen.panels.has("tape") && screen.panels.has("logs"));
         }
+        ("panels", "moment") => {
+            let Page { screen, player, .. } = open("panels=moment+-tape");
+            assert!(player.only_watches() && !screen.shows_tools && screen.panels.has("logs"));
+            assert!(!screen.panels.has("tape") && !screen.panels.has("header"));
+        }
         ("panels", "all") => assert_eq!(panels_in("all"), Panels::ALL.map(|(name, ..)| name)),
         ("panels", "none") => assert_eq!([panels_in("none"), panels_in("stage")], [[""; 0]; 2]),
         ("panels", "panel names") => {

@@ -18,7 +18,7 @@ fn press(page: &mut Page, key: &str) {
 }
 
 /// A page that has played `forgotten-vote.raft` to its end. In that scenario, a server forgets its vote, which leads to two leaders.
-fn two_leaders() -> Page {
+pub(super) fn two_leaders() -> Page {
     let scenario =
         Scenario::parse(include_str!("../../../scenarios/regressions/forgotten-vote.raft")).unwrap();
     let mut page = Page::new(&Options::default(), 1, Vec::new());

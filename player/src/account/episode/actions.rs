@@ -30,6 +30,8 @@ pub struct Deed {
 pub enum Author {
     /// The visitor, or the host page on the visitor's behalf.
     Visitor,
+    /// The author of the host page, who played the run before embedding it.
+    Recording,
     /// A line of the scenario.
     Scenario,
     /// The page itself, which sends a few example writes so that the visitor has something to watch.
@@ -86,8 +88,9 @@ struct Connections {
 }
 
 impl Deed {
+    /// Recorded actions count too, so that an embedded moment gets the headline that its author saw.
     pub(crate) fn by_visitor(&self) -> Option<Moment> {
-        (self.author == Author::Visitor).then_some(self.moment)
+        matches!(self.author, Author::Visitor | Author::Recording).then_some(self.moment)
     }
 }
 
@@ -177,7 +180,7 @@ impl Account {
 
     /// The latest action, if it is the visitor's.
     pub fn visitors_deed(&self) -> Option<&Deed> {
-        self.actions.latest.as_ref().filter(|deed| deed.by_visitor().is_some())
+        self.actions.latest.as_ref().filter(|deed| deed.author == Author::Visitor)
     }
 
     /// Records an action, and returns it with its time and author. Returns `None` if the action only sets up a server's state, or is only a
@@ -215,6 +218,8 @@ impl Account {
             Author::Scenario
         } else if is_by_page(action, self.actions.latest.is_none()) {
             Author::Page
+        } else if !self.recording.is_empty() && self.recording.contains(self.now.at, &action.into()) {
+            Author::Recording
         } else {
             Author::Visitor
         }

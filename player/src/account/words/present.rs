@@ -112,7 +112,7 @@ fn reminder(subject: &Episode, run: &Experiment, voice: Voice) -> Option<String>
     let account = Account::of(run)?;
     let others = account.episodes().rev().filter(|other| other.number != subject.number);
     let of_request = others
-        .filter(|other| other.author() == Some(Author::Visitor))
+        .filter(|other| matches!(other.author(), Some(Author::Visitor | Author::Recording)))
         .find_map(|other| unfinished_request(other, account, run));
     held_back(run, voice).or(of_request).or_else(|| about_leaders(subject, run))
 }
@@ -123,8 +123,9 @@ fn unfinished_request(episode: &Episode, account: &Account, run: &Experiment) ->
     let name = || speaker.name(receipt.operation);
     let hindrance =
         speaker.outlook.hindrances.first().map(|hindrance| (hindrance.server, hindrance.obstacle));
+    let is_own = episode.author() == Some(Author::Visitor);
     match (receipt.fate, hindrance) {
-        (Fate::Untold, _) if account.last_action() <= episode.end => {
+        (Fate::Untold, _) if is_own && account.last_action() <= episode.end => {
             Some(tr!("{} was also committed, but you got no answer. What if you ask again?", name()))
         }
         (Fate::Waiting, Some(_)) => Some(tr!("{} is still waiting at {}.", name(), receipt.server)),

@@ -14,17 +14,19 @@ use crate::text::{operation, servers};
 impl Speaker<'_> {
     /// Names the request so that it can be the subject of a sentence, as in *Your read*.
     pub(super) fn name(&self, request: Operation) -> String {
-        let is_own = self.voice != Voice::Reader && self.episode.author() == Some(Author::Visitor);
+        let author = self.episode.author().filter(|_| self.voice != Voice::Reader);
         // For beginners, format a write as `x=1`, which is how the picture shows values.
         let write = match request {
             Operation::Set { key, value } if self.voice == Voice::Beginner => format!("{key}={value}"),
             _ => operation(request),
         };
-        match (is_own, request.is_read()) {
-            (true, true) => tr!("Your read"),
-            (true, false) => tr!("Your write {write}"),
-            (false, true) => tr!("The read"),
-            (false, false) => tr!("The write {write}"),
+        match (author, request.is_read()) {
+            (Some(Author::Visitor), true) => tr!("Your read"),
+            (Some(Author::Visitor), false) => tr!("Your write {write}"),
+            (Some(Author::Recording), true) => tr!("A client's read"),
+            (Some(Author::Recording), false) => tr!("A client's write {write}"),
+            (_, true) => tr!("The read"),
+            (_, false) => tr!("The write {write}"),
         }
     }
 

@@ -36,6 +36,8 @@ commands! {
     "look", "View" {
         /// Go to the moment of an event, and show its causes and effects. The second field is the event's number in the feed, if known.
         Explain(Moment, Option<u64>) = NAVIGATION;
+        /// Like `Explain`, but stay at the current moment. A session that was saved with the causes open sends this command.
+        Reopen(Moment, Option<u64>) = IDLE;
         /// List the events between the two moments, and go to the second moment.
         ListEvents(Moment, Moment) = NAVIGATION;
     }
@@ -45,6 +47,7 @@ impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Explain(moment, number) => player.go_and_explain(moment, number),
+            Command::Reopen(moment, number) => player.reopen_causes(moment, number),
             Command::ListEvents(first, last) => {
                 screen.filter = Filter { lists_events: true, span: Some((first, last)), ..Filter::default() };
 

@@ -30,6 +30,8 @@ commands! {
         /// Go to the moment when a guarantee breaks, and show the evidence. The second field is the index of the violation, or `None` for
         /// the latest violation.
         Show(Moment, Option<usize>) = one_of(&["broken", "look-into"]);
+        /// Show the evidence that a session was saved with, and stay at the current moment. The string is the guarantee's id.
+        Reopen(Moment, String) = IDLE;
     }
 }
 
@@ -50,6 +52,7 @@ impl CommandHandler<State> for Command {
                     screen.effects.push(SideEffect::of_part(|root, _| uncover_replay(&root)));
                 }
             }
+            Command::Reopen(moment, property) => player.reopen_evidence(moment, &property),
             Command::Show(moment, index) => {
                 player.deselect();
                 player.inspection.spotlight = Spotlight::awaiting(moment, index);

@@ -47,9 +47,9 @@ impl CommandHandler<State> for Command {
         if matches!(self, Command::OnlyProgress(_) | Command::SaveProgress) {
             return Vec::new();
         }
-        // Any file may turn out to be a session that contains a log or a lesson. So download both the code that reads logs and the lesson
-        // texts.
-        vec![Need::Part(Part::Traces), Need::Part(Part::Texts)]
+        // Any file may turn out to be a session that contains a log or a lesson. So download the code that restores a session's view, the
+        // code that reads logs, and the lesson texts.
+        vec![Need::Part(Part::Sessions), Need::Part(Part::Traces), Need::Part(Part::Texts)]
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {

@@ -4,6 +4,7 @@ mod command;
 pub(crate) mod dialog;
 
 use experiment::SessionError;
+use player::Spotlight;
 use sim::Setup;
 
 use crate::features::prelude::*;
@@ -48,14 +49,20 @@ impl Feature for State {
     }
 }
 
-/// The short URL of the page that the visitor is viewing, or `None` if they have changed the run.
+/// The short URL of the page that the visitor is viewing, or `None` if they have changed the run, or are looking at something in it.
 fn place(player: &Player, screen: &Screen) -> Option<String> {
     let route = screen.route(player);
     let (setup, branches) = (player.world().setup(), player.run.history().branches());
     let actions =
         branches.iter().flat_map(|branch| branch.actions()).filter(|timed| !timed.was_wanted).count();
+    let inspection = &player.inspection;
+    let is_inspecting = player.selection().is_some()
+        || inspection.cell.is_some()
+        || inspection.asked.is_some()
+        || !matches!(inspection.spotlight, Spotlight::Off);
     let is_same = match route {
         Route::Scene(_) | Route::Library(_) => true,
+        _ if is_inspecting => false,
         Route::Lesson(_) => actions == 0 && player.has_lessons_seed() && player.student().is_none(),
         // A practice question is random, so the short URL would open a different question.
         Route::Practice(_) => false,
@@ -65,15 +72,20 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
             actions == 1
                 && !player.has_scenario()
                 && !player.can_undo()
+                && player.run.is_at_end()
                 && setup.servers == Setup::default().servers
         }
     };
     // A shared link must not depend on the sender's language. So build it from the site's root, not from the folder for that language.
     let link = || {
-        screen.root().map_or_else(
+        let page = screen.root().map_or_else(
             || screen.href(route),
             |root| page_href(&route.path(), root, &screen.location.address),
-        )
+        );
+        // Without its seed, free play would open with another leader.
+        let has_seed = matches!(route, Route::Playground | Route::Tool(_) | Route::Catch);
+        let separator = if page.contains('?') { '&' } else { '?' };
+        if has_seed { format!("{page}{separator}seed={}", setup.seed) } else { page }
     };
     (is_same && screen.location.site.is_some()).then(link)
 }

@@ -2,7 +2,7 @@
 //! an election or a client's request.
 
 use player::account::{
-    Account, Delivery, Effect, Election, ElectionOutcome, Episode, Hindrance, Kind, Obstacle, Outlook,
+    Account, Delivery, Effect, Election, ElectionOutcome, Episode, Hindrance, Kind, Obstacle, Outlook, Round,
 };
 use player::traffic::is_routine;
 use raft::{Body, Role};
@@ -148,11 +148,19 @@ fn of_election(election: &Election, outlook: &Outlook, inputs: StageInputs<'_>) 
             [counter, deposed, old].into_iter().flatten().collect()
         }
         Some(ElectionOutcome::Prevailed { .. }) => Vec::new(),
+        // Each server has a label with its vote. If they all voted for themselves, the counts would only repeat that.
+        None if election.standing_tie().is_some_and(has_only_own_votes) && !outlook.is_blocked() => {
+            Vec::new()
+        }
         None => of_open_election(outlook, inputs)
             .into_iter()
             .chain(deposed.filter(|_| !outlook.is_blocked()))
             .collect(),
     }
+}
+
+fn has_only_own_votes(round: &Round) -> bool {
+    round.campaigns.iter().all(|campaign| campaign.granted.len() == 1)
 }
 
 fn of_open_election(outlook: &Outlook, inputs: StageInputs<'_>) -> Vec<Label> {

@@ -1,4 +1,4 @@
-//! The permanent labels of a server: its values, its unusual settings and its special role. Each label takes a free position, and is drawn
+//! The permanent labels of a server: its values, its unusual settings, its part in a split vote and its special role. Each label takes a free position, and is drawn
 //! relative to the center of its server.
 
 use player::Commits;
@@ -8,6 +8,7 @@ use super::description;
 use super::plain::{self, StoredValue};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
+use crate::features::stage::focus::split_vote;
 use crate::features::stage::geometry::{ClientStyle, Layout, Plate, Shape, Space};
 use crate::features::stage::inputs::{Contents, StageInputs};
 use crate::ui::point::{Vector, translate, vector};
@@ -16,7 +17,7 @@ use crate::ui::point::{Vector, translate, vector};
 /// other readers, it shows what is unusual about the server.
 pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     match inputs.symbols.contents {
-        Contents::Term => remarks(host, space, inputs),
+        Contents::Term => vote(host, space, inputs).or_else(|| remarks(host, space, inputs)),
         Contents::Cells if space.layout.shape != Shape::Column && !has_disks(space.layout) => {
             cells(host, space, inputs)
         }
@@ -37,6 +38,23 @@ fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
     let usual = if space.layout.shape == Shape::Column { &[] } else { &usual[..] };
     let at = space.place(usual).or_else(|| space.beside(server, size))?;
     Some(at - space.layout.position(server))
+}
+
+/// Draws whom a server has voted for in a split vote, in the longest form that fits.
+fn vote(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
+    /// On a phone, more servers than this would push the longer labels into the ring, where the messages travel.
+    const MAX_SERVERS_WITH_WORDS: u32 = 6;
+    let (vote, layout) = (split_vote(host, inputs)?, space.layout);
+    let has_room = !layout.is_phone || layout.servers.len() <= MAX_SERVERS_WITH_WORDS;
+    let forms = [
+        (vote == host.id() && !layout.is_phone).then(|| tr!("voted for itself")),
+        has_room.then(|| tr!("voted {vote}")),
+        Some(format!("✓ {vote}")),
+    ];
+    forms.into_iter().flatten().find_map(|words| {
+        let plate = Plate::line(words, space.layout);
+        Some(plate.label("vote", place(host.id(), plate.size, space)?))
+    })
 }
 
 /// Draws as many of a server's remarks as there is room for.

@@ -1,6 +1,6 @@
 //! The commands of the Embed dialog.
 
-use super::settings::{EmbedSettings, StartChoice};
+use super::settings::{EmbedSettings, Opening, StartChoice};
 use super::snippet::{Form, MAX_URL_LENGTH};
 use super::start::{figure_snippet, is_unchanged_scenario};
 use super::{DIALOG, State, download};
@@ -88,8 +88,8 @@ impl CommandHandler<State> for Command {
                 let before = std::mem::replace(&mut state.settings, *settings);
                 // Search for the starting moment again if `has_tools` changed while the start is `Beginning`. With the tool panels shown, a
                 // scenario begins before its first step. With the panels hidden, the scenario begins at its first step.
-                let is_other_beginning =
-                    before.start == StartChoice::Beginning && before.has_tools != state.settings.has_tools;
+                let is_other_beginning = before.start == StartChoice::Beginning
+                    && before.has_tools() != state.settings.has_tools();
                 if before.start != state.settings.start || is_other_beginning {
                     state.find_start(player, screen);
                 }
@@ -103,6 +103,13 @@ impl State {
         let has_steps = figure.is_some() || is_unchanged_scenario(player);
         self.settings.start = if has_steps { StartChoice::Beginning } else { StartChoice::Here };
         self.settings.speed = if figure.is_some() { player::Speed::default() } else { player.speed() };
+        // Keep the panels if the author has chosen them in an earlier visit to the dialog.
+        let EmbedSettings { opening, panels, .. } = &mut self.settings;
+        if *opening != Opening::Tools && *panels == opening.panels() {
+            let is_moment = figure.is_none() && player.is_free_play();
+            *opening = if is_moment { Opening::Moment } else { Opening::Usual };
+            *panels = opening.panels();
+        }
         self.figure = figure;
         self.find_start(player, screen);
         screen.open_dialog(DIALOG, player);

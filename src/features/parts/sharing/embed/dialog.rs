@@ -5,7 +5,7 @@ use player::Speed;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 
 use super::State;
-use super::settings::{EmbedSettings, PANELS, PRESETS, SIZES, StartChoice};
+use super::settings::{EmbedSettings, Opening, PANELS, PRESETS, SIZES, StartChoice};
 use super::snippet::{Form, Reproduction, Snippet};
 use crate::features::embed;
 use crate::features::prelude::*;
@@ -43,7 +43,7 @@ pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                 <div class="wishes">
                     { start(cx, on) }
                     { size(settings, on) }
-                    { panels(settings, on) }
+                    { panels(cx, on) }
                     { locks(settings, on) }
                 </div>
             </div>
@@ -102,14 +102,19 @@ fn size(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
     }
 }
 
-fn panels(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
-    let with = |panels: &[&'static str], has_tools| EmbedSettings {
+fn panels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let settings = &cx.state.settings;
+    let with = |panels: &[&'static str], opening| EmbedSettings {
         panels: panels.to_vec(),
-        has_tools,
+        opening,
         ..settings.clone()
     };
-    let frame = ("Text, cluster and logs; tools on request", with(&PANELS, false));
-    let presets = [frame].into_iter().chain(PRESETS.map(|(name, panels)| (name, with(panels, true))));
+    let moment =
+        ("Cluster, logs and playback; actions on request", with(&Opening::Moment.panels(), Opening::Moment));
+    let usual = ("Text, cluster and logs; tools on request", with(&PANELS, Opening::Usual));
+    let is_moment = cx.state.figure.is_none() && cx.player.is_free_play();
+    let presets = is_moment.then_some(moment).into_iter().chain([usual]);
+    let presets = presets.chain(PRESETS.map(|(name, panels)| (name, with(panels, Opening::Tools))));
     let presets = presets.chain([("Custom", settings.clone())]);
     html! {
         <fieldset>

@@ -12,8 +12,8 @@ use crate::features::shared::panels::Panels;
 pub struct EmbedSettings {
     /// The visible panels, in the order of `PANELS`.
     pub panels: Vec<&'static str>,
-    /// Whether the panels are shown from the start. Otherwise, the reader opens them with *Details*.
-    pub has_tools: bool,
+    /// Which of those panels the reader sees at first.
+    pub opening: Opening,
     /// The names of the locked controls and control groups.
     pub locked: Vec<&'static str>,
     /// The starting moment.
@@ -28,6 +28,24 @@ pub struct EmbedSettings {
     pub width: String,
     /// The height in pixels, as typed. If empty, the playground is as tall as its content requires.
     pub height: String,
+}
+
+/// What an embedded playground shows at first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Opening {
+    /// The headline, the cluster, the logs and the playback. The reader adds the actions with *Try it yourself*.
+    Moment,
+    /// The default layout. The reader opens the tools with *Details*.
+    Usual,
+    /// All chosen panels.
+    Tools,
+}
+
+impl Opening {
+    /// The panels that the `panels` setting includes without naming them.
+    pub fn panels(self) -> Vec<&'static str> {
+        PANELS.into_iter().filter(|name| self != Opening::Moment || *name != "header").collect()
+    }
 }
 
 /// Where the embedded playground starts.
@@ -77,7 +95,7 @@ impl Default for EmbedSettings {
     fn default() -> EmbedSettings {
         EmbedSettings {
             panels: PANELS.into(),
-            has_tools: false,
+            opening: Opening::Usual,
             locked: Vec::new(),
             start: StartChoice::Here,
             autoplay: false,
@@ -102,6 +120,11 @@ impl EmbedSettings {
         Ok(Size { width, height })
     }
 
+    /// Whether the tools are shown from the start.
+    pub fn has_tools(&self) -> bool {
+        self.opening == Opening::Tools
+    }
+
     /// Shows or hides a panel.
     pub fn show(&mut self, name: &'static str, is_shown: bool) {
         let is_wanted = |known: &&str| if *known == name { is_shown } else { self.panels.contains(known) };
@@ -116,10 +139,17 @@ impl EmbedSettings {
 
     /// The attributes for these settings, except the starting moment.
     pub(crate) fn attributes(&self, tab: Tab) -> Vec<AttributeValue> {
-        let panels = if !self.has_tools {
-            let hidden = PANELS.into_iter().filter(|name| !self.panels.contains(name));
-            let hidden: String = hidden.flat_map(|name| [" -", name]).collect();
-            (!hidden.is_empty()).then(|| format!("default{hidden}"))
+        let included = self.opening.panels();
+        let change = |name| match (included.contains(&name), self.panels.contains(&name)) {
+            (true, false) => format!(" -{name}"),
+            (false, true) => format!(" {name}"),
+            _ => String::new(),
+        };
+        let changes = PANELS.map(change).concat();
+        let panels = if self.opening == Opening::Moment {
+            Some(format!("moment{changes}"))
+        } else if self.opening == Opening::Usual {
+            (!changes.is_empty()).then(|| format!("default{changes}"))
         } else if self.panels.len() == PANELS.len() {
             Some(if tab == Tab::default() { "all".to_owned() } else { format!("all {}", tab.name()) })
         } else if self.panels.is_empty() {

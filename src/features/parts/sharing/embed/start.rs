@@ -1,6 +1,7 @@
 //! Finds the starting moment of an embedded playground, and the shortest way to reproduce it.
 
 use experiment::Session;
+use player::account::RECORDED;
 use player::{Pin, Place, SessionSource};
 use scenario::Statement;
 
@@ -44,7 +45,7 @@ impl State {
         let has_steps = self.figure.is_some() || is_unchanged_scenario(player);
         self.start_search = Some(match &self.settings.start {
             StartChoice::Here => start_here(run, player, screen),
-            StartChoice::Beginning if has_steps && !self.settings.has_tools => {
+            StartChoice::Beginning if has_steps && !self.settings.has_tools() => {
                 seek_start(at_first_step(run), Place::FirstStep, player, screen)
             }
             StartChoice::Beginning => seek_start(run, Place::Start, player, screen),
@@ -188,7 +189,9 @@ fn describe_start(
     let pin = (!is_first_step).then(|| Pin::of(player.world()).to_string());
     let start = StartingMoment { pin, reproduction, title };
     // Don't save the visitor's open panel and playback speed in the session, because the embed settings determine both.
-    match (&start.reproduction, screen.session_with(vec![WITHOUT_TOOLS.to_owned()], player)) {
+    let mut view = vec![WITHOUT_TOOLS.to_owned()];
+    view.extend(player.is_free_play().then(|| RECORDED.to_owned()));
+    match (&start.reproduction, screen.session_with(view, player)) {
         (Reproduction::Settings(_), _) => StartSearch::Found(start),
         (_, Ok(session)) => {
             screen.effects.push(SideEffect::Pack(session));

@@ -249,3 +249,60 @@ fn sweep_a_random_run_has_few_labels_that_keep_their_distance() {
         check_random_run(seed);
     }
 }
+
+#[test]
+fn a_split_vote_shows_every_vote_without_covering_anything_or_moving_a_server() {
+    const PHONE: (u32, u32) = (378, 240);
+    let is_split = |page: &Page| {
+        let election = page.player.account().and_then(|account| account.open_election()?.election());
+        let world = page.player.world();
+        let has_voted = |host: &Host| host.server().is_none() || host.term() == world.highest_term();
+        election.is_some_and(|election| election.standing_tie().is_some())
+            && world.hosts().iter().all(has_voted)
+    };
+    let mut has_voter = false;
+    for seed in 0..12 {
+        let servers = [5, 3, 5, 4][seed % 4];
+        let mut page = page(&format!("servers={servers}&seed={seed}&load=0"));
+        until(&mut page, |page| page.player.world().leader().is_some());
+        let leader = page.player.world().leader().unwrap();
+        update(&mut page, server::Command::CrashOne(leader).into());
+        update(&mut page, crate::features::cluster::Command::LineUpTimers.into());
+        if seed % 4 == 2 {
+            // Two of the four servers ask first, and each reaches another voter first.
+            let others: Vec<ServerId> = ServerSet::first(servers).without(leader).iter().collect();
+            for (candidate, far) in [(others[0], others[3]), (others[1], others[2])] {
+                let [from, to] = [candidate, far].map(|server| ServerSet::from_iter([server]));
+                let slow = Duration::from_millis(60);
+                let latency = sim::LinkAction::SetLatency(sim::Span { min: slow, max: slow });
+                page.act(sim::Action::Links(sim::Links { from, to, both_ways: false }, latency));
+                page.act(sim::Action::Server(candidate, ServerAction::TimeOut));
+            }
+        }
+        update(&mut page, Command::Stage(stage::Command::Resize(PHONE.0, PHONE.1)));
+        let before = drawn(&page).discs;
+        until(&mut page, is_split);
+        assert_eq!(drawn(&page).discs, before, "seed {seed}");
+        for (width, height) in [PHONE, (370, 330), (700, 400)] {
+            update(&mut page, Command::Stage(stage::Command::Resize(width, height)));
+            let svg = svg(&page);
+            for host in page.player.world().hosts().iter().filter(|host| host.id() != leader) {
+                let vote = host.vote().expect("every running server has voted");
+                let (_, drawing) =
+                    svg.split_once(&format!("data-server=\"{}\"", host.id().number())).unwrap();
+                let label =
+                    drawing.split("data-server").next().unwrap().split("vote\"").nth(1).unwrap_or_default();
+                let is_own = vote == host.id();
+                has_voter |= !is_own;
+                let names_vote =
+                    label.contains(&format!(" {vote}<")) || is_own && label.contains("for itself");
+                assert!(names_vote, "seed {seed}, {width}×{height}: {label}");
+            }
+        }
+        check_sizes(&mut page, &format!("seed {seed}"));
+        until(&mut page, |page| page.player.world().leader().is_some());
+        let svg = svg(&page);
+        assert!(!svg.contains("plate vote"), "seed {seed}: {svg}");
+    }
+    assert!(has_voter);
+}

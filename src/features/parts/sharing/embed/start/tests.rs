@@ -1,5 +1,5 @@
 use super::*;
-use crate::features::embed::settings::PANELS;
+use crate::features::embed::settings::{Opening, PANELS};
 use crate::features::embed::snippet::{Form, MAX_URL_LENGTH};
 use crate::features::shared::options::Theme;
 use crate::features::tests::{update, visit as page};
@@ -106,7 +106,7 @@ fn free_play_is_embedded_with_its_seed_and_settings() {
     step_to_a_time(&mut page, 60);
     embed(&mut page, embed::Command::Open);
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known at once");
-    assert_eq!(names(&snippet), ["seed", "servers", "load", "start", "autoplay", "speed", "pin"]);
+    assert_eq!(names(&snippet), ["seed", "servers", "load", "start", "panels", "autoplay", "speed", "pin"]);
     assert_eq!(opened(&snippet), page.player.world().digest());
     assert!(snippet.title.starts_with("Raft cluster with 3 servers, at "), "{}", snippet.title);
 }
@@ -120,7 +120,7 @@ fn manual_actions_are_embedded_as_a_link() {
     assert_eq!(page.state::<embed::State>().snippet(&page.screen), None, "the link is still being made");
     assert_eq!(
         Ok(pack(&mut page, &out)),
-        page.screen.session_with(vec![WITHOUT_TOOLS.to_owned()], &page.player)
+        page.screen.session_with(vec![WITHOUT_TOOLS.to_owned(), RECORDED.to_owned()], &page.player)
     );
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("now it is there");
     assert_eq!(snippet.reproduction, Reproduction::Link("r1z.AAAA".to_owned()));
@@ -225,7 +225,9 @@ fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
     for start in
         [StartChoice::Beginning, StartChoice::At("1.5s".to_owned()), StartChoice::At("line 6".to_owned())]
     {
-        change_settings(&mut page, |settings| (settings.start, settings.has_tools) = (start.clone(), true));
+        change_settings(&mut page, |settings| {
+            (settings.start, settings.opening) = (start.clone(), Opening::Tools)
+        });
         arrive(&mut page);
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is there");
         let words = match &start {
@@ -309,7 +311,7 @@ fn the_chosen_settings_are_used() {
         own.map(|(name, value)| format!("{name}={value}")).collect()
     };
     assert_eq!(set(&page), ["autoplay=false", "speed=auto"]);
-    change_settings(&mut page, |settings| settings.has_tools = true);
+    change_settings(&mut page, |settings| settings.opening = Opening::Tools);
     arrive(&mut page);
     change_settings(&mut page, |settings| {
         (settings.autoplay, settings.theme, settings.panels) =
