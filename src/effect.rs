@@ -61,7 +61,9 @@ pub enum SideEffect {
 pub enum Focus {
     /// A server or a message.
     On(Selected),
-    /// The first control in the open card.
+    /// The open menu of a server or a message, as a whole.
+    Menu,
+    /// The first control in the open menu or card.
     Card,
     /// The field in which the visitor types a request. It is in the card for the visitor's own client, which is labeled *You*.
     Request,
@@ -157,5 +159,13 @@ impl PictureFormat {
             PictureFormat::Png => "png",
             PictureFormat::Pdf => "pdf",
         }
+    }
+}
+
+/// The CSS selector of a server or a message in the picture.
+pub(crate) fn selector_of(selected: Selected) -> String {
+    match selected {
+        Selected::Server(server) => format!("[data-server='{}']", server.number()),
+        Selected::Message(id) => format!("[data-message='{}']", id.0),
     }
 }

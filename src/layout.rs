@@ -13,10 +13,10 @@
 mod account;
 mod bar;
 mod board;
+mod card;
 mod drawer;
 mod drawings;
 mod frame;
-mod inspector;
 mod last_entries;
 mod lesson;
 mod moment;
@@ -31,7 +31,6 @@ mod spoken;
 mod tabs;
 mod timeline;
 mod title;
-mod tray;
 mod verdict;
 mod welcome;
 

@@ -40,8 +40,27 @@ export function bundleStyle(path) {
   const features = existsSync(join(WWW, path)) ? readdirSync(join(WWW, path)).filter((file) => file.endsWith(".css")) : [];
   const imports = [`${path}.css`, ...features.sort().map((file) => `${path}/${file}`)].map((sheet) => `@import "./${sheet}";`);
   const stdin = { contents: imports.join("\n"), resolveDir: WWW, loader: /** @type {const} */ ("css") };
-  return esbuild.buildSync({ ...COMMON, stdin, bundle: true, write: false }).outputFiles[0].text;
+  const { text } = esbuild.buildSync({ ...COMMON, stdin, bundle: true, write: false }).outputFiles[0];
+  return Object.entries(SIZES).reduce((style, [name, condition]) => style.replaceAll(`(--${name})`, `(${condition})`), text);
 }
+
+/**
+ * The sizes of the frame, for queries such as `@container app (--phone)`. CSS can't name the condition of a container query itself.
+ * www/styles/playground/frame.css says what they are for.
+ */
+const SIZES = {
+  phone: "width<=35em",
+  "above-phone": "width>35em",
+  "one-column": "width<=42em",
+  "two-columns": "width>42em",
+  "below-laptop": "width<60em",
+  laptop: "width>=60em",
+  low: "height<=32.5em",
+  high: "height>32.5em",
+  thumbnail: "height<=18.75em",
+  upright: "aspect-ratio<=1",
+  landscape: "aspect-ratio>1",
+};
 
 /**
  * Modules are named by their paths in www/, and packages by their names. `PATH?TAG` is a module of Write Raft in one language, so

@@ -124,7 +124,7 @@ pub use request::NextRequest;
 pub use run::{fresh, is_by_page};
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
-pub use selection::{Inspection, LogCell, Selected};
+pub use selection::{Inspection, LogCell, Opened, Selected};
 pub use session::{MAX_NOTE_LENGTH, comments_for_view, moment_at_start_of, moment_in_line, printed_with};
 pub use taps::Tap;
 

@@ -36,6 +36,11 @@ impl Player {
         self.only_watches() || is_recorded() == Some(true)
     }
 
+    /// Whether a class is shown anything other than free play. The page then has only the text, the picture and the remote's buttons.
+    pub fn presents_lesson(&self) -> bool {
+        self.shows.to_class && !self.is_free_play()
+    }
+
     /// The requests that belong to the client labeled *You* in the picture, in the order in which they were sent.
     pub fn receipts(&self) -> Vec<&Receipt> {
         let replays_taps = self.replays_taps();

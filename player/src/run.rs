@@ -23,11 +23,15 @@ pub(crate) struct BranchMoment {
 /// A new run starts this long before its first election. At a playback speed of 1/50, that is one second of wall-clock time.
 const LEAD_IN: Duration = Duration::from_millis(20);
 
+/// Creates a run in which no time has passed.
+pub(crate) fn at_zero(setup: Setup) -> Experiment {
+    let Ok(run) = Experiment::bare(setup) else { unreachable!("the options allow only setups that work") };
+    run
+}
+
 /// Creates a run and advances it to shortly before its first event, so that the visitor does not have to wait.
 pub fn fresh(setup: Setup) -> Experiment {
-    let Ok(mut run) = Experiment::bare(setup) else {
-        unreachable!("the options allow only setups that work")
-    };
+    let mut run = at_zero(setup);
     if let Some(first) = run.next_at() {
         run.rest_until(first - LEAD_IN);
     }
@@ -81,7 +85,7 @@ pub(crate) fn with_value(setup: &Setup) -> Experiment {
 pub(crate) fn start_of(run: &Experiment) -> Moment {
     let scenario = run.scenario();
     match scenario.lines.is_empty() {
-        true => fresh(scenario.setup.clone()).moment(),
+        true => fresh(scenario.setup.clone()).moment().min(run.end()),
         false => run.history().begins_at(),
     }
 }

@@ -14,12 +14,16 @@ use crate::explain::spotlight::Spotlight;
 #[derive(Default)]
 pub struct Inspection {
     pub(crate) selection: Option<Selected>,
+    /// What is open for the selected server, message or cell.
+    pub opened: Opened,
     /// The selected cell in the table of logs.
     pub cell: Option<LogCell>,
     /// The question that the visitor has chosen in the *Why not?* panel. If `None`, the panel uses a question about the selection.
     pub asked: Option<scenario::Question>,
     /// The event or the broken guarantee that is being explained.
     pub spotlight: Spotlight,
+    /// Whether each server stands beside its log, as in a lesson on a phone. That picture has no room for a card's `sight`.
+    pub is_in_rows: bool,
     /// What the selected server knows about the cluster. Set while the picture shows that server's point of view instead of the real state.
     pub sight: Option<Rc<Sight>>,
 }
@@ -31,6 +35,18 @@ pub enum Selected {
     Server(ServerId),
     /// A message that is in flight.
     Message(MessageId),
+}
+
+/// What the page shows about the selection.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Opened {
+    /// Nothing. The selection is only outlined, and shortcuts and tools apply to it.
+    #[default]
+    Nothing,
+    /// A small menu of actions beside it.
+    Menu,
+    /// A card with its details.
+    Card,
 }
 
 /// A cell in the table of logs.
@@ -62,16 +78,33 @@ impl Player {
         self.world().host(self.selected_server()?)
     }
 
-    /// Selects a server, or a message that is in flight. If `holds_time` is true, playback pauses until the selection is cleared.
+    /// Selects a server, or a message that is in flight, and opens its card. If `holds_time` is true, playback pauses until the selection is cleared.
     pub fn select(&mut self, selection: Selected, holds_time: bool) {
         if self.is_there(selection) {
             self.deselect();
             self.inspection.selection = Some(selection);
             self.select_cell(None);
+            self.inspection.opened = Opened::Card;
             if holds_time {
                 self.hold();
             }
         }
+    }
+
+    /// Closes the menu or the card, but keeps the selection.
+    pub fn close_menu_or_card(&mut self) {
+        self.inspection.opened = Opened::Nothing;
+        self.release();
+    }
+
+    /// Whether playback only waits for a menu to close. The page then looks as it does during playback.
+    pub fn waits_for_menu(&self) -> bool {
+        self.is_held() && self.inspection.opened == Opened::Menu
+    }
+
+    /// Whether the page offers *Pause* instead of *Play*.
+    pub fn can_pause(&self) -> bool {
+        self.is_moving() || self.waits_for_menu()
     }
 
     /// Clears the selected server or message.
@@ -85,6 +118,9 @@ impl Player {
     /// that the panel asks about the selection again.
     pub fn select_cell(&mut self, cell: Option<LogCell>) {
         (self.inspection.cell, self.inspection.asked) = (cell, None);
+        if cell.is_some() {
+            self.inspection.opened = Opened::Card;
+        }
         self.events.push(PlayerEvent::Selected);
     }
 
@@ -97,7 +133,7 @@ impl Player {
             if decision == self.here() && !self.is_playing() {
                 self.inspection.selection =
                     self.run.last_decision().map(|(_, server)| Selected::Server(server));
-                self.inspection.cell = None;
+                (self.inspection.cell, self.inspection.opened) = (None, Opened::Card);
             } else {
                 self.deselect();
             }

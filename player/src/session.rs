@@ -13,7 +13,7 @@ use crate::explain::spotlight::{Spotlight, moment_of};
 use crate::playback::{Motion, Speed};
 use crate::reading::OpenScenario;
 use crate::scene::Scene;
-use crate::selection::{LogCell, Selected};
+use crate::selection::{LogCell, Opened, Selected};
 use crate::servers::all_servers;
 use crate::{Player, account};
 
@@ -40,6 +40,8 @@ impl Player {
             Some(index) => format!("cell {} {index}", server.number()),
             None => format!("cell {}", server.number()),
         }));
+        let has_selection = self.inspection.selection.is_some() || self.inspection.cell.is_some();
+        view.extend((has_selection && self.inspection.opened != Opened::Card).then(|| "no-card".to_owned()));
         view.extend(self.inspection.asked.map(line_of));
         view.extend(self.lines_of_explanations());
         view.extend(self.shows.moment.then(|| "watches".to_owned()));
@@ -121,7 +123,7 @@ impl Player {
         // A shared moment opens paused, so that the reader can see it.
         (self.inspection.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = Scene::Frame;
-        self.playback.decision = None;
+        (self.playback.decision, self.inspection.opened) = (None, Opened::Card);
         self.shows.to_class &= !source.is_restore();
         self.shows.moment &= !source.is_restore() || lines.iter().any(|line| line == "watches");
         self.restore_comments(&lines);
@@ -144,6 +146,7 @@ impl Player {
                     self.inspection.cell =
                         self.server_numbered(number).map(|server| LogCell { server, index });
                 }
+                ("no-card", _) => self.inspection.opened = Opened::Nothing,
                 ("why-not", words) => self.inspection.asked = question_in(words, self),
                 ("decision", _) => {
                     let is_here =

@@ -1,12 +1,14 @@
 //! The selected message.
 
 mod command;
+mod menu;
 
 use sim::{Endpoint, Flight};
 
 use crate::features::prelude::*;
 
 pub use command::Command;
+pub(crate) use menu::menu;
 
 /// The reason that is shown when a command is unavailable because no message is selected.
 pub const NO_MESSAGE: &str = translatable("Select a message first. Click it or press m");

@@ -33,7 +33,7 @@ impl Page {
         let screen = &mut page.screen;
         (screen.panels, screen.tab, screen.allowed) =
             (options.panels, options.panels.first_tab(), options.controls.clone());
-        screen.shows_tools = options.names_panels;
+        screen.shows_tools = options.names_panels && !options.present;
         screen.motion.has_autoplay = options.autoplay.is_some();
         // If the host page's scenario can't be opened, show it in the editor, so that its author sees the errors.
         if let Some(text) =
@@ -96,14 +96,14 @@ impl Page {
             );
         } else {
             if matches!(command, Command::Lesson(_)) && !is_idle {
-                self.close_inspector();
+                self.uncover();
             }
             let runs = self.player.runs();
             let sequel = Sequel::of(&command);
             let events = self.player.world().events();
             self.update_for_host(command, out);
             if runs != self.player.runs() && !self.player.keeps_card_of_session() {
-                self.close_inspector();
+                self.uncover();
             }
             if let Some(sequel) = sequel
                 && events < self.player.world().events()
@@ -289,8 +289,9 @@ impl Page {
     /// Whether a command is available at the moment.
     pub fn availability(&self, command: &Command) -> Availability {
         let control = command.control();
-        let is_hidden =
-            control.panel.is_some_and(|panel| self.player.shows.to_class || !self.screen.panels.has(panel));
+        let is_hidden = control
+            .panel
+            .is_some_and(|panel| self.player.presents_lesson() || !self.screen.panels.has(panel));
         if is_hidden || self.screen.allowed.missing(control).is_some() {
             Availability::Hidden
         } else {

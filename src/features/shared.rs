@@ -13,6 +13,7 @@
 //! | views and inputs | `draw`, `art`, `timer_arc`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
 //! | settings of the simulated world | [`dial`], [`quantity`], `typed` |
 
+pub(crate) mod action_menu;
 pub mod allowed;
 pub(crate) mod art;
 pub mod availability;

@@ -44,7 +44,7 @@ pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
 pub(crate) use picture::{PANE, link_pad};
 pub(crate) use planned::include;
-pub(crate) use servers::menu::{beside_server, places_in_row};
+pub(crate) use servers::row::places_in_row;
 pub(crate) use servers::{plain, timers};
 
 /// Registers the lazily loaded code that lays out and labels the steps of a scenario.
@@ -72,10 +72,7 @@ pub struct State {
     prerendered: Option<(Scene, bool)>,
     /// The size in pixels that the browser has measured. It can be larger than `size` while the prerendered layout is still in use.
     measured: Option<(u32, u32)>,
-    /// How many pixels at the left of the picture are covered by the inspector (the card of the selected server, message or entry).
-    covered: u32,
-    /// The sides of a network partition, which determine the order of the servers in the picture. This field isn't updated while the card
-    /// of a server, message or entry is open in the inspector.
+    /// The sides of a network partition, which determine the order of the servers in the picture. This field isn't updated while a card is open.
     seated_by: Vec<ServerSet>,
     /// Whether servers glide to their new positions. This is set when a partition reorders the servers, and cleared when the available
     /// space changes.
@@ -84,7 +81,7 @@ pub struct State {
     dropped: Option<(Dropped, BranchId)>,
 }
 
-/// The selected tool. Without one, a click on a server opens its card.
+/// The selected tool. Without one, a click on a server opens its menu.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tool {
     /// Clicks select the servers of one side of a partition.
@@ -109,7 +106,8 @@ impl Feature for State {
     }
 
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
-        if screen.has_inspector(player) {
+        player.inspection.is_in_rows = self.is_in_rows;
+        if screen.has_covering_card(player) {
             self.glides = false;
             return;
         }

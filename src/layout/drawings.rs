@@ -13,7 +13,7 @@
 use experiment::Landmark;
 use player::Named;
 
-use super::{bar, screens, title, tray};
+use super::{bar, card, screens, title};
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
 use crate::features::shared::pane::Drawing;
@@ -25,7 +25,6 @@ use crate::features::{Page, stage};
 pub(crate) enum PaneSlot {
     Stage,
     Logs,
-    Entry,
     Timeline,
     Header,
     Card,
@@ -37,10 +36,9 @@ pub(crate) enum PaneSlot {
     Branches,
 }
 
-const SLOTS: [PaneSlot; 12] = [
+const SLOTS: [PaneSlot; 11] = [
     PaneSlot::Stage,
     PaneSlot::Logs,
-    PaneSlot::Entry,
     PaneSlot::Timeline,
     PaneSlot::Header,
     PaneSlot::Card,
@@ -54,7 +52,7 @@ const SLOTS: [PaneSlot; 12] = [
 
 /// The groups of panes that take turns during playback. The panes of one group are drawn in the same animation frame.
 const TURNS: [&[PaneSlot]; 3] = [
-    &[PaneSlot::Logs, PaneSlot::Entry, PaneSlot::LastEntries],
+    &[PaneSlot::Logs, PaneSlot::LastEntries],
     &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card, PaneSlot::Signs, PaneSlot::Branches],
     &[PaneSlot::Panel, PaneSlot::Account, PaneSlot::More],
 ];
@@ -69,13 +67,6 @@ impl PaneSlot {
         let (name, pane) = match self {
             PaneSlot::Stage => return Some(("stage", stage::PANE)),
             PaneSlot::Logs => of(Tab::Logs),
-            PaneSlot::Entry => {
-                return cx
-                    .screen
-                    .visible(cx.player)
-                    .shows(Panel::Tab(Tab::Logs))
-                    .then_some(("entry", tray::ENTRY));
-            }
             PaneSlot::Timeline => ("tape", screens::of_playing()?.timeline),
             PaneSlot::Account => {
                 return has_account(cx).then_some(("account", screens::of_playing()?.account));
@@ -90,7 +81,7 @@ impl PaneSlot {
             PaneSlot::Branches if cx.screen.panels.shows(Panel::Tab(Tab::Compare)) => return None,
             PaneSlot::Branches => ("tape", screens::of_details(cx)?.branches),
             PaneSlot::Header => ("header", bar::PANE),
-            PaneSlot::Card => ("card", tray::PANE),
+            PaneSlot::Card => return card::shown(cx).map(|_| ("card", card::PANE)),
             PaneSlot::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
         };
         cx.screen.visible(cx.player).has(name).then_some((name, pane))
@@ -109,14 +100,10 @@ const MORE: Pane = Pane::new(Follows::Events, |cx, on| {
     screens::of_playing().map(|playing| (playing.more)(cx, heading, on)).unwrap_or_default().into()
 });
 
-/// Whether free play shows the *What happened* list beside the cluster, room permitting. The list is left out while presenting, because a
-/// class only watches.
+/// Whether free play shows the *What happened* list beside the cluster, room permitting.
 pub(super) fn has_account(cx: &ViewContext) -> bool {
     let panels = cx.screen.panels;
-    cx.screen.plays_by_hand(cx.player)
-        && !cx.player.shows.to_class
-        && panels.shows(Panel::Tab(Tab::Why))
-        && panels.shows(Panel::Header)
+    cx.screen.plays_by_hand(cx.player) && panels.shows(Panel::Tab(Tab::Why)) && panels.shows(Panel::Header)
 }
 
 /// A cache of the panes as they were last drawn.

@@ -3,12 +3,12 @@
 
 use super::board::shows_logs;
 use super::drawings::{Drawings, PaneSlot, has_account};
-use super::{planned, requests, screens, spoken};
+use super::{card, planned, requests, screens, spoken};
 use crate::features::lesson::desk::{self, deciding};
 use crate::features::prelude::*;
 use crate::features::shared::pane::DrawerContents;
 use crate::features::shared::plan::{Desk, Plan};
-use crate::features::{logs, look, server, stage};
+use crate::features::{logs, look, stage};
 use crate::ui::style;
 
 /// Renders the frame for the current mode.
@@ -26,14 +26,11 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     } else {
         None
     };
-    let (card, entry) = (drawings.show(PaneSlot::Card, cx), drawings.show(PaneSlot::Entry, cx));
+    let card = drawings.show(PaneSlot::Card, cx);
     let class = classes(cx, mode, has_drawer);
-    let (popup, after_logs) = if has_drawer {
-        // While a server's decision is being explained, the headline already describes the decision. So omit the server's card, to leave
-        // more room for the tool that is open in the drawer.
-        let card = if player.shows_decision() { Html::default() } else { card };
+    let (last_entries, after_logs) = if has_drawer {
         let contents = DrawerContents {
-            cards: html! { <>{ card }{ entry }</> },
+            cards: card,
             panel: drawings.show(PaneSlot::Panel, cx),
             signs: drawings.show(PaneSlot::Signs, cx),
             beside: beside.clone().unwrap_or_default(),
@@ -43,7 +40,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
             drawer.map(|views| (views.drawer)(cx, contents, on)).unwrap_or_default(),
         )
     } else {
-        (popup(cx, card), entry)
+        (Html::default(), html! { if card::shown(cx).is_some() { <div class="popup">{ card }</div> } })
     };
     // Hide the logs while a question asks the reader to decide as a server. A server can't see the other servers' logs, and those logs
     // would give the answer away.
@@ -60,13 +57,15 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
         <div {class} ~style={style(size)} data-style={prerendered} data-mode={mode.name()} data-wrong={wrong}>
             if player.shows.to_class {
                 <div class="end-presenting">{ button(look::Command::EndPresenting, None, on) }</div>
-            } else {
+            }
+            if !player.presents_lesson() {
                 { drawings.show(PaneSlot::Header, cx) }
             }
             <div class="guide">{ screens::guide(cx, mode, on) }</div>
             { toolbar(cx, on) }
             { cluster(cx, drawings.show(PaneSlot::Stage, cx), beside) }
-            { popup }
+            { card::menu(cx, on) }
+            { last_entries }
             if has_logs {
                 <div class="board">
                     { drawer.map(|views| (views.fold_logs)(cx, on)).unwrap_or_default() }
@@ -118,7 +117,6 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         Detail::Logs => None,
         Detail::Tools => Some("with-tools"),
     };
-    let has_inspector = cx.screen.has_inspector(player);
     let plan = cx.screen.plan_of_frame(player);
     let desk = plan.and_then(|plan| plan.desk);
     let has_logs = plan.is_some_and(Plan::has_logs) && shows_logs(cx);
@@ -143,9 +141,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (player.shows_trace(), "with-trace"),
         (!cx.screen.panels.shows(Panel::Caption), "without-caption"),
         (has_drawer && cx.screen.open_panel() == Tab::Roles, "with-roles"),
-        (has_card(cx), "with-card"),
-        (has_inspector, "with-inspector"),
-        (has_inspector && player.selection().is_some() && !player.shows_decision(), "with-card-actions"),
+        (cx.screen.card(player).is_some() && card::shown(cx) == cx.screen.card(player), "with-card"),
         (player.shows_decision(), "with-decision"),
         (requests::lists_things_to_try(cx), "with-tries"),
         (cx.screen.plays_by_hand(player), "by-hand"),
@@ -172,29 +168,4 @@ fn cluster(cx: &ViewContext, picture: Html, beside: Option<Html>) -> Html {
             <div {class}>{ name }{ picture }{ beside.unwrap_or_default() }</div>
         </div>
     }
-}
-
-fn has_card(cx: &ViewContext) -> bool {
-    let is_wanted = cx.player.selection().is_some() || cx.screen.detail(cx.player) == Detail::Tools;
-    let exists = cx.player.selected_server().is_some() || LazyFeature::of_card(cx.player).is_some();
-    is_wanted && exists && cx.screen.visible(cx.player).shows(Panel::Card)
-}
-
-/// Renders the selected item's card as a popup, which is used while the *Details* drawer is closed. A server's menu opens beside that
-/// server if there is free space. In all other cases, `inspector.css` and `tray.css` in `www/styles/panels` position the card.
-fn popup(cx: &ViewContext, card: Html) -> Html {
-    if !has_card(cx) {
-        return Html::default();
-    }
-    let (class, place) = match cx.player.selected_server() {
-        _ if cx.screen.has_inspector(cx.player) => ("inspector", String::new()),
-        Some(id) if cx.screen.detail(cx.player) != Detail::Tools => {
-            match stage::beside_server(&cx.for_feature(), id) {
-                Some(place) if server::has_short_menu(cx, id) => ("popup server-menu beside-server", place),
-                Some(_) | None => ("popup server-menu", String::new()),
-            }
-        }
-        Some(_) | None => ("popup", String::new()),
-    };
-    html! { <div {class} ~style={style(place)}>{ card }</div> }
 }

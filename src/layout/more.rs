@@ -19,7 +19,7 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
     let panels = cx.screen.panels;
     let item = |is_offered: bool, command: Command, label: &'static str| {
         let id = command.id();
-        let item = (is_offered && !player.shows.to_class).then(|| cx.menu_item(command, label, on));
+        let item = is_offered.then(|| cx.menu_item(command, label, on));
         Some((id, item??))
     };
     let has_transport = panels.shows(Panel::Transport);
@@ -30,8 +30,9 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
     // Authoring tools are offered only on the playground's own site. Students in a class and visitors to a host page aren't authors.
     let is_site = has_header && cx.screen.location.site.is_some();
     let is_embed = has_header && cx.screen.location.site.is_none();
+    let lacks_site_header = is_embed || has_header && player.shows.to_class;
     let has_scenario = has_header && player.has_scenario();
-    let is_free = has_header && player.is_free_play() && !player.shows.to_class;
+    let is_free = has_header && player.is_free_play();
     let logs = if panels.shows(Panel::Tab(Tab::Logs)) {
         translated("Hide the logs")
     } else {
@@ -58,7 +59,7 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
         vec![
             has_header.then(|| start_again(cx, on)).flatten(),
             item(has_header, cluster::Command::NewSeed.into(), translatable("Random run")),
-            (has_header && !player.shows.to_class).then(|| labeled_sizes(cx, on)).flatten(),
+            has_header.then(|| labeled_sizes(cx, on)).flatten(),
             item(
                 has_scenario,
                 scenarios::Command::Show(ScenarioTab::Text).into(),
@@ -89,8 +90,8 @@ fn groups(cx: &ViewContext, on: &Callback<Command>) -> [Vec<Item>; 4] {
                 look::Command::Present.into(),
                 translatable("Present"),
             ),
-            item(is_embed, share::Command::Open.into(), translatable("Share")),
-            item(is_embed, help::Command::Toggle.into(), translatable("Help")),
+            item(lacks_site_header, share::Command::Open.into(), translatable("Share")),
+            item(lacks_site_header, help::Command::Toggle.into(), translatable("Help")),
         ],
     ];
     groups.map(|group| group.into_iter().flatten().collect())
@@ -105,8 +106,7 @@ fn for_picture(name: &'static str, label: &'static str) -> Item {
 /// offers the view under its usual name.
 fn open_tools(cx: &ViewContext, on: &Callback<Command>) -> Option<Item> {
     let command = look::Command::ShowTools;
-    let has_tools =
-        !cx.player.shows.to_class && cx.screen.open_panel() != Tab::Logs && !cx.is_locked(command.clone());
+    let has_tools = cx.screen.open_panel() != Tab::Logs && !cx.is_locked(command.clone());
     has_tools.then(|| {
         ("", html! { <button type="button" onclick={click(command, on)}>{ translated("Details and tools") }</button> })
     })

@@ -74,14 +74,15 @@ fn of_run(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     if waits_long && cx.screen.plays_by_hand(player) && !cx.is_locked(time::Command::NextDecision) {
         detail = joined([detail, tr!("Press Step to skip the wait.")]);
     }
-    if cx.screen.plays_by_hand(player) && !player.is_playing() {
+    let is_playing = player.is_playing() || player.waits_for_menu();
+    if cx.screen.plays_by_hand(player) && !is_playing {
         detail.insert_str(
             0,
             translated(if player.is_at_end_of_rerun() { "With the rule: " } else { "Paused. " }),
         );
     }
     let drawn = match cx.screen.plays_by_hand(player) {
-        true => memo(draw_calm, (words.headline, detail, next.filter(|_| player.is_playing()), on.clone())),
+        true => memo(draw_calm, (words.headline, detail, next.filter(|_| is_playing), on.clone())),
         false => memo(draw, (words.headline, detail)),
     };
     (drawn, spoken)
@@ -214,6 +215,7 @@ fn suggestion(cx: &ViewContext) -> Option<&'static str> {
     let is_offered = player.is_free_play()
         && 3 <= player.world().hosts().len()
         && !player.is_demonstrating()
+        && !player.shows.to_class
         && !cx.is_locked(tries::Command::Toggle);
     if !is_due || !is_offered || !matches!(Situation::of(player.world()), Situation::Led(.., Remark::None)) {
         return None;

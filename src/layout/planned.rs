@@ -9,9 +9,9 @@ use crate::features::shared::plan::Plan;
 /// The lesson's precomputed layout (`Plan`), as CSS custom properties for the `style` of the `.frame` element.
 pub(super) fn lengths_of(Plan { stage, logs, text, .. }: &Plan, cx: &ViewContext) -> String {
     let player = cx.player;
-    // `Plan` has the precomputed height of the usual footer below the logs. If the logs show only what one server knows, the footer is
+    // `Plan` has the precomputed height of the usual footer below the logs. If a figure shows only what one server knows, the footer is
     // different, so compute its height here.
-    let foot_lines = if player.inspection.sight.is_some() {
+    let foot_lines = if player.inspection.sight.is_some() && player.viewpoint().is_some() {
         logs::foot_lines(cx)
     } else {
         logs.foot_lines + logs.mark_lines

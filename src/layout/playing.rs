@@ -5,6 +5,7 @@ use player::servers::is_any_cut;
 use super::narrator::narrator;
 use crate::control::icon;
 use crate::features::prelude::*;
+use crate::features::server::ActionButton;
 use crate::features::shared::draw::{self, labeled_button};
 use crate::features::{evidence_card, server, stage, time};
 
@@ -51,18 +52,27 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
             </div>
         };
     }
-    let all = [Some(send(cx.player)), Some(time_out(cx.player)), crash(cx.player), network(cx.player)];
-    let button = |(command, icon, label, short): Action| {
+    let target = |button| server::target(&cx.for_feature(), button);
+    let all = [
+        (Some(ActionButton::Send), Some(send(target(ActionButton::Send)))),
+        (Some(ActionButton::TimeOut), target(ActionButton::TimeOut).map(time_out)),
+        (Some(ActionButton::Crash), crash(target(ActionButton::Crash), cx.player.world())),
+        (None, network(cx.player)),
+    ];
+    let point_at = |button| on.reform(move |_: PointerEvent| server::Command::PointAt(button).into());
+    let button = |(kind, action): (Option<ActionButton>, Option<Action>)| {
+        let (command, icon, label, short) = action?;
         let (command, refusal) = cx.checked(command);
-        html! {
+        Some(html! {
             if refusal != Some(Unavailable::Locked) {
-                <button type="button" data-control={command.id()} aria-disabled={refusal.map(|_| "true")} onclick={click(command, on)}>
+                <button type="button" data-control={command.id()} aria-disabled={refusal.map(|_| "true")} onclick={click(command, on)}
+                    onpointerenter={point_at(kind)} onpointerleave={point_at(None)}>
                     { draw::icon(icon) }<span data-short={short}><span>{ label }</span></span>
                 </button>
             }
-        }
+        })
     };
-    html! { <div class="actions">{ for all.into_iter().flatten().map(button) }</div> }
+    html! { <div class="actions">{ for all.into_iter().filter_map(button) }</div> }
 }
 
 /// The command and label of the main button before and during a replay with the disabled Raft rule switched on. Returns `None` if the
@@ -80,16 +90,19 @@ fn way_through_replay(player: &Player) -> Option<(Command, &'static str)> {
 /// An action button, as `(command, icon, label, short label)`. The short label is used if the button is narrow.
 type Action = (Command, &'static str, String, String);
 
-fn send(player: &Player) -> Action {
-    let command = stage::Command::Send.into();
-    match player.choice_of_leader() {
-        Some(server) => (command, icon::REQUEST, tr!("Send to {server}"), tr!("Send to {server}")),
-        None => (command, icon::REQUEST, tr!("Send a request"), tr!("Send")),
+fn send(target: Option<ServerId>) -> Action {
+    match target {
+        Some(server) => (
+            stage::Command::SendTo(server).into(),
+            icon::REQUEST,
+            tr!("Send to {server}"),
+            tr!("Send to {server}"),
+        ),
+        None => (stage::Command::Send.into(), icon::REQUEST, tr!("Send a request"), tr!("Send")),
     }
 }
 
-fn time_out(player: &Player) -> Action {
-    let server = player.next_to_time_out();
+fn time_out(server: ServerId) -> Action {
     (
         server::Command::TimeOutOne(server).into(),
         icon::TIMEOUT,
@@ -101,13 +114,12 @@ fn time_out(player: &Player) -> Action {
 /// The button that crashes the leader, or another running server if there is no leader. If all servers have crashed, the button restarts
 /// the first server instead. In all other cases it doesn't need to offer a restart, because each crashed server has its own *Restart*
 /// button.
-fn crash(player: &Player) -> Option<Action> {
-    let world = player.world();
-    let has_one_leader = world.servers_where(&|host| host.leading().is_some()).len() == 1;
-    let running = world.hosts().iter().filter(|host| host.server().is_some()).map(Host::id);
-    Some(match world.leader().into_iter().chain(running).next() {
+fn crash(target: Option<ServerId>, world: &World) -> Option<Action> {
+    let leaders = world.servers_where(&|host| host.leading().is_some());
+    Some(match target {
         Some(server) => {
-            let label = if has_one_leader { tr!("Crash the leader") } else { tr!("Crash {server}") };
+            let is_only_leader = leaders.len() == 1 && leaders.contains(server);
+            let label = if is_only_leader { tr!("Crash the leader") } else { tr!("Crash {server}") };
             (server::Command::CrashOne(server).into(), icon::CRASH, label, tr!("Crash {server}"))
         }
         None => {

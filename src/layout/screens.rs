@@ -13,7 +13,7 @@ use crate::features::prelude::*;
 use crate::features::shared::context::Narrator;
 use crate::features::shared::pane::DrawerContents;
 use crate::features::shared::part::{DownloadError, entry};
-use crate::features::{link_playing, link_steps, server, stage};
+use crate::features::{link_playing, link_steps, stage};
 
 type On = Callback<Command>;
 type View = fn(&ViewContext, &On) -> Html;
@@ -69,15 +69,10 @@ pub(super) struct DetailViews {
     pub(super) signs_in_bar: View,
     pub(super) branches: Pane,
     pub(super) beside: View,
-    pub(super) server: fn(&FeatureContext<server::State>, &Host, &On) -> Html,
 }
 
-const DETAILS: DetailViews = DetailViews {
-    signs_in_bar: signs::with_tools,
-    branches: timeline::BRANCHES,
-    beside: stage::beside,
-    server: server::panel,
-};
+const DETAILS: DetailViews =
+    DetailViews { signs_in_bar: signs::with_tools, branches: timeline::BRANCHES, beside: stage::beside };
 
 /// What [`Views::Drawer`] draws.
 pub(super) struct DrawerViews {

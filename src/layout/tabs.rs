@@ -91,10 +91,9 @@ pub(super) fn chosen(cx: &ViewContext) -> Command {
 pub(super) fn tabs(cx: &ViewContext, tools: Vec<Tool>, on: &Callback<Command>) -> Html {
     let has_logs = cx.screen.has_sheet(cx.player) && cx.screen.panels.shows(Panel::Tab(Tab::Logs));
     let logs = (has_logs && !cx.is_locked(open(Tab::Logs))).then(|| cx.screen.has_logs_as_tool(cx.player));
-    let has_card = cx.player.selection().is_some() && !cx.is_locked(look::Command::Close);
     html! {
         if 1 < tools.len() {
-            { memo(draw_row, Row { tools, chosen: chosen(cx), logs, has_card, on: on.clone() }) }
+            { memo(draw_row, Row { tools, chosen: chosen(cx), logs, on: on.clone() }) }
         }
     }
 }
@@ -105,26 +104,7 @@ struct Row {
     chosen: Command,
     /// Whether the open tool is the log table. `None` if the log table isn't offered as a tool; only phones offer it as one.
     logs: Option<bool>,
-    /// Whether a card with details about the selected item, such as a server, is open. The card takes space away from the open tool.
-    has_card: bool,
     on: Callback<Command>,
-}
-
-impl Row {
-    /// Returns the click handler that opens a tool. If a card with details about the selected item is open, the handler closes the card
-    /// first. The card stays open if the tool shows more about the same item.
-    fn choose(&self, command: &Command) -> Callback<MouseEvent> {
-        const ABOUT_SELECTION: [Tab; 5] = [Tab::Why, Tab::WhyNot, Tab::SpaceTime, Tab::FigureTwo, Tab::Logs];
-        let closes_card = self.has_card && !ABOUT_SELECTION.map(open).contains(command);
-        let command = command.clone();
-        let on = self.on.clone();
-        Callback::from(move |_| {
-            if closes_card {
-                on.emit(look::Command::Close.into());
-            }
-            on.emit(command.clone());
-        })
-    }
 }
 
 fn name(command: &Command) -> &'static str {
@@ -138,7 +118,7 @@ fn draw_row(row: &Row) -> Html {
         let tabindex = if index == selected.unwrap_or(0) { "0" } else { "-1" };
         html! {
             <button type="button" role="tab" class={(*place == Place::TabOrMenu).then_some("if-wide")} data-control={command.id()} {tabindex}
-                aria-selected={(selected == Some(index)).to_string()} aria-controls={PANEL} onclick={row.choose(command)}>
+                aria-selected={(selected == Some(index)).to_string()} aria-controls={PANEL} onclick={click(command, &row.on)}>
                 { name(command) }
             </button>
         }
@@ -166,7 +146,7 @@ fn draw_menu(row: &Row, has_chosen: bool) -> Html {
         html! {
             <button type="button" class={is_narrow_only.then_some("if-narrow")} data-opens={command.id()}
                 aria-current={(command == current).then_some("true")}
-                data-control={(!is_narrow_only).then(|| command.id())} onclick={row.choose(command)}>
+                data-control={(!is_narrow_only).then(|| command.id())} onclick={click(command, &row.on)}>
                 <span>{ name(command) }</span>{ " " }<small>{ translated(purpose) }</small>
             </button>
         }

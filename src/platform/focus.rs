@@ -121,7 +121,8 @@ impl FocusHistory {
         go();
         let now = focused(root);
         if now != before {
-            if before != self.to {
+            // If the focused element has been replaced, as a menu is by its card, the way back stays the same.
+            if before != self.to && !(before.is_none() && self.is_target_gone()) {
                 self.from = before;
             }
             self.to = now;

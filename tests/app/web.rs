@@ -19,7 +19,7 @@ const MODULES: &[(&str, &str)] = modules! {
     "site": "protocol.js",
     "element/program": "addresses.js" "import.js" "version.js",
     "language": "translated.js" "languages.js",
-    "site": "font-faces.js" "fonts.js" "mark.js" "overlays.js" "navigation.js",
+    "site": "copy.js" "font-faces.js" "fonts.js" "mark.js" "overlays.js" "navigation.js",
     "element": "facade.js" "screens.js" "setting-names.js" "settings.js" "sight.js" "manners.js" "held-events.js",
     "element": "in-advance.js" "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "printing.js" "saved-sessions.js" "views.js",
     "element": "printed-steps.js" "announcer.js" "silence.js" "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",
@@ -42,7 +42,7 @@ async fn a_timeout_by_click_elects_that_server() {
     let page = Page::open(&[("seed", "1"), ("speed", "1"), ("paused", "")]).await;
     assert_eq!(highest_term(&page.state()), 0, "no election has begun");
     page.click(".server[data-server='4']").await;
-    page.click(".card [data-control='time-out']").await;
+    page.click(".action-menu [data-control='time-out']").await;
     page.click("[data-control='play']").await;
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
     assert_eq!((state["leader"].as_u64(), highest_term(&state)), (Some(4), 1));
@@ -56,7 +56,7 @@ async fn a_timeout_of_a_follower_starts_a_new_term() {
     let (leader, term) = (state["leader"].clone(), highest_term(&state));
     let follower = servers(&state).find(|server| server["id"] != leader).expect("a follower")["id"].clone();
     page.click(&format!(".server[data-server='{follower}']")).await;
-    page.click(".card [data-control='time-out']").await;
+    page.click(".action-menu [data-control='time-out']").await;
     page.until("there is a leader of a new term", |state| {
         term < highest_term(state) && servers(state).any(|s| s["role"] == "leader" && s["term"] != term)
     })
@@ -70,7 +70,6 @@ async fn a_request_by_click_is_committed_on_all_five_servers() {
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
     page.click(&format!(".server[data-server='{}']", state["leader"])).await;
     page.click("[data-control='request']").await;
-    page.click(".card .goes-on").await;
     let state = page
         .until("all five have applied it", |state| {
             servers(state).all(|server| server["commit_index"] == 1 && server["machine"]["x"] == 1)
@@ -146,9 +145,10 @@ async fn a_crashed_leader_is_replaced() {
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
     let old = state["leader"].clone();
     page.click(&format!(".server[data-server='{old}']")).await;
-    page.click(".card [data-control='crash']").await;
+    page.click(".action-menu [data-control='crash']").await;
     page.until("another leads", |state| state["leader"].is_u64() && state["leader"] != old).await;
-    page.click(".card [data-control='restart']").await;
+    page.click(&format!(".server[data-server='{old}']")).await;
+    page.click(".action-menu [data-control='restart']").await;
     page.until("it is back as a follower", |state| {
         servers(state).any(|server| server["id"] == old && server["role"] == "follower")
     })

@@ -145,7 +145,7 @@ const JOURNEYS = {
       () => !document.querySelector("raft-playground").shadowRoot.querySelector('[data-server="4"]').getAnimations().length,
     );
     await clickOn(browser, '[data-server="4"] .body');
-    await clickOn(browser, '.card [data-control="crash"]');
+    await clickOn(browser, '.action-menu [data-control="crash"]');
     await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "S4 has crashed");
     await browser.goTo(`${site.url}learn/basics-1-crash/`);
     await browser.until(state);
@@ -194,12 +194,13 @@ const JOURNEYS = {
     await browser.goTo(`${site.url}?seed=1&speed=1&panels=all`);
     const first = await browser.until(leader);
     await clickOn(browser, `[data-server="${first}"] .body`);
-    await clickOn(browser, '.card [data-control="crash"]');
+    await clickOn(browser, '.action-menu [data-control="crash"]');
     await browser.until((first) => {
       const { leader } = document.querySelector("raft-playground").state;
       return leader && leader !== first;
     }, first);
-    await clickOn(browser, '.card [data-control="restart"]');
+    await clickOn(browser, `[data-server="${first}"] .body`);
+    await clickOn(browser, '.action-menu [data-control="restart"]');
     await browser.until(() => document.querySelector("raft-playground").state.servers.every((one) => one.running));
   },
 

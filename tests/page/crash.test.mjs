@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, holds, look, shows, start, state } from "./visit.mjs";
+import { aLeader, holds, inMenu, look, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
 
-const button = (page, control) => page.locator(`.card [data-control="${control}"]`);
+const button = (page, control) => inMenu(page.locator(`.card [data-control="${control}"]`));
 const another = (page, old) => holds(page, (state, old) => ![old, null].includes(state.leader), old);
 
 test("a leader crashes, a new one is elected, and the first comes back and catches up", async () => {
@@ -17,6 +17,7 @@ test("a leader crashes, a new one is elected, and the first comes back and catch
   await page.keyboard.press(String(leader));
   await button(page, "crash").click();
   assert.match(await page.locator(".card h2").innerText(), /crashed/);
+  await page.locator(".more summary").click();
   assert.match(await page.locator(".card").innerText(), /lost/, "the state in memory is lost");
   assert.match(await button(page, "time-out").getAttribute("title"), /has crashed: restart it first/);
   await another(page, leader);
@@ -49,6 +50,7 @@ for (const [control, kept] of [
     await button(page, "set-disk").click();
     await button(page, "time-out").click();
     assert.equal((await state(page)).servers[1].term, 1);
+    await page.locator(".more summary").click();
     assert.match(await page.locator(".card").innerText(), /being written\s*term 1, vote S2/);
     await button(page, control).click();
     assert.deepEqual((await state(page)).servers[1].term, kept);
@@ -61,9 +63,7 @@ for (const [control, kept] of [
 test("an invalid disk latency is rejected with the valid values", async () => {
   const { page, errors } = await open("?seed=1&load=0&paused");
   await page.keyboard.press("2");
-  const height = await page.locator(".tray").evaluate((tray) => tray.clientHeight);
   await page.locator(".more summary").click();
-  await shows(page, (root, before) => before < root.querySelector(".tray").clientHeight, height);
   await page.getByLabel("Disk latency").fill("3..1");
   await page.keyboard.press("Enter");
   await page.getByText("the longest must not be shorter than the shortest").waitFor();
@@ -72,6 +72,7 @@ test("an invalid disk latency is rejected with the valid values", async () => {
   await page.getByText("enter a percentage from 10 to 1000 %").waitFor();
   await page.getByLabel("Clock speed").fill("200");
   await page.keyboard.press("Enter");
+  await page.locator(".more summary").click();
   await page.locator(".card").getByText("200 %", { exact: true }).waitFor();
   assert.deepEqual(errors, []);
 });
@@ -86,6 +87,7 @@ test("a value that is typed and entered in the same moment is the one that count
     field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
     field.form.requestSubmit();
   });
+  await page.locator(".more summary").click();
   await page.locator(".card").getByText("200 %", { exact: true }).waitFor();
   assert.deepEqual(errors, []);
 });
@@ -105,7 +107,7 @@ test("a paused leader is replaced, and notices it when it resumes", async () => 
   assert.deepEqual(errors, []);
 });
 
-test("Enter moves into an open card, and Escape back to its server", async () => {
+test("the keys lead through a server's menu into its card, and Escape back to its server", async () => {
   const { page, errors } = await open("?seed=1&load=0&paused");
   const focused = () =>
     look(page, (root) => {
@@ -113,10 +115,9 @@ test("Enter moves into an open card, and Escape back to its server", async () =>
       return activeElement?.dataset.control ?? activeElement?.dataset.server;
     });
   await page.locator('[data-server="3"]').focus();
-  await page.keyboard.press("Enter");
+  for (const key of ["Enter", "Tab", "Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await page.locator(".card").waitFor();
-  assert.equal(await focused(), "3");
-  await page.keyboard.press("Enter");
+  for (const key of ["Enter", "Tab"]) await page.keyboard.press(key);
   assert.equal(await focused(), "time-out");
   await page.keyboard.press("Enter");
   assert.equal((await state(page)).servers[2].role, "candidate");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, control, drawn, holds, item, list, openPanel, ready, shows, start, state, until } from "./visit.mjs";
+import { aLeader, control, drawn, holds, item, list, openCard, openPanel, ready, shows, start, state, until } from "./visit.mjs";
 
 const { open, openPage, site, stop } = await start();
 after(stop);
@@ -116,11 +116,11 @@ test("in a new tab, closing a card leaves no entry for Back to waste a press on"
     page.evaluate((url) => void window.open(url), `${site.url}playground/?seed=1`),
   ]);
   await ready(tab);
-  await tab.locator('[data-server="1"] .body').click();
+  await openCard(tab, '[data-server="1"] .body');
   await until(tab, () => navigation.canGoBack);
   await tab.keyboard.press("Escape");
   await until(tab, () => !navigation.canGoBack);
-  await tab.locator('[data-server="2"] .body').click();
+  await openCard(tab, '[data-server="2"] .body');
   await until(tab, () => navigation.canGoBack);
   await tab.evaluate(() => history.back());
   await holds(tab, ({ selected }) => !selected);
@@ -161,12 +161,11 @@ test("each menu lies inside the frame, at each size", async () => {
   }
 });
 
-test("choosing a tool closes a server's card, unless the tool is about that server", async () => {
+test("choosing a tool closes a server's card, and the server stays selected for it", async () => {
   const { page } = await played(1366, 650);
   await control(page, "all-tools").click();
   await page.keyboard.press("2");
   await openPanel(page, "figure-2");
   await page.getByText("State of S2").waitFor();
-  await openPanel(page, "world");
-  await page.locator(".card").waitFor({ state: "detached" });
+  assert.equal(await page.locator(".card").count(), 0);
 });

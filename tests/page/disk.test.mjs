@@ -15,6 +15,7 @@ test("a server whose disk is filled stops at its next write, and catches up once
   await control(page, "fill-disk").click();
   await page.locator(".card h2", { hasText: "disk full" }).waitFor();
   await holds(page, ({ servers }) => !servers[1].running);
+  await page.locator(".more summary").click();
   await appears(page, page.getByText("S2 stops, because its disk is full").first());
   await control(page, "free-disk").click();
   await control(page, "restart").click();

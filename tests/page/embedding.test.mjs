@@ -232,7 +232,7 @@ test("it works inside a shadow root, and its events are heard outside, once", as
   });
   assert.deepEqual(heard, [[{ version: 1 }, "host"]]);
   await page.locator("[data-server='3']").click();
-  await page.locator(".card").waitFor();
+  await page.locator(".action-menu").waitFor();
   assert.deepEqual(errors, []);
 });
 

@@ -194,6 +194,7 @@ test("Escape leaves a text field, and what was typed stays", async () => {
   assert.equal(await page.locator(".console [role=option]").count(), 0, "Escape does one thing at a time");
   await leaves(page.locator('[data-field="statement"]'), "sh S1");
   await page.keyboard.press("2");
+  await page.locator(".more summary").click();
   const request = page.getByRole("textbox", { name: "Request" });
   await request.fill("");
   await leaves(request, "set y 5");

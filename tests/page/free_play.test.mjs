@@ -2,7 +2,24 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { appears, axeFindings, control, drawn, holds, inMore, look, named, pass, ready, shows, start, state, until } from "./visit.mjs";
+import {
+  appears,
+  axeFindings,
+  control,
+  drawn,
+  holds,
+  inMenu,
+  inMore,
+  look,
+  named,
+  openCard,
+  pass,
+  ready,
+  shows,
+  start,
+  state,
+  until,
+} from "./visit.mjs";
 
 const site = await start();
 after(site.stop);
@@ -69,10 +86,10 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   await says(page, "hasn't heard about the new term");
   await server(page, (await state(page)).leader).tap();
   await named(page, "Send here").tap();
-  await page.locator(".knows [data-control=close]").tap();
   await says(page, "The request was answered after");
   await server(page, 3).tap();
-  await named(page, "Read here").tap();
+  await page.locator(".to-card").tap();
+  await control(page, "read").tap();
   await page.locator(".knows [data-control=close]").tap();
   await says(page, "S3 answered “x = 7”, but the write x←8 had already completed.");
   assert.deepEqual([(await state(page)).playing, await page.locator("td.harmed").count()], [false, 1]);
@@ -128,9 +145,9 @@ test("the bar of an embed is one whole row at every width", async () => {
   }
 });
 
-test("a tap or a right-click on a server holds time, until the background or Escape closes its card", async () => {
+test("a tap or a right-click on a server holds time, until the background or Escape closes its menu", async () => {
   const page = await play(LAPTOP);
-  const card = page.getByRole("group", { name: "S3 knows" });
+  const card = page.getByRole("group", { name: "S3, leader, term 1", exact: true });
   await server(page, 3).click({ button: "right" });
   await appears(page, card);
   assert.equal((await state(page)).playing, false);
@@ -146,12 +163,11 @@ test("a tap or a right-click on a server holds time, until the background or Esc
   assert.equal((await state(page)).playing, true);
 });
 
-test("with the keyboard alone, a server's card times it out, and the steps lead to its win", async () => {
+test("with the keyboard alone, a server's menu times it out, and the steps lead to its win", async () => {
   const page = await play(LAPTOP);
   await tabTo(page, '[data-server="1"]');
   await page.keyboard.press("Enter");
-  await appears(page, page.locator(".knows"));
-  await tabTo(page, ".knows [data-control=time-out]");
+  await appears(page, page.locator(".action-menu [data-control=time-out]:focus"));
   await page.keyboard.press("Enter");
   assert.equal(await look(page, (root) => root.activeElement?.dataset.server), "1");
   for (let presses = 0; (await state(page)).servers[0].role !== "leader"; presses += 1) {
@@ -203,13 +219,13 @@ test("an episode stays in sight when it opens in a long list, and More closes af
   assert.equal(await page.locator(".menu[open]").count(), 0);
 });
 
-test("a phone has at most eight controls besides the picture, the logs and the five of playback, whether time runs or not", async () => {
+test("a phone has at most eight controls besides the picture, the logs and the seven of playback, whether time runs or not", async () => {
   const page = await play(PHONE);
   const controls = page.locator(":is(a, button, select, summary, [role=slider], [role=button]):not(.stage *, .logs *, .skip *):visible");
   const ofPlayback = controls.and(page.locator(".bottom *"));
   for (const next of ["pause", "play"]) {
-    assert.equal(await ofPlayback.count(), 5);
-    assert.ok((await controls.count()) <= 8 + 5, String(await controls.allTextContents()));
+    assert.equal(await ofPlayback.count(), 7);
+    assert.ok((await controls.count()) <= 8 + 7, String(await controls.allTextContents()));
     await control(page, next).tap();
   }
 });
@@ -227,9 +243,10 @@ test("on a phone, Details is a sheet, and the browser's Back closes it or a card
   for (const close of [() => page.goBack(), () => control(page, "close").tap()]) {
     // The servers glide back from their row.
     await page.locator('[data-server="2"]').press("Enter");
-    await appears(page, page.locator(".with-inspector"));
+    await page.locator(".to-card").press("Enter");
+    await appears(page, page.locator(".with-card"));
     await close();
-    await page.locator(".by-hand:not(.with-inspector)").waitFor();
+    await page.locator(".by-hand:not(.with-card)").waitFor();
   }
   await page.goBack();
   await appears(page, page.locator(".welcome"));
@@ -284,8 +301,9 @@ test("automatic requests that come too fast say how many wait, and then that the
 
 test("a field grows with its request, so that it hides no digit", async () => {
   const { page } = await site.open("?seed=7", LAPTOP);
-  await server(page, 1).click();
-  const field = page.locator(".card .field input").first();
+  await openCard(page, '[data-server="1"]');
+  const field = inMenu(page.locator(".card .field input").first());
+  await field.click();
   await field.fill("set x 1234567");
   assert.ok(await field.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
 });

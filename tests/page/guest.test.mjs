@@ -71,9 +71,9 @@ test("Escape first closes what is open in the playground, and then the dialog ar
   await page.evaluate(() => document.querySelector("dialog").showModal());
   await allThere(page);
   await page.locator("[data-server='2']").click();
-  await page.locator(".card").waitFor();
+  await page.locator(".action-menu").waitFor();
   await page.keyboard.press("Escape");
-  await page.locator(".card").waitFor({ state: "detached" });
+  await page.locator(".action-menu").waitFor({ state: "detached" });
   assert.ok(await page.evaluate(() => document.querySelector("dialog").open));
   await page.keyboard.press("Escape");
   await until(page, () => !document.querySelector("dialog").open);

@@ -20,7 +20,7 @@ const NEEDED_BY = {
   "raft_playground::features::logs::counts::link_counts": ["inside", "playing"],
   "raft_playground::features::logs::steps::link_steps": WITH_STEPS,
   "raft_playground::features::page::plan::link_planner": WITH_STEPS,
-  "raft_playground::features::server::command::link_settings": ["details"],
+  "raft_playground::features::server::command::link_settings": ["inside"],
   "raft_playground::features::stage::focus::link_episodes": ["playing"],
   "raft_playground::features::stage::focus::link_sight": ["inside"],
   "raft_playground::features::stage::focus::step::link_sentences": WITH_STEPS,

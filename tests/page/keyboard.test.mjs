@@ -176,6 +176,8 @@ test("every shortcut in the help works", async () => {
 test("the focus is always visible, and never trapped", async () => {
   const { page, errors } = await open("?seed=1&speed=1&load=250&paused");
   await page.keyboard.press("1");
+  await page.locator(".card").waitFor();
+  await look(page, (root) => root.querySelector(".more").toggleAttribute("open"));
   const places = new Set();
   for (let step = 0; step < 120; step += 1) {
     await page.keyboard.press("Tab");
@@ -193,7 +195,7 @@ test("the focus is always visible, and never trapped", async () => {
     assert.ok(place.seen, `${place.name} shows that it has the keyboard`);
     places.add(place.name);
   }
-  for (const name of ["play", "crash", "open-why", "list-events"]) assert.ok(places.has(name), `${name} of ${[...places].join(", ")}`);
+  for (const name of ["play", "crash", "wipe", "open-why"]) assert.ok(places.has(name), `${name} of ${[...places].join(", ")}`);
   assert.deepEqual(errors, []);
 });
 
@@ -202,7 +204,8 @@ test("a button that is unavailable can have the focus, and gives the reason", as
   await page.locator("[data-server]").first().focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("c");
-  await page.locator('.card [data-control="time-out"][aria-disabled]').focus();
+  await page.locator("[data-server]").first().click();
+  await page.locator('.action-menu [data-control="time-out"][aria-disabled]').focus();
   await page.keyboard.press("Enter");
   await page.getByText("S1 has crashed: restart it first").waitFor();
   await page.keyboard.press("c");

@@ -30,6 +30,7 @@ async function led(path = LOCKED) {
   await visit.page.keyboard.press("Space");
   await holds(visit.page, (state) => !state.playing);
   await visit.page.keyboard.press(String((await state(visit.page)).leader));
+  await visit.page.locator(".more summary").click();
   await control(visit.page, "pause-server").waitFor();
   return visit;
 }

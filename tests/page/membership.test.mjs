@@ -83,7 +83,7 @@ test("timers are aligned for a split vote, and staggered to avoid one", async ()
   const { page, errors } = await open("?seed=1&servers=5&paused&load=0");
   await openPanel(page, "cluster");
   const left = async () => new Set((await state(page)).servers.map((server) => server.timeout_us_left)).size;
-  await page.locator('[data-control="line-up"]').click();
+  await page.locator('.panel [data-control="line-up"]').click();
   assert.equal(await left(), 1);
   await page.locator('[data-control="spread"]').click();
   assert.equal(await left(), 5);

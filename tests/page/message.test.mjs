@@ -15,6 +15,7 @@ async function choose(page, wanted) {
     if (message) {
       await page.locator(`[data-message="${message.id}"]`).focus();
       await page.keyboard.press("Enter");
+      await page.locator(".to-card").press("Enter");
       await page.locator(".card .foreseen").waitFor();
       return message;
     }

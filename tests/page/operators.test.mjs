@@ -15,7 +15,6 @@ async function cluster() {
   const press = async (server, action) => {
     await page.keyboard.press("Escape");
     await page.keyboard.press(String(server));
-    if (!(await control(page, action).isVisible())) await page.locator(".more summary").click();
     await control(page, action).click();
   };
   return { ...visit, press };
@@ -28,6 +27,7 @@ test("a preferred server takes the lead, and gets it back after it has resigned"
   await press(2, "prefer");
   await holds(page, ({ servers }) => servers[1].role === "leader");
   await press(2, "resign");
+  await page.locator(".more summary").click();
   await appears(page, page.getByText("S2 resigns as leader").first());
   await holds(page, ({ servers }) => servers[1].role === "leader");
   assert.deepEqual(errors, []);
@@ -38,7 +38,7 @@ test("a new cluster from an old backup names the entries that it lacks", async (
   await press(1, "back-up");
   await holds(page, ({ servers }) => servers.every(({ last_applied }) => 6 <= last_applied));
   await press(1, "restore-backup");
-  // The card with all its actions has the room of the list.
+  // The card has the room of the list.
   await page.locator(".card").getByRole("button", { name: "Close" }).click();
   await page.locator("[data-control=list-events]").click();
   await appears(page, page.getByText(/Entries \d+ to \d+ were committed, and are lost/).first());

@@ -62,6 +62,9 @@ test("an embedded lesson downloads only its views and its own text, until a serv
   await pass(page, 10_000);
   assert.deepEqual(downloads, ["lesson", "log-figure-8"]);
   await page.locator("[data-server='2']").first().click();
+  await page.locator(".action-menu").waitFor();
+  assert.equal(downloads.length, 2, "the menu needs no download");
+  await page.locator(".to-card").click();
   await page.locator(".card.knows").waitFor();
   assert.deepEqual(downloads.slice(2).sort(), ["inside", "tools"]);
   assert.deepEqual(errors, []);
@@ -201,8 +204,6 @@ test("a slow part says that it is coming, and the cluster can be used meanwhile"
   await control(page, "crash").click();
   await holds(page, ({ servers }) => servers[1].role === "crashed");
   release();
-  await page.locator(WORLD).waitFor({ state: "attached" });
-  await control(page, "close").click();
   await page.locator(WORLD).waitFor();
   assert.equal(await status.count(), 0);
   assert.deepEqual(errors, []);

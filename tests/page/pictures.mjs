@@ -82,7 +82,7 @@ const PICTURES = [
   }],
   ["inside", "playground/?seed=7", LAPTOP, async (page) => {
     await run(page, TWO_LEADERS);
-    await page.locator('[data-server="3"]').click();
+    await page.keyboard.press("3");
     await appears(page, page.locator(".knows"));
   }],
   ["decision", "playground/?seed=7", LAPTOP, async (page) => {

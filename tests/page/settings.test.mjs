@@ -215,8 +215,13 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
       });
       assert.ok(seen.picture > height * 0.55, `${size}: the picture is ${seen.picture} high`);
       assert.ok(!seen.overflows, size);
-      const names = seen.buttons.map(({ name }) => name);
-      assert.deepEqual(names, ["previous-decision", "play", "next-decision", "the time"], size);
+      // Undo is there if there is room.
+      const names = seen.buttons.map(({ name }) => name).filter((name) => name !== "undo");
+      assert.deepEqual(
+        names,
+        ["previous-decision", "play", "next-decision", ...(width < 360 ? ["the time"] : ["slower", "the time", "faster"])],
+        size,
+      );
       for (const { name, left, right, top, bottom, width: w, height: h } of seen.buttons) {
         assert.ok(w >= 24 && h >= 24, `${size}: ${name} can be hit`);
         assert.ok(left >= 0 && right <= width && top >= 0 && bottom <= height, `${size}: ${name} is in sight`);
@@ -228,13 +233,13 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
   }
 });
 
-test("in the smallest frame a card covers the stage, and can be closed", async () => {
+test("in the smallest frame a menu covers the stage, and can be closed", async () => {
   const { page, errors } = await framed(MOMENT, 320, 240);
   await page.locator("[data-server='1']").click();
-  await page.locator(".card").waitFor();
+  await page.locator(".action-menu").waitFor();
   assert.ok(await page.locator("[data-control='play']").isVisible());
   await page.page().keyboard.press("Escape");
-  await page.locator(".card").waitFor({ state: "detached" });
+  await page.locator(".action-menu").waitFor({ state: "detached" });
   await page.locator("[data-control='next-decision']").click();
   assert.deepEqual(errors, []);
 });

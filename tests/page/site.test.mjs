@@ -314,10 +314,10 @@ test("the tag for an unchanged lesson only names it, and is in sight at once", a
   assert.ok((await tag.boundingBox()).y < 400);
 });
 
-test("Enter on a server moves the focus into its card, and Escape back", async () => {
+test("Enter on a server moves the focus into its menu, and Escape back", async () => {
   const { page } = await open("learn/election-first/", FIRST);
   await page.locator('[data-server="3"]').press("Enter");
-  await shows(page, (root) => root.activeElement?.closest(".inspector"));
+  await shows(page, (root) => root.activeElement?.closest(".action-menu"));
   await page.keyboard.press("Escape");
   await shows(page, (root) => root.activeElement?.dataset.server === "3");
 });

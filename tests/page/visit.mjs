@@ -271,7 +271,7 @@ const TWICE = ["crash", "restart", "time-out", "part"];
 /** Opens the menu that has this element, if it is in a closed one, as a visitor does before a choice. */
 async function openMenuOf(locator, isByKey) {
   const handle = await locator.evaluateHandle((element) => {
-    const menu = element.closest(".menu-body")?.parentElement;
+    const menu = element.closest(".menu-body, .all-actions")?.parentElement;
     return menu && !menu.open ? menu.querySelector("summary") : null;
   });
   const summary = handle.asElement();
@@ -314,10 +314,17 @@ export const named = (page, name) => page.getByRole("button", { name, exact: tru
 /** The item of a menu with this text. */
 export const item = (page, text) => inMenu(page.locator(".menu-body :is(button, a)").filter({ hasText: text }).first());
 
-/** Does something to a server, with its menu or its card. */
+/** Opens the card of a server or a message as a visitor does: with a click on it, and then on the last item of its menu. */
+export async function openCard(page, selector) {
+  await page.locator(selector).first().click();
+  await page.locator(".to-card").click();
+  await page.locator(".card").waitFor();
+}
+
+/** Does something to a server, with its menu. */
 export async function onServer(page, number, name) {
   await page.locator(`[data-server="${number}"]`).click();
-  await page.locator(`.card [data-control="${name}"]`).click();
+  await page.locator(`.action-menu [data-control="${name}"]`).click();
 }
 
 /** Opens a tool with the pointer: by its tab, or else in the menu of the tools. */

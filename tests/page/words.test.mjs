@@ -64,7 +64,7 @@ test("on a phone an explanation stays in the window and covers no server", async
 test("the help begins with symbols and words, and lists keys only if there is a keyboard", async () => {
   const headings = (page) => page.locator(".help h3:visible").allInnerTexts();
   const desktop = await open("?seed=1&paused");
-  await desktop.page.keyboard.press("?");
+  await control(desktop.page, "help").click();
   await desktop.page.locator(".help").waitFor();
   assert.deepEqual(await headings(desktop.page), ["Symbols", "Words", "Keyboard shortcuts"]);
   await desktop.close();

@@ -29,7 +29,7 @@ async function student(path, viewport, removed) {
   };
   const on = async (server, name) => {
     await page.locator(`[data-server="${server.slice(1)}"]`).click();
-    await press(name, ".card");
+    await press(name, ".action-menu");
   };
   /** Waits for a leader. `next` is the index of its next entry. */
   const roles = async () => {
@@ -91,7 +91,6 @@ const EXERCISES = {
     await wait(`leader term > ${term} and ${leader} leads`);
     await on(leader, "request");
     await on((await roles()).leader, "request");
-    await press("close", ".card");
     await wait(`leader commit ${next} and all log ${next} and minority entry ${next} term ${term}`);
     await press("heal-all");
     await wait(`all entry ${next} term > ${term} and not C11 answered`);
@@ -124,6 +123,7 @@ for (const [path, viewport] of sampleOf(PLACES, 4)) {
     assert.equal(texts.length, Object.keys(EXERCISES).length);
     for (const [index, exercise] of sampleOf([...Object.values(EXERCISES).entries()], 6)) {
       await you.press("again");
+      await you.press("play");
       await exercise(you, await you.roles());
       await you.expect("no violation");
       assert.deepEqual(missing(texts[index], you.labels.splice(0)), [], exercise.name);

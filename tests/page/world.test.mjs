@@ -136,7 +136,7 @@ test("the verdict of §5.6 follows the settings, and matches the run", async () 
   await page.keyboard.press("Escape");
   // The current leader can stay, because its heartbeats are already in flight, but no new one can be elected.
   await page.locator(`[data-server='${leader}']`).click();
-  await page.locator(".card [data-control='crash']").click();
+  await page.locator(".action-menu [data-control='crash']").click();
   await page.locator(".bottom [data-control='play']").click();
   await holds(page, (state, term) => state.servers.some((server) => term + 10 < server.term), term);
   assert.deepEqual(errors, []);

@@ -153,6 +153,7 @@ test("the logs show what the learner's leader has committed, not what ours would
   assert.equal((await result(page)).message, "S1 never commits entry 1");
   await run(page);
   await page.locator('[data-server="1"] .body').click();
+  await page.locator(".to-card").click();
   assert.match(await page.locator(".card").innerText(), /commitIndex\s+0/);
 });
 

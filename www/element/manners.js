@@ -22,6 +22,7 @@ const stopPropagation = (event) => event.stopPropagation();
 export function isolateEvents(host, root, isEmbedded, signal) {
   root.addEventListener("keydown", (event) => keepUsedKey(/** @type {KeyboardEvent} */ (event)), { signal });
   root.addEventListener("click", (event) => ignoreSecondClick(/** @type {MouseEvent} */ (event)), { signal, capture: true });
+  guardActionMenu(root, signal);
   closeMenusFromOutside(root, signal);
   // Typing in here must not change a form on the host page.
   root.addEventListener("input", stopPropagation, { signal });
@@ -43,6 +44,30 @@ function closeMenusFromOutside(root, signal) {
   document.addEventListener("pointerdown", close, { signal, capture: true });
   document.addEventListener("keydown", (event) => event.key === "Escape" && close(event), { signal, capture: true });
   addEventListener("blur", close, { signal });
+}
+
+/**
+ * Closes the menu of a server or a message after a click on anything else. That comes after the click, because the run goes on when
+ * the menu closes. A choice closes the menu too, so the second click of a double click must not reach the server or link beneath it.
+ *
+ * @param {ShadowRoot} root
+ * @param {AbortSignal} signal
+ */
+function guardActionMenu(root, signal) {
+  /** The menu that was open when the latest click began. @type {Element | null} */
+  let menu = null;
+  let wasInside = false;
+  /** @param {MouseEvent} event */
+  const begin = (event) => {
+    if (wasInside && event.detail === 2 && !menu?.isConnected) return event.stopImmediatePropagation();
+    menu = root.querySelector(".action-menu");
+    wasInside = menu !== null && event.composedPath().includes(menu);
+  };
+  const end = () => {
+    if (menu?.isConnected && !wasInside) root.querySelector(".backdrop")?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  };
+  document.addEventListener("click", begin, { signal, capture: true });
+  document.addEventListener("click", end, { signal });
 }
 
 /**

@@ -1,4 +1,4 @@
-// A card, and Details on a phone, look like pages of their own. So the browser's Back closes them, and the site's header gives way.
+// A card, and Details on a phone, look like pages of their own. So the browser's Back closes them, and the site's header gives way to Details.
 //
 // The first overlay at a place adds a twin of the place's entry to the history. A page can't remove an entry, so the twin stays
 // when a button closes the overlay. The next overlay uses it again, and otherwise Back and Forward skip it. In a new tab there
@@ -18,7 +18,6 @@ export function followOverlays(app, entry, dismiss) {
   const isOpen = () => "inspecting" in app.dataset || ("sheet" in app.dataset && matchMedia(NARROW).matches);
   const showHeader = () => {
     const classes = document.getElementById("site")?.classList;
-    classes?.toggle("gives-way", "inspecting" in app.dataset);
     classes?.toggle("under-sheet", "sheet" in app.dataset);
     classes?.toggle("shares-menu", "hasMenu" in app.dataset);
   };

@@ -181,6 +181,19 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
     }
 }
 
+/// Like [`stale_log`], for an election that is over. The candidate may have caught up since.
+fn stale_log_then(server: ServerId, log: StaleLog) -> String {
+    match log {
+        StaleLog::Empty { voter } => tr!("{server}'s log was empty, and {voter}'s wasn't."),
+        StaleLog::OlderTerm { voter, own, theirs } => {
+            tr!("{server}'s log ended in term {own}, and {voter}'s in term {theirs}.")
+        }
+        StaleLog::Shorter { voter, .. } | StaleLog::ShorterWithFlaw { voter } => {
+            tr!("{server}'s log was shorter than {voter}'s.")
+        }
+    }
+}
+
 /// Explains why a candidate's log is too old. A voter compares the last terms first, and the lengths only if the terms are equal (§5.4.1).
 fn stale_log(server: ServerId, log: StaleLog) -> String {
     match log {

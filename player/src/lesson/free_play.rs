@@ -6,7 +6,7 @@ use raft::Flaw;
 use sim::{Setting, Setup};
 
 use crate::reading::SuspendedLesson;
-use crate::run::{fresh, with_value};
+use crate::run::{at_zero, with_value};
 use crate::{NextRequest, Player, Speed};
 
 /// The suspended runs that the visitor can return to. Each is stored with the number (`Player::runs`) of the run that replaced it. When a
@@ -34,10 +34,9 @@ impl Player {
         }
         let mut setup = self.world().setup().clone();
         Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));
-        let previous = self.suspend_for(fresh(setup));
         // Other new runs skip the wait for the first timeout, but this one is for showing why an election begins.
-        self.start = self.run.history().begins_at();
-        self.run.seek(self.start);
+        let previous = self.suspend_for(at_zero(setup));
+        self.start = self.run.moment();
         let request = std::mem::replace(&mut self.request.text, NextRequest::default().text);
         self.lesson.free_play.previous = Some((self.runs, Box::new((previous, request))));
         self.deselect();

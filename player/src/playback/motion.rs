@@ -18,7 +18,7 @@ pub(crate) enum Motion {
     Paused,
     /// Playback is running.
     Playing,
-    /// Playback is paused while the details card of a server or message is open, and resumes when the card closes.
+    /// Playback is paused while the menu or the card of a server or message is open, and resumes when that closes.
     Held,
     /// The timeline was dragged to this time. The jump to that time starts in the next animation frame.
     Dragged(Time),

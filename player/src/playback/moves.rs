@@ -71,7 +71,12 @@ impl Player {
         }
     }
 
-    /// Resumes playback if it was only paused because the details card of a server or message was open.
+    /// Whether playback is paused only because a menu or a card is open.
+    pub fn is_held(&self) -> bool {
+        matches!(self.playback.motion, Motion::Held)
+    }
+
+    /// Resumes playback if it was only paused because a menu or a card was open.
     pub fn release(&mut self) {
         if let Motion::Held = self.playback.motion {
             self.playback.motion = Motion::Playing;

@@ -75,7 +75,7 @@ impl CommandHandler<State> for Command {
                 player.go_to_moment(moment);
             }
             Command::ShowFlaw(flaw) => {
-                screen.open_tab(Tab::World);
+                screen.open_tab(Tab::World, player);
                 screen.focus(Focus::Flaw(flaw));
             }
             Command::Switch(flaw, is_on) => player.act(sim::Action::Set(Setting::Flaw(flaw, is_on))),

@@ -31,11 +31,9 @@ impl CommandHandler<State> for Command {
             }
             Command::CloseEntry => player.select_cell(None),
             Command::Choose(cell) => {
-                // The inspector shows only one card at a time, so close the card of the selected server or message.
-                if screen.detail(player) != Detail::Tools {
-                    player.deselect();
-                }
+                player.deselect();
                 player.select_cell(Some(cell));
+                screen.spare_why_not(player);
             }
             Command::Fold(is_folded) => state.fold = Some(is_folded),
             Command::Resize(room) => state.room = Some(room),

@@ -59,12 +59,14 @@ impl Counts {
         let has_counts = sight.is_none() && cx.screen.detail(player) != Detail::Values;
         let copies = copies(player, cx.screen).filter(|_| has_counts);
         let account = player.account().filter(|_| has_counts && player.is_free_play());
+        // A lesson reserves no room for the count of a server's card.
+        let has_room = cx.screen.plan_of_frame(player).is_none() || player.viewpoint().is_some();
         let behind = |host: &Host| Some((host.id(), account?.next_index_of(host.id(), player.world())?));
         Counts {
             roster: Roster::of(copies.as_ref(), player).filter(|_| has_counts),
             rival: copies.as_ref().and_then(|own| rival(own, player, cx.screen)),
             copies,
-            of_leader: sight.and_then(|sight| sight.count.clone()),
+            of_leader: sight.and_then(|sight| sight.count.clone()).filter(|_| has_room),
             deleted: deleted_row(player),
             behind: player.world().hosts().iter().filter_map(behind).collect(),
         }

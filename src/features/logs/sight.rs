@@ -6,8 +6,21 @@ use player::variables::{EntryId, Value, Variable};
 use raft::{LogIndex, Term};
 
 use super::columns::Column;
+use super::lengths::{Length, bold_width_of};
 
 use crate::features::prelude::*;
+
+/// The width to reserve next to each log when the table shows only what one server knows. This space holds either matchIndex and
+/// nextIndex, or the label of a cell that is being compared.
+pub(super) const SIGHT_WIDTH: Length = 630;
+
+/// The width of the margin, with room for the longest index and its earlier value.
+pub(super) fn margin_width(sight: &Sight) -> Length {
+    /// The padding around a changed index, and half of that of the margin.
+    const PADDING: Length = 65;
+    let indexes = sight.knowledge.followers.iter().flat_map(|log| KnownLog::of(log.id, sight).indexes);
+    indexes.map(|(_, text, _)| 2 * (bold_width_of(&text) + PADDING)).fold(SIGHT_WIDTH, Length::max)
+}
 
 /// What the selected server knows about the log in one row of the table.
 #[derive(PartialEq, Eq, Debug)]

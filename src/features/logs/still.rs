@@ -26,9 +26,6 @@ use crate::words;
 
 /// The room for a figure's cells, which fits a column of a paper and a phone.
 const ROOM: Room = Room { width: 3_000, row: 275, target: 210 };
-/// The width to reserve next to each log when the table shows only what one server knows. This space holds either matchIndex and
-/// nextIndex, or the label of a cell that is being compared.
-const SIGHT_WIDTH: Length = 630;
 
 /// The logs at one moment.
 pub(crate) struct StillLogs {
@@ -155,7 +152,8 @@ impl StillLogs {
         let columns = &layout.columns;
         let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, columns, is_alone)).collect();
         let all = || tables.iter().flatten();
-        let least_state = if steps.iter().any(|step| step.sight.is_some()) { SIGHT_WIDTH } else { 0 };
+        let least_state =
+            if steps.iter().any(|step| step.sight.is_some()) { super::sight::SIGHT_WIDTH } else { 0 };
         let state =
             all().filter_map(|row| Some(width_of(row.machine.as_ref()?))).fold(least_state, Length::max);
         let width = percent_of(columns) * layout.unit / 100;

@@ -144,10 +144,11 @@ impl Table {
             None => (contents_now(outline, &logs, player), room),
         };
         contents.term = contents.term.filter(|_| !is_plain);
-        // In a lesson, and beside a leader's indexes, the style sheet reserves this column.
-        if plan.is_none() && sight.is_none() {
+        // In a lesson, the style sheet reserves this column.
+        if plan.is_none() {
             let texts = world.hosts().iter().filter_map(machine).map(|text| width_of(&text));
-            contents.state = texts.fold(width_of(USUAL_STATE), Length::max) + STATE_PADDING;
+            let usual = texts.fold(width_of(USUAL_STATE), Length::max) + STATE_PADDING;
+            contents.state = usual.max(sight.map_or(0, super::sight::margin_width));
         }
         let layout = Rc::new(Layout { may_be_prerendered: planned.is_some(), ..fit(&contents, room) });
         let columns = &layout.columns;
@@ -169,7 +170,8 @@ impl Table {
                 is_named: argument.values.as_ref().is_some_and(|values| values.named.contains(host.id())),
                 named: subject::in_log(&cells, host.id()),
                 shown: if plan.is_some() { last } else { u64::MAX },
-                is_selected: player.selected_server() == Some(host.id()),
+                is_selected: player.selected_server() == Some(host.id())
+                    && player.inspection.opened != player::Opened::Menu,
                 chosen: player.inspection.cell.filter(|cell| cell.server == host.id()),
                 ..Row::empty(host, base)
             };

@@ -1,6 +1,6 @@
 //! The commands that change what the page shows: the scene, the open panel and the selection.
 
-use player::{Audience, QuizStage, Spotlight};
+use player::{Audience, Opened, QuizStage, Spotlight};
 use scenario::{AnswerKind, QuizAnswer};
 use sim::MessageId;
 
@@ -23,9 +23,9 @@ commands! {
         PreviousMessage = button("previous-message", "", "Select the previous message in flight").keys(&["M"]);
         /// Show a panel.
         Open(Tab) => Tab::CONTROLS;
-        /// Start a presentation, which shows only the text, the cluster and the logs.
+        /// Start a presentation. Free play only gets larger, and a lesson shows only its text, the cluster and the logs.
         Present = button("present", "Present", "Present on a projector")
-            .help("Show only the text, the cluster and the logs, in large type").keys(&["P"]);
+            .help("Fill the screen, in large type").keys(&["P"]);
         /// End the presentation.
         EndPresenting = button("present", "", "End the presentation").icon(icon::CLOSE).keys(&["P"]);
         /// Cancel a long jump through time. If none is running, close whatever is in front, such as the help or the open card.
@@ -45,14 +45,20 @@ commands! {
         HideTools = button("all-tools", "Details", "Hide the tools").always();
         /// Open a server's card.
         Select(ServerId) = one_of(&["choose-server"]);
-        /// Open a server's card, or close the card if the inspector is already showing it.
+        /// Select a server for a tool, without opening anything.
+        Mark(ServerId) = one_of(&["choose-server"]);
+        /// Open a server's menu, or close it if it is open.
         Tap(ServerId) = one_of(&["choose-server"]);
-        /// Open a server's card with the keyboard. The focus moves into the card, unless the tools are open.
+        /// Open a server's menu with the keyboard, and move the focus to its first item.
         OpenMenu(ServerId) = one_of(&["choose-server"]);
-        /// Close the open card, and leave the focus where it is.
+        /// Replace the open menu, or the card of a decision, with the card of the selected server or message.
+        OpenCard;
+        /// Close the open menu or card, and leave the focus where it is.
         Deselect;
         /// Open a message's card.
         SelectMessage(MessageId) = one_of(&["next-message", "previous-message"]);
+        /// Open a message's menu.
+        TapMessage(MessageId) = one_of(&["next-message", "previous-message"]);
         /// Show a panel and move the focus to it. The panel's keyboard shortcut sends this command.
         OpenByKey(Tab);
         /// The host page has changed one setting, whose name is the first value. All other settings are unchanged. The second value holds
@@ -126,13 +132,9 @@ impl CommandHandler<State> for Command {
             Command::Play => vec![Need::Views(Views::Playing)],
             Command::Show(Scene::Welcome) => vec![Need::Views(Views::Lesson)],
             Command::Show(scene) => Vec::from_iter(LazyFeature::of_scene(scene).map(LazyFeature::need)),
-            Command::OpenMenu(_) if cx.screen.looks_inside(cx.player) => vec![Need::Part(Part::Inside)],
-            Command::EnterCard
-                if cx.player.selected_server().is_some() && cx.screen.has_inspector(cx.player) =>
-            {
-                vec![Need::Part(Part::Inside)]
-            }
-            Command::EnterCard => Vec::from_iter(LazyFeature::of_card(cx.player).map(LazyFeature::need)),
+            Command::OpenCard if cx.player.selected_server().is_some() => vec![LazyFeature::Inside.need()],
+            Command::OpenCard => vec![LazyFeature::MessageCard.need()],
+            Command::EnterCard => Vec::from_iter(cx.screen.card(cx.player).map(LazyFeature::need)),
             _ => Vec::new(),
         }
     }
@@ -157,39 +159,37 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        let has_card = screen.visible(player).shows(Panel::Card);
-        // Selecting a server normally pauses playback, but not if the servers run the visitor's own Raft code. Such servers run outside the
-        // simulation, and respond to an action only after a delay.
-        let holds_time =
-            screen.looks_inside(player) && screen.allowed.allows("pause") && !player.has_guests();
         match self {
-            Command::SelectMessage(_) if player.scene == Scene::Welcome => {}
-            Command::Tap(server)
-                if player.selected_server() == Some(server)
-                    && screen.has_inspector(player)
-                    && !player.shows_decision() =>
-            {
+            Command::SelectMessage(_) | Command::TapMessage(_) if player.scene == Scene::Welcome => {}
+            Command::Tap(server) if screen.menu(player) == Some(Selected::Server(server)) => {
                 player.deselect()
             }
-            Command::Tap(server) | Command::Select(server) => {
-                player.select(Selected::Server(server), holds_time)
+            Command::Tap(server) => open_menu(Selected::Server(server), Focus::Menu, player, screen),
+            Command::OpenMenu(server) => open_menu(Selected::Server(server), Focus::Card, player, screen),
+            Command::TapMessage(id) => open_menu(Selected::Message(id), Focus::Menu, player, screen),
+            Command::Select(server) => open_card(Selected::Server(server), player, screen),
+            Command::SelectMessage(id) => open_card(Selected::Message(id), player, screen),
+            Command::Mark(server) => {
+                player.select(Selected::Server(server), false);
+                player.close_menu_or_card();
             }
-            Command::OpenMenu(server) => {
-                screen.then(Command::Select(server));
-                if has_card && screen.detail(player) != Detail::Tools {
+            Command::OpenCard => {
+                if let Some(selected) = player.selection() {
+                    open_card(selected, player, screen);
                     screen.focus(Focus::Card);
                 }
             }
-            Command::SelectMessage(message) => player.select(Selected::Message(message), has_card),
             Command::ChooseServer(server) => {
                 screen.focus(Focus::On(Selected::Server(server)));
-                player.select(Selected::Server(server), holds_time);
+                open_card(Selected::Server(server), player, screen);
+                screen.spare_why_not(player);
             }
             Command::NextMessage | Command::PreviousMessage => {
                 match adjacent_message(player, self == Command::NextMessage) {
                     Some(id) => {
                         screen.focus(Focus::On(Selected::Message(id)));
-                        player.select(Selected::Message(id), has_card);
+                        open_card(Selected::Message(id), player, screen);
+                        screen.spare_why_not(player);
                     }
                     None => player.notify(tr!("No messages are in flight")),
                 }
@@ -202,7 +202,7 @@ impl CommandHandler<State> for Command {
             Command::Close => close(player, screen),
             Command::Open(tab) => {
                 (player.scene, screen.scenario_tab) = (Scene::Frame, ScenarioTab::Text);
-                screen.open_tab(tab);
+                screen.open_tab(tab, player);
             }
             Command::OpenByKey(tab) => {
                 screen.then(Command::Open(tab));
@@ -210,6 +210,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Present | Command::EndPresenting => {
                 (player.shows.to_class, screen.has_tried_full_screen) = (self == Command::Present, true);
+                screen.shows_tools |= !player.shows.to_class && player.shows.host_panels;
                 screen.effects.push(SideEffect::FullScreen(player.shows.to_class));
             }
             Command::Show(scene) => {
@@ -252,6 +253,35 @@ impl CommandHandler<State> for Command {
     }
 }
 
+/// Selects a server or a message, and opens its card. A server that has no card gets its menu.
+fn open_card(selected: Selected, player: &mut Player, screen: &Screen) {
+    let is_server = matches!(selected, Selected::Server(_));
+    // A message would be gone before its card is read, even if the visitor may not pause.
+    player.select(
+        selected,
+        screen.visible(player).shows(Panel::Card) && (!is_server || may_wait(player, screen)),
+    );
+    if is_server && !screen.has_server_cards(player) {
+        player.inspection.opened = Opened::Menu;
+    }
+}
+
+fn open_menu(selected: Selected, focus: Focus, player: &mut Player, screen: &mut Screen) {
+    let is_shown = screen.visible(player).shows(Panel::Card);
+    let is_message = matches!(selected, Selected::Message(_));
+    player.select(selected, is_shown && (may_wait(player, screen) || is_message && player.has_guests()));
+    player.inspection.opened = Opened::Menu;
+    if is_shown {
+        screen.focus(focus);
+    }
+}
+
+/// Whether playback may wait for a menu or a card. It doesn't for servers that run the visitor's own Raft code, because they run outside
+/// the simulation, and respond to an action only after a delay.
+fn may_wait(player: &Player, screen: &Screen) -> bool {
+    screen.allowed.allows("pause") && !player.has_guests()
+}
+
 /// The command for a click on a server on the start page: crash the server if it is running, and otherwise restart it.
 fn crash_or_restart(server: ServerId, cx: &ViewContext) -> Option<crate::features::Command> {
     let runs = cx.player.world().server(server).is_some();
@@ -260,7 +290,7 @@ fn crash_or_restart(server: ServerId, cx: &ViewContext) -> Option<crate::feature
 }
 
 /// Turns a click on a server into an answer, if the open question asks for servers. Returns `None` while the tools are open, because a
-/// click then opens the server's card.
+/// click then opens the server's menu.
 fn answer_with(server: ServerId, cx: &ViewContext) -> Option<lesson::Command> {
     let is_asked =
         |quiz: &player::Quiz| quiz.stage == QuizStage::Open && cx.screen.detail(cx.player) != Detail::Tools;
@@ -307,13 +337,13 @@ fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
     ids.get(index).copied()
 }
 
-/// Whether a dialog, a presentation or a progress bar is covering the picture of the cluster. The *Close* command closes these first,
+/// Whether a dialog or a progress bar is covering the picture of the cluster. The *Close* command closes these first,
 /// before anything inside the picture.
 fn is_covered(cx: &ViewContext) -> bool {
     let ViewContext { player, screen, .. } = cx;
     let is_loading =
         player.is_under_way() || player.is_opening() || player.percent_of_cluster_log().is_some();
-    screen.has_any_dialog() || player.shows.to_class || is_loading
+    screen.has_any_dialog() || is_loading
 }
 
 fn is_explaining(player: &Player) -> bool {
@@ -325,6 +355,7 @@ fn has_something_to_close(cx: &ViewContext) -> bool {
         cx.player.selection().is_some() || cx.availability(stage::Command::Clear) == Availability::Enabled;
     is_covered(cx)
         || on_stage
+        || cx.player.shows.to_class
         || cx.availability(loading::Command::Cancel) == Availability::Enabled
         || cx.player.inspection.cell.is_some()
         || is_explaining(cx.player)
@@ -333,12 +364,8 @@ fn has_something_to_close(cx: &ViewContext) -> bool {
 
 /// Closes the frontmost thing that is open, such as a dialog, a card or the notices.
 fn close(player: &mut Player, screen: &mut Screen) {
-    let ends_presenting =
-        player.shows.to_class && player.selection().is_none() && player.inspection.cell.is_none();
     match () {
         () if screen.has_any_dialog() => screen.close_dialog(player),
-        () if ends_presenting && player.notices.list().is_empty() => screen.then(Command::EndPresenting),
-        () if ends_presenting => player.notices.clear(),
         () if player.percent_of_cluster_log().is_some() => {
             player.cancel_all();
             screen.then(files::Command::StopReading);
@@ -350,6 +377,9 @@ fn close(player: &mut Player, screen: &mut Screen) {
         }
         () if player.inspection.cell.is_some() => player.inspection.cell = None,
         () if is_explaining(player) => player.inspection.spotlight = Spotlight::Off,
+        () if player.shows.to_class && player.notices.list().is_empty() => {
+            screen.then(Command::EndPresenting)
+        }
         () => {
             player.notices.clear();
             screen.focus(Focus::Back);

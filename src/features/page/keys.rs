@@ -27,7 +27,8 @@ impl Page {
         let is_our_lesson = self.screen.location.site.is_some()
             && self.screen.detail(player) != Detail::Tools
             && matches!(self.screen.mode(player), Mode::Lesson(_));
-        let has_card = player.shows_decision() || self.screen.has_inspector(player) && !player.has_scenario();
+        let has_card =
+            player.shows_decision() || self.screen.has_covering_card(player) && !player.has_scenario();
         let goes_by_decision =
             |step: time::Command| has_card && self.availability(&step.into()) != Availability::Hidden;
         let key = match key {

@@ -1,14 +1,13 @@
-//! Decides what happens after the visitor acts on the cluster: whether the open card (the details of the selected server) closes, and
+//! Decides what happens after the visitor acts on the cluster: whether the selected server's menu or card closes, and
 //! whether playback resumes.
 
 use crate::features::prelude::*;
-use crate::features::shared::card::ServerCard;
 use crate::features::{Page, inside, server};
 
-/// What happens to playback and to the open card (the details of the selected server) after an action on the cluster.
+/// What happens to playback and to the selected server's menu or card after an action on the cluster.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Sequel {
-    /// The card closes, so that the visitor can see the effect of the action.
+    /// The menu or card closes, so that the visitor can see the effect of the action.
     Close,
     /// Playback resumes. The server stays selected, so that the next shortcut applies to it.
     GoOn,
@@ -21,6 +20,7 @@ impl Sequel {
     pub(super) fn of(command: &Command) -> Option<Sequel> {
         use server::Command::{CutOff, Do, HandOver, Read, Reconnect, Request};
         match command {
+            Command::Inside(inside::Command::Visit(_)) => None,
             Command::Server(Request | Read) | Command::Inside(inside::Command::Switch(..)) => {
                 Some(Sequel::Stay)
             }
@@ -36,10 +36,9 @@ impl Sequel {
 }
 
 impl Page {
-    /// Closes the open card of a server, a message or an entry, if the card is in the inspector area. This is done when the step or the run
-    /// changes, because the card may cover the lesson's text.
-    pub(super) fn close_inspector(&mut self) {
-        if self.screen.has_inspector(&self.player) {
+    /// Closes the open menu, and a card that may cover the lesson's text. This is done when the step or the run changes.
+    pub(super) fn uncover(&mut self) {
+        if self.screen.has_covering_card(&self.player) || self.screen.menu(&self.player).is_some() {
             self.change(|player| {
                 player.deselect();
                 player.select_cell(None);
@@ -47,27 +46,31 @@ impl Page {
         }
     }
 
-    /// Lets the visitor see the effect of an action. Closes the selected server's card if necessary. Also starts playback if the reader is
+    /// Lets the visitor see the effect of an action. Closes the menu, and the card if necessary. Also starts playback if the reader is
     /// solving a task, or if the lesson is past its last step.
     pub(super) fn show_consequences(&mut self, sequel: Sequel, out: &mut Vec<SideEffect>) {
         let player = &self.player;
         let has_tools = self.screen.detail(player) == Detail::Tools;
         let is_task = player.is_hands_on_task();
         let has_ended = !has_tools && player.has_scenario() && !player.has_next_step();
-        let sequel = match self.screen.server_card(player) {
-            // While *Details* is open, the server's card is a panel that doesn't cover the cluster, so the card can stay open.
+        let has_menu = self.screen.menu(player).is_some();
+        let sequel = match sequel {
+            Sequel::Stay | Sequel::Close if has_menu => Sequel::Close,
+            // With *Details*, the card is in the drawer and covers nothing, so it can stay open.
             _ if has_tools => Sequel::GoOn,
-            Some(ServerCard::Inspector) if !is_task => sequel,
-            _ => Sequel::Close,
+            _ if is_task || !self.screen.has_server_cards(player) => Sequel::Close,
+            sequel => sequel,
         };
-        match (sequel, player.selected_server()) {
-            (Sequel::Close, Some(server)) => {
+        match (sequel, player.selection()) {
+            (Sequel::Close, Some(selected @ Selected::Server(_))) => {
                 self.change(Player::deselect);
-                out.push(SideEffect::Focus(Focus::On(Selected::Server(server))));
+                out.push(SideEffect::Focus(Focus::On(selected)));
             }
-            (Sequel::GoOn, Some(_)) => self.change(Player::release),
-            (Sequel::Stay, Some(_)) => return,
-            (_, None) => {}
+            (_, Some(Selected::Message(_))) if has_menu => self.change(Player::deselect),
+            (Sequel::GoOn, Some(Selected::Server(_))) if has_menu => self.change(Player::close_menu_or_card),
+            (Sequel::GoOn, Some(Selected::Server(_))) => self.change(Player::release),
+            (Sequel::Stay, Some(Selected::Server(_))) => return,
+            _ => {}
         }
         if is_task || has_ended {
             // Start playback, unless the task is set to pause on success and the action has already reached the task's goal.

@@ -40,8 +40,7 @@ impl Page {
             true => self.reason_need(),
             false => (self.player.can_undo() && self.player.tells_replay()).then_some(Need::REASONS),
         };
-        // An embedded playground doesn't prefetch when idle. But a visitor who has begun to play will soon tap a server, so fetch the code
-        // for the server's card.
+        // An embedded playground doesn't prefetch when idle. But a visitor who has begun to play may soon open a server's card, so fetch its code.
         let is_playing = self.player.can_undo() && self.screen.plays_by_hand(&self.player);
         let card = is_playing.then_some(Need::Part(Part::Inside));
         // The browser doesn't wait for downloads when it prints. So if a figure is open, prefetch the lazy chunk that draws figures. If a
@@ -194,16 +193,12 @@ impl Page {
         let (screen, mut missing) = (&self.screen, Vec::new());
         let panel = Some(screen.open_panel())
             .filter(|tab| *tab != Tab::Logs && screen.visible(&self.player).shows(Panel::Tab(*tab)));
-        let card =
-            LazyFeature::of_card(&self.player).filter(|_| screen.visible(&self.player).shows(Panel::Card));
-        let has_logs = screen.visible(&self.player).shows(Panel::Tab(Tab::Logs));
         let views = [
             LazyFeature::of_scene(self.player.scene),
-            card,
-            (self.player.selected_server().is_some() && screen.looks_inside(&self.player))
-                .then_some(LazyFeature::Inside),
+            screen.card(&self.player),
+            LazyFeature::of_evidence(&self.player)
+                .filter(|_| screen.visible(&self.player).shows(Panel::Card)),
             self.player.viewpoint().map(|_| LazyFeature::Inside),
-            LazyFeature::of_cell(&self.player).filter(|_| has_logs),
             self.player.shows_trace().then_some(LazyFeature::Traces),
         ];
         let mut needs: Vec<Need> =

@@ -40,7 +40,7 @@ fn reopen_explanations(view: &[String], player: &Player, screen: &mut Screen) {
         && after("tab ") == Some(Tab::Compare.name())
     {
         // If the command had to open the panel, it would take the focus away from a host page.
-        screen.open_tab(Tab::Compare);
+        screen.choose_tab(Tab::Compare);
         screen.then(compare::Command::Compare(other.id()));
     }
 }

@@ -74,7 +74,7 @@ impl Feature for State {
 
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         self.demonstration.take_if(|_| !player.is_demonstrating());
-        self.is_list_open &= screen.plays_by_hand(player) && !player.shows.to_class;
+        self.is_list_open &= screen.plays_by_hand(player);
     }
 
     fn frame_request(&self, _: &ViewContext) -> Option<FrameRequest<'_>> {

@@ -2,17 +2,15 @@
 
 use player::servers::{all_servers, membership_for};
 use sim::ServerAction::{self, *};
-use web_sys::Element;
 
 use super::command::SERVER_ACTIONS;
 use super::{ServerSetting, State, offers};
-use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{field, icon};
+use crate::features::shared::draw::field;
 use crate::features::shared::request;
 use crate::features::{cluster, look, server, stage};
 
-/// The headings of the groups of actions in the *More* section.
+/// The headings of the groups of actions in a server's card.
 const GROUPS: [&str; 5] =
     translatable(["Leadership", "Network and clock", "Disk and log", "Other crashes", "Recovery"]);
 
@@ -21,10 +19,7 @@ fn group(command: &Command) -> usize {
     use server::Command::{CutOff, Do, Read, Reconnect, Set};
     let Command::Server(command) = command else { return 0 };
     match command {
-        CutOff
-        | Reconnect
-        | Do(Pause | Resume | ClockForward(_) | ClockBack(_))
-        | Set(ServerSetting::Clock) => 1,
+        CutOff | Reconnect | Do(ClockForward(_) | ClockBack(_)) | Set(ServerSetting::Clock) => 1,
         Read
         | Do(Compact | WipeDisk | FillDisk | FreeDisk | Corrupt(_) | CorruptSnapshot | Repair | Truncate)
         | Set(_) => 2,
@@ -34,25 +29,43 @@ fn group(command: &Command) -> usize {
     }
 }
 
-/// Draws the common actions on the selected server, which are visible without opening *More*.
-pub(crate) fn common_actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    use server::Command::{Request, TypeRequest};
-    let Some(host) = cx.player.selected_host() else { return Html::default() };
+/// Draws the actions that the open task needs; `None` if there is no such task.
+pub(super) fn of_task(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Option<Html> {
+    let mut ids = cx.controls_of_task()?;
+    // Offer these actions in pairs, so that the reader can reverse each of them.
+    for pair in [["crash", "restart"], ["pause-server", "resume-server"]] {
+        ids.extend(pair.iter().any(|id| ids.contains(id)).then_some(pair).into_iter().flatten());
+    }
+    let commands =
+        common(host).into_iter().chain(rare(cx, host)).filter(|command| ids.contains(&command.id()));
     let requests = offers::buttons(cx, Some(host.id()), on);
-    let (commands, has_field) = common_commands(cx, host, !requests.is_empty());
-    html! {
+    let has_field = requests.is_empty() && ids.contains(&server::Command::Request.control().id);
+    Some(html! {
         <>
             { cx.buttons(commands, on) }
             { requests.into_iter().collect::<Html>() }
             { for cuttable(cx, host.id()).iter().map(|other| link_button(cx, host.id(), other, on)) }
-            if has_field {
-                { request::form(cx, Request, on.reform(|text| TypeRequest(text).into()), on) }
-            }
+            if has_field { { request_form(cx, on) } }
         </>
-    }
+    })
 }
 
-/// The servers for which the card of server `id` shows a button that cuts the link to them. These buttons only appear in a task that
+fn common(host: &Host) -> [Command; 3] {
+    let power = if host.server().is_some() { Crash } else { Restart };
+    [TimeOut, power, if host.is_paused() { Resume } else { Pause }]
+        .map(|action| server::Command::Do(action).into())
+}
+
+fn request_form(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    request::form(
+        cx,
+        server::Command::Request,
+        on.reform(|text| server::Command::TypeRequest(text).into()),
+        on,
+    )
+}
+
+/// The servers for which the menu of server `id` shows a button that cuts the link to them. These buttons only appear in a task that
 /// requires cutting a link. They are needed because on a phone, the links can't be tapped while the logs are shown.
 fn cuttable(cx: &ViewContext, id: ServerId) -> ServerSet {
     let is_needed = cx.is_task_with(stage::Command::Cut) && !cx.player.has_own_buttons();
@@ -71,44 +84,11 @@ fn link_button(cx: &ViewContext, id: ServerId, other: ServerId, on: &Callback<Co
     }
 }
 
-/// Whether a server's menu fits into one short row.
-pub(crate) fn has_short_menu(cx: &ViewContext, id: ServerId) -> bool {
-    const MAX_BUTTONS: usize = 2;
-    let Some(host) = cx.player.world().host(id) else { return true };
-    let requests = offers::buttons(cx, Some(id), &Callback::noop()).len();
-    let (commands, has_field) = common_commands(cx, host, requests != 0);
-    cx.controls_of_task().is_none()
-        || !has_field && commands.len() + requests + cuttable(cx, id).len() as usize <= MAX_BUTTONS
-}
-
-/// Returns the common commands for a server, and whether to show an input field for a request. Beginners can only crash and restart a
-/// server, and a task offers only the commands that its solution uses.
-fn common_commands(cx: &ViewContext, host: &Host, has_requests: bool) -> (Vec<Command>, bool) {
-    use server::Command::{Do, Request};
-    let runs = Command::from(Do(if host.server().is_some() { Crash } else { Restart }));
-    let (mut all, mut asks) = (vec![Do(TimeOut).into(), runs.clone()], true);
-    if cx.screen.detail(cx.player) == Detail::Tools {
-        all.push(Do(if host.is_paused() { Resume } else { Pause }).into());
-    } else if let Some(mut ids) = cx.controls_of_task() {
-        // Offer these actions in pairs, so that the reader can reverse each of them.
-        for pair in [["crash", "restart"], ["pause-server", "resume-server"]] {
-            ids.extend(pair.iter().any(|id| ids.contains(id)).then_some(pair).into_iter().flatten());
-        }
-        all.extend(rare(cx, host));
-        all.retain(|command| ids.contains(&command.id()));
-        asks = ids.contains(&Request.control().id) && !has_requests;
-    } else if cx.screen.detail(cx.player) == Detail::Values {
-        (all, asks) = (vec![runs], false);
-    }
-    (all, asks)
-}
-
 /// Whether to show an action. An action that fixes a fault is only shown while the server has that fault. An action that causes a fault is
 /// only shown while the server doesn't have it.
 fn is_relevant(action: &ServerAction, host: &Host, world: &World) -> bool {
     match action {
-        TimeOut | Crash | Restart => false,
-        Pause | Resume => host.is_paused() == (*action == Resume),
+        TimeOut | Crash | Restart | Pause | Resume => false,
         FillDisk | FreeDisk => host.is_disk_full() == (*action == FreeDisk),
         Prefer | StopPreferring => host.is_preferred() == (*action == StopPreferring),
         CorruptSnapshot => host.disk().corrupt().is_none() && host.snapshot().is_some(),
@@ -143,25 +123,30 @@ fn rare(cx: &ViewContext, host: &Host) -> Vec<Command> {
     all
 }
 
-/// Draws the *More* section, with the less common actions in groups.
-pub(super) fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
-    let mut all = rare(&cx.view, host);
-    all.push(look::Command::Open(Tab::WhyNot).into());
-    all.extend(
-        [ServerSetting::Clock, ServerSetting::Disk].map(|setting| server::Command::Set(setting).into()),
-    );
-    let is_common =
-        |command: &Command| matches!(command, Command::Server(server::Command::Do(Pause | Resume)));
-    all.retain(|command| !cx.view.is_locked(command) && !is_common(command));
-    if all.is_empty() {
-        return Html::default();
+/// Draws all actions on the selected server, for its card.
+pub(crate) fn all_actions(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let Some(host) = cx.player.selected_host() else { return Html::default() };
+    if let Some(actions) = of_task(&cx.view, host, on) {
+        return html! { <div class="acts">{ actions }</div> };
     }
+    let mut all = rare(&cx.view, host);
+    if cx.player.is_free() || cx.screen.detail(cx.player) == Detail::Tools {
+        all.push(look::Command::Open(Tab::WhyNot).into());
+        all.extend(
+            [ServerSetting::Clock, ServerSetting::Disk].map(|setting| server::Command::Set(setting).into()),
+        );
+    } else {
+        // The reader of a lesson hasn't met the other faults.
+        all.retain(|command| ["read", "cut-off", "reconnect"].contains(&command.id()));
+    }
+    all.retain(|command| !cx.view.is_locked(command));
     let draw = |command: &Command| match command {
         Command::Server(server::Command::Set(setting)) => value(cx, host.id(), *setting, on),
         command => cx.view.button(command, on),
     };
     html! {
-        <More>
+        <>
+            <div class="acts">{ cx.view.buttons(common(host), on) }{ request_form(&cx.view, on) }</div>
             for (index, title) in GROUPS.into_iter().map(translated).enumerate() {
                 if all.iter().any(|command| group(command) == index) {
                     <div class="acts" role="group" aria-label={title}>
@@ -170,7 +155,7 @@ pub(super) fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Comman
                     </div>
                 }
             }
-        </More>
+        </>
     }
 }
 
@@ -190,26 +175,13 @@ fn value(
     };
     let (set, refusal) = cx.view.checked(server::Command::Set(setting));
     let typed = on.reform(move |text| server::Command::Type(setting, text).into());
-    field(label, &cx.state.0.value_of(dial, cx.player), cx.state.0.wrong(dial), set, refusal, typed, on)
-}
-
-#[derive(PartialEq, Properties)]
-struct MoreProps {
-    children: Html,
-}
-
-/// Actions that are hidden at first.
-#[component]
-fn More(MoreProps { children }: &MoreProps) -> Html {
-    let is_open = use_state_eq(|| false);
-    let opened = is_open.then_some("opened");
-    let ontoggle = move |event: Event| {
-        is_open.set(event.target_dyn_into::<Element>().is_some_and(|details| details.has_attribute("open")));
-    };
-    html! {
-        <details class={classes!("more", opened)} {ontoggle}>
-            <summary>{ translated("More") }{ icon(icon::DOWN) }</summary>
-            { children.clone() }
-        </details>
-    }
+    field(
+        label,
+        &cx.state.typed.value_of(dial, cx.player),
+        cx.state.typed.wrong(dial),
+        set,
+        refusal,
+        typed,
+        on,
+    )
 }

@@ -1,8 +1,9 @@
 //! The commands that act on the selected server.
 
-use scenario::Statement;
+use scenario::{Instruction, Statement};
 use sim::{ClusterAction, LinkAction, Links, ServerAction};
 
+use super::aim::{ActionButton, Aim};
 use super::{NO_SERVER, State, offers};
 use crate::control::{Control, button, icon};
 use crate::features::look;
@@ -40,6 +41,12 @@ commands! {
         CrashOne(ServerId) = button("crash", "Crash", "Crash");
         /// Restart this server.
         RestartOne(ServerId) = button("restart", "Restart", "Restart");
+        /// Cut all links of this server.
+        CutOffOne(ServerId) = button("cut-off", "Cut off", "Cut off");
+        /// Undo `CutOffOne` for this server. Links that were cut for other reasons stay cut.
+        ReconnectOne(ServerId) = button("reconnect", "Reconnect", "Reconnect");
+        /// The pointer has entered this action button, or has left all of them.
+        PointAt(Option<ActionButton>) = IDLE;
         /// Press one of a task's buttons, which runs these statements. The button is locked if any of its statements is locked.
         Offer(Vec<Statement>);
         /// Edit the text in the input field of a server setting.
@@ -147,8 +154,8 @@ impl Command {
     /// The simulator action that this command performs, or the reason why there is none.
     fn action(&self, player: &Player) -> Result<sim::Action, Unavailable> {
         let server = || player.selected_server().ok_or(Unavailable::Message(NO_SERVER));
-        let on_links = |action| {
-            let from = ServerSet::from_iter([server()?]);
+        let on_links = |server, action| {
+            let from = ServerSet::from_iter([server]);
             Ok(sim::Action::Links(Links { from, to: Links::ALL.to, both_ways: true }, action))
         };
         match self {
@@ -156,8 +163,10 @@ impl Command {
             Command::TimeOutOne(server) => Ok(sim::Action::Server(*server, ServerAction::TimeOut)),
             Command::CrashOne(server) => Ok(sim::Action::Server(*server, ServerAction::Crash)),
             Command::RestartOne(server) => Ok(sim::Action::Server(*server, ServerAction::Restart)),
-            Command::CutOff => on_links(LinkAction::Cut),
-            Command::Reconnect => on_links(LinkAction::Heal),
+            Command::CutOff => on_links(server()?, LinkAction::Cut),
+            Command::CutOffOne(server) => on_links(*server, LinkAction::Cut),
+            Command::Reconnect => on_links(server()?, LinkAction::Heal),
+            Command::ReconnectOne(server) => on_links(*server, LinkAction::Heal),
             Command::Request => player.request.ask(player.selected_server()),
             Command::Read => {
                 let operation = player.request.read()?;
@@ -168,9 +177,11 @@ impl Command {
             }
             // These commands don't correspond to a single simulator action. Settings are applied by the same code as in the *World* panel,
             // and a task's button can run several actions.
-            Command::Set(_) | Command::Offer(_) | Command::Type(..) | Command::TypeRequest(_) => {
-                server().and(Err(NOT_TYPED.into()))
-            }
+            Command::Set(_)
+            | Command::Offer(_)
+            | Command::PointAt(_)
+            | Command::Type(..)
+            | Command::TypeRequest(_) => server().and(Err(NOT_TYPED.into())),
         }
     }
 }
@@ -178,10 +189,10 @@ impl Command {
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         let typed = |setting: ServerSetting| {
-            cx.player.selected_server().and_then(|id| cx.state.0.typed(setting.of(id)))
+            cx.player.selected_server().and_then(|id| cx.state.typed.typed(setting.of(id)))
         };
         match self {
-            Command::Type(..) | Command::TypeRequest(_) => Availability::Enabled,
+            Command::Type(..) | Command::TypeRequest(_) | Command::PointAt(_) => Availability::Enabled,
             Command::Offer(_) if self.missing(cx).is_some() => Availability::Hidden,
             Command::Offer(statements) => Availability::of(offers::check(statements, cx.player).map(|_| ())),
             Command::Set(setting) if typed(*setting).is_some() => Availability::Enabled,
@@ -193,6 +204,13 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Request => cx.screen.allowed.missing_for_request(cx.player),
             Command::Offer(statements) => cx.screen.allowed.missing_for_button(statements),
+            // A session stores these actions as statements, and couldn't be loaded again if one of them were forbidden.
+            Command::ReconnectOne(server) => {
+                let actions = cx.player.reconnection(*server);
+                actions
+                    .iter()
+                    .find_map(|action| cx.screen.allowed.missing_for_instruction(&Instruction::from(action)))
+            }
             _ => None,
         }
     }
@@ -200,6 +218,8 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let has_tools = screen.detail(player) == Detail::Tools;
         match (self, player.selected_server()) {
+            (Command::PointAt(button), _) => return state.aim = Aim::at(button),
+            (Command::ReconnectOne(server), _) => player.act_all_or_report(player.reconnection(server)),
             (Command::Offer(statements), server) => {
                 match offers::check(&statements, player) {
                     Ok(actions) if statements.len() == 1 && !actions.is_empty() => {
@@ -253,7 +273,7 @@ player::linked! {
 /// Stores the text that is being typed for a setting. If `typed` is `None`, applies the stored text instead.
 fn edit(state: &mut State, setting: WorldSetting, typed: Option<String>, player: &mut Player) {
     match typed {
-        Some(text) => state.0.type_in(setting, text, player),
-        None => state.0.enter(setting, player),
+        Some(text) => state.typed.type_in(setting, text, player),
+        None => state.typed.enter(setting, player),
     }
 }

@@ -52,7 +52,7 @@ pub(crate) enum Slot {
     Causes,
     Console,
     DueReviews,
-    TaskActions,
+    ServerActions,
     Symbols,
 }
 

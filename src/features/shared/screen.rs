@@ -17,7 +17,7 @@ use super::plan::Plan;
 use super::route::Route;
 use super::views::Views;
 use crate::effect::{Focus, SideEffect};
-use crate::features::{Command, Part, Tab};
+use crate::features::{Command, LazyFeature, Part, Tab};
 use crate::text::short;
 
 /// The UI state that several features share. It is separate from the player, because the player knows nothing about panels or the browser.
@@ -237,9 +237,9 @@ impl Screen {
 
     // ── Panels ──
 
-    /// How much detail the page shows. The tools are never shown in a presentation to a class.
+    /// How much detail the page shows. A presented lesson never has the tools.
     pub fn detail(&self, player: &Player) -> Detail {
-        if self.shows_tools && player.scene == Scene::Frame && !player.shows.to_class {
+        if self.shows_tools && player.scene == Scene::Frame && !player.presents_lesson() {
             Detail::Tools
         } else if player.is_for_beginners() {
             Detail::Values
@@ -259,7 +259,7 @@ impl Screen {
         player.shows(symbol)
             || match symbol {
                 Symbol::Indexes => {
-                    has_tools && (!player.is_free() || player.selected_server().is_some())
+                    has_tools && (!player.is_free() || self.card(player) == Some(LazyFeature::Inside))
                         || player.practice().is_some()
                 }
                 _ => has_tools || player.current_lesson().is_none() || player.is_hands_on_task(),
@@ -343,18 +343,28 @@ impl Screen {
         player.account().is_some() && !player.hides_forecasts() && !player.has_guests()
     }
 
-    /// Opens the drawer with a panel, unless the host page hides that panel.
-    pub(crate) fn open_tab(&mut self, tab: Tab) {
-        if self.panels.shows(Panel::Tab(tab)) {
+    /// Opens the drawer with a panel, unless the host page hides that panel. A card in the panel's place closes, but the selection stays,
+    /// because tools and keys use it.
+    pub(crate) fn open_tab(&mut self, tab: Tab, player: &mut Player) {
+        if self.choose_tab(tab) && tab != Tab::Logs {
+            player.close_menu_or_card();
+        }
+    }
+
+    /// Like `open_tab`, but leaves an open card alone. Returns false if the host page hides the panel.
+    pub(crate) fn choose_tab(&mut self, tab: Tab) -> bool {
+        let is_shown = self.panels.shows(Panel::Tab(tab));
+        if is_shown {
             (self.tab, self.shows_tools) = (tab, true);
         }
+        is_shown
     }
 
     /// Opens a panel and moves the focus to it, so that a screen reader announces it. Use this when the visitor hasn't clicked the
     /// panel's tab.
-    pub(crate) fn enter_tab(&mut self, tab: Tab) {
+    pub(crate) fn enter_tab(&mut self, tab: Tab, player: &mut Player) {
         let before = (self.open_panel(), self.shows_tools);
-        self.open_tab(tab);
+        self.open_tab(tab, player);
         if (self.open_panel(), self.shows_tools) != before {
             self.focus(Focus::Panel);
         }
@@ -448,7 +458,7 @@ impl Screen {
             // scenario's text.
             let is_for_all = |tab: &Tab| *tab != Tab::Compare && (is_restore || *tab != Tab::Scenario);
             let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
-            self.open_tab(tab.unwrap_or(self.panels.first_tab()));
+            self.choose_tab(tab.unwrap_or(self.panels.first_tab()));
         }
         let regions: Vec<String> =
             view.iter().filter_map(|line| line.strip_prefix("site ")).map(short).collect();

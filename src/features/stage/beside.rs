@@ -52,7 +52,7 @@ fn Beside(BesideProps { view, name, on }: &BesideProps) -> Html {
         }
     });
     html! {
-        <div class="beside" role="group" aria-label={tr!("Cluster on branch {name}")}>
+        <div class="beside" role="group" aria-label={crate::ui::spoken(&tr!("Cluster on branch {name}"))}>
             <p class="branch-name">{ name }</p>
             { memo(picture, (view.clone(), false, on)) }
         </div>

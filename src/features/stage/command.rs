@@ -36,6 +36,8 @@ commands! {
         ToggleLink(ServerId, ServerId) = one_of(&["cut"]);
         /// Partition the network, so that the given servers are separated from all other servers.
         Split(ServerSet) = button("part", "Partition", "Separate the selected servers");
+        /// Send the request to this one of several leaders.
+        SendTo(ServerId) = button("send", "Send", "Send a request");
         /// Open the card in which the visitor types a request. The card belongs to the visitor's own client, which is labeled *You*.
         Compose = one_of(&["send", "request", "read"]);
         /// Read the key that is named in the request field. The read goes to the same server that *Send* would use.
@@ -55,8 +57,6 @@ commands! {
         /// Report the width and height of the prerendered picture, and whether it has one row per server. The live picture keeps that
         /// layout until it is resized, so that the servers don't jump.
         KeepShape(u32, u32, bool) = IDLE;
-        /// Report how many pixels at the left of the picture are covered by the inspector (the area that shows the open card).
-        Cover(u32) = IDLE;
         /// Leave the active tool (*Partition* or *Cut*), and deselect the selected link.
         Clear;
     }
@@ -104,7 +104,7 @@ impl CommandHandler<State> for Command {
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         match *self {
-            Command::Send => cx.screen.allowed.missing_for_request(cx.player),
+            Command::Send | Command::SendTo(_) => cx.screen.allowed.missing_for_request(cx.player),
             Command::AskAgain(number) => {
                 cx.screen.allowed.missing_for_operation(cx.player.run.chronicle().receipt(number)?.operation)
             }
@@ -113,9 +113,9 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
-        let sends = matches!(self, Command::Send | Command::Read | Command::AskAgain(_));
+        let sends = matches!(self, Command::Send | Command::SendTo(_) | Command::Read | Command::AskAgain(_));
         let is_invalid = match self {
-            Command::Send => player.request.error().is_some(),
+            Command::Send | Command::SendTo(_) => player.request.error().is_some(),
             Command::Read => player.request.read().is_err(),
             _ => false,
         };
@@ -144,10 +144,12 @@ impl CommandHandler<State> for Command {
             Command::ToggleLink(one, other) if screen.plays_by_hand(player) => {
                 toggle_between(one, other, true, player)
             }
-            // While a card is open in the inspector, *Send* ignores the selected server, because the server's card has its own *Send here*
-            // button.
-            Command::Send if screen.has_inspector(player) => player.send(None),
-            Command::Send => player.send(player.selected_server()),
+            // With *Details*, a server can stay selected, and then gets the request. Its menu has its own *Send here*.
+            Command::Send if screen.detail(player) == Detail::Tools && screen.menu(player).is_none() => {
+                player.send(player.selected_server())
+            }
+            Command::Send => player.send(None),
+            Command::SendTo(server) => player.send(Some(server)),
             Command::Choose => state.tool = Some(Tool::Partition(ServerSet::EMPTY)),
             Command::Cut => state.tool = Some(Tool::Cut(None)),
             Command::Resize(width, height) | Command::ResizeRows(width, height) => {
@@ -175,7 +177,6 @@ impl CommandHandler<State> for Command {
                 state.size = Some((width, height));
                 state.prerendered = Some((player.scene, player.shows.to_class));
             }
-            Command::Cover(width) => state.covered = width,
             Command::CancelTool => state.tool = None,
             Command::Clear => (state.tool, state.link) = (None, None),
             Command::Pick(server) => state.use_tool(server, player),

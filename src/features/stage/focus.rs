@@ -68,8 +68,9 @@ impl StageFocus {
             None if follows_account(inputs) => of_episode().map(|focus| focus(inputs)).unwrap_or_default(),
             None => step::focus(inputs),
         };
-        // A selected message always gets a label, which comes first.
+        // The message whose card is open always gets a label, which comes first.
         if let Some(Selected::Message(selected)) = inputs.marked.selection
+            && !inputs.controls.has_menu
             && let Some((_, flight)) = visible(inputs).into_iter().find(|(id, _)| *id == selected)
         {
             focus.labels.retain(|label| !matches!(label.anchor, Anchor::Flight { id, .. } if id == selected));

@@ -5,6 +5,7 @@ mod groups;
 use player::argument::Argument;
 use player::marks::Marks;
 use player::servers::needs_leader;
+use player::sight::Sight;
 use player::traffic::is_routine_reply;
 use scenario::Symbol;
 use sim::{Flight, MessageId};
@@ -93,7 +94,6 @@ impl<'a> StageInputs<'a> {
             room: Room {
                 size: None,
                 min_zoom: if player.shows.to_class { PRESENTED_ZOOM } else { 1.0 },
-                inspector: None,
                 plan: None,
                 rows: None,
                 seated_by: None,
@@ -125,13 +125,11 @@ impl<'a> StageInputs<'a> {
             base.symbols.routine
         };
         let sight = player.inspection.sight.as_deref();
-        let has_inspector = screen.has_inspector(player);
         let is_at_shown_solution = player.shows_solution() && player.is_at_step();
         let is_by_hand = player.is_hands_on_task() && !is_at_shown_solution;
-        let rows =
-            screen.plan_of_frame(player).filter(|plan| state.is_in_rows && plan.has_logs() && !has_inspector);
+        let rows = screen.plan_of_frame(player).filter(|plan| state.is_in_rows && plan.has_logs());
         let links = if rows.is_some() {
-            // With one row per server, the links are arcs that are too close together to tap. The visitor cuts links from a server's card
+            // With one row per server, the links are arcs that are too close together to tap. The visitor cuts links from a server's menu
             // instead.
             LinkUse::None
         } else if matches!(state.tool, Some(Tool::Cut(_)))
@@ -140,7 +138,7 @@ impl<'a> StageInputs<'a> {
             LinkUse::Offered
         } else if has_tools || state.tool.is_some() || state.link.is_some() {
             LinkUse::Hidden
-        } else if screen.plays_by_hand(player) && screen.allowed.allows("cut") && !has_inspector {
+        } else if screen.plays_by_hand(player) && screen.allowed.allows("cut") {
             LinkUse::Visible
         } else {
             LinkUse::None
@@ -151,7 +149,7 @@ impl<'a> StageInputs<'a> {
             () => Reader::Usual,
         };
         let timers = match () {
-            () if sight.is_some() => Timers::All,
+            () if sight.is_some() && !plays_freely => Timers::All,
             () if !has_timers(player, screen) => Timers::None,
             () if has_tools => Timers::All,
             () => Timers::Usual,
@@ -181,11 +179,11 @@ impl<'a> StageInputs<'a> {
                 offers_healing: has_tools && !has_guests
                     || is_by_hand && !is_plain && !player.has_own_buttons(),
                 offers_restart: plays_freely
-                    && (has_tools || sight.is_none())
                     && screen.visible(player).shows(Panel::Caption)
                     && !player.only_watches()
                     && screen.allowed.allows("restart"),
                 links,
+                has_menu: screen.menu(player).is_some(),
                 ..base.controls
             },
             symbols: Symbols {
@@ -199,7 +197,6 @@ impl<'a> StageInputs<'a> {
             },
             room: Room {
                 size: state.size,
-                inspector: has_inspector.then_some(state.covered),
                 plan: screen.plan.as_ref().map(|plan| &plan.stage),
                 rows: rows.map(|plan| &plan.logs),
                 seated_by: Some(&state.seated_by),
@@ -227,9 +224,14 @@ impl<'a> StageInputs<'a> {
         }
     }
 
+    /// What one server knows, if the picture shows only that. In free play, the picture shows the truth, and beliefs are labels.
+    pub(super) fn limited_sight(self) -> Option<&'a Sight> {
+        self.viewpoint.sight.filter(|_| self.is_figure_step || !self.player.is_free())
+    }
+
     /// Whether a server's timer and votes are drawn. They are hidden while the picture shows what another server knows.
     pub(super) fn shows_inside(self, server: ServerId) -> bool {
-        self.viewpoint.sight.is_none_or(|sight| sight.knowledge.server == server)
+        self.limited_sight().is_none_or(|sight| sight.knowledge.server == server)
     }
 
     /// The events since the previous step, which the picture points out. `None` at high playback speeds, and while the picture shows only
@@ -289,15 +291,16 @@ pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs
         || inputs.symbols.routine == Routine::Worded
 }
 
-/// Whether a message is hidden because the inspector (a panel with one server's state) is open. The picture then shows only the messages to
-/// and from that server. While the inspector shows one of the server's decisions, all messages in flight are hidden, and only the message
-/// that has just arrived is shown.
+/// Whether a message is hidden because a server's card is open. A lesson then shows only the messages to and from that server. While the
+/// card explains a decision, only the message that has just arrived is shown.
 fn is_out_of_sight(flight: &Flight, inputs: StageInputs<'_>) -> bool {
-    let Some(sight) = inputs.viewpoint.sight.filter(|_| inputs.room.inspector.is_some()) else {
+    let has_card = inputs.marked.selection.is_some() && !inputs.has_tools() && !inputs.is_figure_step;
+    let Some(sight) = inputs.viewpoint.sight.filter(|_| has_card) else {
         return false;
     };
     let own = sim::Endpoint::Server(sight.knowledge.server);
-    inputs.player.shows_decision() || flight.packet.from() != own && flight.packet.to() != own
+    let is_of_others = flight.packet.from() != own && flight.packet.to() != own;
+    inputs.player.shows_decision() || is_of_others && inputs.limited_sight().is_some()
 }
 
 /// Whether a message is irrelevant to the server's decision that a figure (a sequence of static pictures) shows. Messages are relevant if

@@ -14,7 +14,7 @@ use super::messages::causes;
 use super::messages::flights::{self, Placement};
 use super::messages::losses::{self, LossView};
 use super::messages::message::{Look, MessageView, draw_message};
-use super::needs::fitted;
+use super::needs::needs;
 use super::network::links::{self, LinksView};
 use super::network::pad::Pad;
 use super::network::{islands, sides};
@@ -42,8 +42,8 @@ pub(crate) struct Background {
     servers: Vec<ServerView>,
     /// Whether the *Cut* tool is active, so that drawing a line cuts links.
     cuts: bool,
-    /// Whether the inspector is open. If so, a tap on the background closes it.
-    has_inspector: bool,
+    /// Whether the menu of a server or a message is open. If so, a tap on the background closes it.
+    has_menu: bool,
     glides: bool,
     /// The server from whose point of view the picture is drawn, if any.
     seen_by: Option<ServerId>,
@@ -114,7 +114,7 @@ pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
         .room
         .seated_by
         .map_or_else(|| player::servers::sides(inputs.run.world()), <[ServerSet]>::to_vec);
-    fitted(inputs, pixels).seated_by(&sides)
+    needs(inputs).fit(pixels).seated_by(&sides)
 }
 
 /// The lazily loaded layout and drawing functions that only a scenario needs.
@@ -140,13 +140,6 @@ player::linked! {
     pub(crate) fn link_pad();
 }
 
-/// The part of the picture that is under the inspector.
-fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
-    let share = f64::from(inputs.room.inspector.filter(|width| *width > 0)?) / f64::from(inputs.room.size?.0);
-    let size = vector(share * layout.view.size.x, layout.view.size.y);
-    Some(Rect::new(layout.view.min() + size / 2.0, size))
-}
-
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     background_in(layout(inputs), StageFocus::of(inputs), inputs)
 }
@@ -156,9 +149,6 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
 pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInputs<'_>) -> Rc<Background> {
     let sides = if inputs.viewpoint.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
-    if let Some(area) = covered(layout, inputs) {
-        space.reserve(area);
-    }
     let scenery = inputs.room.plan.and(planned_code()).map(|code| (code.scenery)(&mut space, inputs));
     // Elements are placed in order of importance, because later elements are omitted when space runs out.
     let servers = server::views(&mut space, focus.named, inputs);
@@ -199,8 +189,8 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
         space,
         cuts: inputs.cuts(),
         glides: inputs.motion.style == MotionStyle::ServersGlide,
-        has_inspector: inputs.room.inspector.is_some(),
-        seen_by: inputs.viewpoint.sight.map(|sight| sight.knowledge.server),
+        has_menu: inputs.controls.has_menu,
+        seen_by: inputs.limited_sight().map(|sight| sight.knowledge.server),
     })
 }
 
@@ -295,7 +285,6 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                 <SizeProbe on={on.clone()} probe={Probe::Ring} />
                 <SizeProbe on={on.clone()} probe={Probe::Rows} />
             }
-            if is_main && background.has_inspector { <SizeProbe on={on.clone()} probe={Probe::Cover} /> }
         </div>
     }
 }
@@ -306,8 +295,6 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
 enum Probe {
     Ring,
     Rows,
-    /// How much of the picture the inspector covers.
-    Cover,
 }
 
 #[derive(PartialEq, Properties)]
@@ -324,16 +311,12 @@ fn SizeProbe(props: &SizeProbeProps) -> Html {
         let command = match probe {
             Probe::Ring => super::Command::Resize(width, height),
             Probe::Rows => super::Command::ResizeRows(width, height),
-            // The size of an element with a width of 0 isn't reported. The style sheet therefore makes the probe element one pixel wider
-            // than the area that the inspector covers, so subtract that pixel.
-            Probe::Cover => super::Command::Cover(width - 1),
         };
         on.emit(command.into());
     });
     let class = match probe {
         Probe::Ring => "size-probe",
         Probe::Rows => "rows-probe",
-        Probe::Cover => "cover-probe",
     };
     html! { <div {class} ref={node} /> }
 }
@@ -353,12 +336,13 @@ fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) 
                 </pattern>
             </defs>
             <g>{ background.islands.clone() }</g>
-            if background.has_inspector {
-                <g class="backdrop" onclick={click(look::Command::Deselect, on)}>{ rectangle("hit", layout.view, 0.0) }</g>
-            }
             <g id={is_main.then_some(LINKS)} class={classes!(background.focus.is_about_reach.then_some("about-reach"), background.hides_idle_links.then_some("behind-groups"))}>
                 { memo(links::draw_links, (background.links.clone(), layout, on.clone())) }
             </g>
+            // A click that closes a menu must not cut a link.
+            if background.has_menu {
+                <g class="backdrop" onclick={click(look::Command::Deselect, on)}>{ rectangle("hit", layout.view, 0.0) }</g>
+            }
             <g>{ background.wires.clone() }</g>
             <g>{ for background.placed.lines.iter().cloned() }</g>
             { pad().filter(|_| background.cuts).map(|pad| pad(layout, on.clone())) }

@@ -6,7 +6,7 @@ use scenario::Symbol;
 
 use super::geometry::{Layout, Needs, Shape, Space};
 use super::inputs::{Contents, StageInputs};
-use super::needs::{fitted, needs};
+use super::needs::needs;
 use super::servers::plain;
 use super::{clients, facts, focus, shop};
 use crate::features::prelude::*;
@@ -65,14 +65,12 @@ pub(super) fn layout(plan: &StagePlan, inputs: StageInputs<'_>, pixels: Vector) 
         return if plan.has_shop { rows.with_shop_in_strip() } else { rows };
     }
     let ring = |pixels| {
-        let has_shop = plan.has_shop && inputs.room.inspector.is_none_or(|covered| covered == 0);
-        let shop = has_shop.then(|| needs.with_shop(pixels, inputs.symbols.contents == Contents::Cells));
-        shop.flatten().unwrap_or_else(|| fitted(inputs, pixels))
+        let shop = plan.has_shop.then(|| needs.with_shop(pixels, inputs.symbols.contents == Contents::Cells));
+        shop.flatten().unwrap_or_else(|| needs.fit(pixels))
     };
     let alone = ring(pixels);
     let facts_px = facts::height(plan.facts) * alone.font_size * pixels.x / alone.view.size.x;
-    let has_facts =
-        plan.facts > 0 && pixels.y - facts_px >= MIN_CLUSTER_PX && inputs.room.inspector.is_none();
+    let has_facts = plan.facts > 0 && pixels.y - facts_px >= MIN_CLUSTER_PX;
     if has_facts { with_facts(facts_px, &ring) } else { alone }.grouped_by(&groups(plan, needs))
 }
 

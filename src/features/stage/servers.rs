@@ -2,9 +2,9 @@
 
 pub(super) mod description;
 pub(super) mod labels;
-pub(super) mod menu;
 pub(super) mod news;
 pub(super) mod offers;
 pub(crate) mod plain;
+pub(super) mod row;
 pub(super) mod server;
 pub(crate) mod timers;

@@ -257,7 +257,7 @@ fn is_drawn(list: &str, name: &str) -> bool {
         arrive(&mut page);
         page.act(sim::Action::Server(S2, ServerAction::Crash));
         if let Some(tab) = Tab::ALL.iter().find(|tab| tab.name() == name) {
-            page.screen.open_tab(*tab);
+            page.screen.choose_tab(*tab);
         }
         shown(&page)
     });

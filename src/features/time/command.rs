@@ -159,14 +159,14 @@ impl Command {
 /// Whether the page can explain a server's decisions. This requires a server card that shows what the server knows, and a visitor who has
 /// already learned about log entries.
 fn shows_decisions(cx: &FeatureContext<State>) -> bool {
-    cx.screen.looks_inside(cx.player) && cx.player.has_taught_entries() && !cx.player.has_guests()
+    cx.screen.looks_inside(cx.player) && cx.player.has_taught_entries()
 }
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Play if cx.player.is_moving() => Availability::Hidden,
-            Command::Pause => Availability::visible_if(cx.player.is_moving()),
+            Command::Play if cx.player.can_pause() => Availability::Hidden,
+            Command::Pause => Availability::visible_if(cx.player.can_pause()),
             Command::NextDecision | Command::PreviousDecision
                 if self.missing(cx).is_some() || !shows_decisions(cx) =>
             {

@@ -153,6 +153,7 @@ fn pointer(track: NodeRef, scale: Scale, hover: SetHover, on: Callback<Command>)
                 fraction.into_iter().filter(|_| !is_finger).for_each(scrub);
             }
             "pointerup" if is_finger => fraction.into_iter().for_each(scrub),
+            "pointermove" if is_finger && event.movement_x().abs() < event.movement_y().abs() => {}
             "pointermove" if track.has_pointer_capture(event.pointer_id()) => {
                 fraction.into_iter().for_each(scrub)
             }

@@ -1,11 +1,11 @@
-//! The playback controls: three buttons and the current time. A click on the time opens a menu with the remaining playback controls.
+//! The playback controls: three buttons, the speed with the current time, and *Undo*. A click on the speed opens a menu with the remaining playback controls.
 
 use player::Speed;
 
 use super::State;
 use super::command::STEP_SIZES;
-use crate::control::icon;
 use crate::features::prelude::*;
+use crate::features::shared::availability::CheckedCommand;
 use crate::features::shared::draw;
 use crate::features::time;
 use crate::ui::{self, Select, drawn};
@@ -31,8 +31,8 @@ fn step_commands(cx: &FeatureContext<State>) -> [time::Command; 2] {
 pub(crate) fn buttons(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let [back, forward] = step_commands(cx);
     let (back, refusal) = cx.view.checked(back);
-    let play = if cx.player.is_moving() { time::Command::Pause } else { time::Command::Play };
-    let is_playing = cx.player.is_playing();
+    let play = if cx.player.can_pause() { time::Command::Pause } else { time::Command::Play };
+    let is_playing = cx.player.is_playing() || cx.player.waits_for_menu();
     let row = html! {
         <div class={classes!("transport", "playback", (!is_playing).then_some("stopped"))} role="group" aria-label={translated("Playback")}>
             { button(&back, refusal, on) }
@@ -57,7 +57,7 @@ fn step_forward(command: time::Command, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Draws the current time, which changes with every frame, and its menu. Controls that the host page has explicitly listed are shown next
+/// Draws the speed and the current time, which changes with every frame, their menu, and *Undo*. Controls that the host page has explicitly listed are shown next
 /// to the time instead of in the menu.
 pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let player = cx.player;
@@ -82,18 +82,43 @@ pub(crate) fn time_menu(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
     for (is_named, control) in controls.into_iter().flatten() {
         if is_named { &mut named } else { &mut listed }.push(control);
     }
-    let name = html! { <><span class="unseen">{ translated("Playback speed and steps") }</span>{ now.clone() }{ draw::icon(icon::DOWN) }</> };
+    let has_speed = cx.screen.allowed.allows("speed") || !cx.view.is_locked(time::Command::Slower);
+    let reading = html! { <>if has_speed { <b data-show="speed">{ player.speed().label() }</b> }{ now }</> };
+    let change = |command: time::Command, sign: &'static str| {
+        let checked = cx.view.checked_if_visible(command)?;
+        Some(ui::memo(draw_change, (checked, sign, on.clone())))
+    };
     html! {
         <>
-            if listed.is_empty() {
-                { now }
-            } else {
-                { ui::menu(classes!("of-items", "time-menu"), name, listed.into_iter().collect()) }
+            <div class="pace">
+                { change(time::Command::Slower, "−").unwrap_or_default() }
+                if listed.is_empty() {
+                    <span class="reading">{ reading }</span>
+                } else {
+                    { ui::menu(
+                        classes!("of-items", "time-menu"),
+                        html! { <><span class="unseen">{ translated("Playback speed and steps") }</span><span class="reading">{ reading }</span></> },
+                        listed.into_iter().collect(),
+                    ) }
+                }
+                { change(time::Command::Faster, "+").unwrap_or_default() }
+            </div>
+            if player.is_free_play() && !cx.view.keeps_button("undo") {
+                { ui::memo(|((command, refusal), on)| button(command, *refusal, on), (cx.view.checked(time::Command::Undo), on.clone())) }
             }
             if !named.is_empty() {
                 <div class="named-playback">{ for named }</div>
             }
         </>
+    }
+}
+
+/// Draws the button that makes playback slower or faster.
+fn draw_change(((command, refusal), sign, on): &(CheckedCommand, &'static str, Callback<Command>)) -> Html {
+    let name = translated(command.control().name);
+    html! {
+        <button type="button" data-control={command.id()} title={refusal.map_or_else(|| name.to_owned(), Unavailable::sentence)} aria-label={name}
+            aria-disabled={refusal.map(|_| "true")} onclick={click(command, on)}>{ *sign }</button>
     }
 }
 

@@ -12,6 +12,7 @@ export const LONG_RUN_SCREENS = [
   screen("embed", 760, 520, { isEmbedded: true }),
   screen("presented", 1280, 720, { presents: true }),
   screen("presented", 1024, 768, { presents: true }),
+  screen("presented drawer", 1024, 768, { presents: true, hasDrawer: true }),
   screen("Chinese", 390, 664, { ...PHONE, folder: "zh/" }),
 ];
 
@@ -24,6 +25,27 @@ async function act([action, wait]) {
   await playground.run(`wait ${wait}`);
   await window.testClock.pass(200, 100);
   return playground.state.servers.map(({ running }) => running);
+}
+
+/** What a lecturer opens along the way. Each is a list of keys and of selectors to press. */
+const DETOURS = {
+  "a server's menu": [".server"],
+  "a server's card": [".server.leader", ".to-card"],
+  "a message's menu": [".msg[role=button]"],
+  "a message's card": ["m"],
+  "a step back": [","],
+  "a notice": ["c"],
+};
+
+/** In the page: returns the faults while something is open, and then closes it and returns to the end of the run. */
+async function faultsOnDetour(steps) {
+  const { playground, press, key, fitted, faultsInLongRun } = window.layoutCheck;
+  for (const step of steps) await (/^\.\w/.test(step) ? press(step) : key(step));
+  await window.testClock.pass(200, 100);
+  const faults = await fitted().then(faultsInLongRun);
+  if (playground.shadowRoot.querySelector(".action-menu, .with-card, .with-decision, .notice")) await key("Escape");
+  await key("End");
+  return faults;
 }
 
 /** A button's id or a statement. Most are requests, and a crashed server stays down for a while. */
@@ -47,6 +69,8 @@ export async function* longRun(site, screen, seed) {
     if (number % ACTIONS_PER_LOOK === 0) {
       const faults = await page.evaluate(() => window.layoutCheck.fitted().then(window.layoutCheck.faultsInLongRun));
       yield { page, label: `seed ${seed} after ${number} actions`, faults: [...faults, ...errors.splice(0)] };
+      const [name, steps] = Object.entries(DETOURS)[(number / ACTIONS_PER_LOOK) % Object.keys(DETOURS).length];
+      yield { page, label: `seed ${seed} after ${number} actions, with ${name}`, faults: await page.evaluate(faultsOnDetour, steps) };
     }
     // A short wait stops in the middle of a write or a repair, and the break halfway gives the clock another digit.
     const wait = number === ACTIONS / 2 ? "100s" : dice.one(["25ms", "60ms", "60ms", "120ms", "400ms"]);

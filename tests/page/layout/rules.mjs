@@ -2,10 +2,10 @@
 
 /** Runs in the page, so it refers to nothing outside itself. */
 export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFaults, screen) {
-  const CARDS = ".popup, .card, .entry-card";
+  const CARDS = ".popup, .card, .entry-card, .action-menu";
   /** Whichever of these is drawn is wholly in sight. */
   const WORDS =
-    ".sentence, .asked, .answered, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk, .short-note, .inspector :is(.variables, .ruling, .two-sides)";
+    ".sentence, .asked, .answered, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk, .short-note, .popup :is(.variables > :first-child, .ruling, .two-sides)";
   /** These are drawn, too. Elsewhere a verdict or a question may take the sentence's place. */
   const WORDS_OF_MODE = {
     welcome: ".narration",
@@ -277,14 +277,16 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     }
   }
 
-  /** In a small frame, the inspector has the place of the bar and the caption. */
-  const replacesCaption = () => one(".with-inspector .caption") && getComputedStyle(one(".caption")).visibility === "hidden";
+  const isMenu = (cover) => Boolean(cover.closest(".action-menu"));
+  /** In a lesson, a card has the place of the text. */
+  const replacesCaption = () => one(".planned.with-card");
 
   function wordsAreInSight() {
     const texts = textsIn(WORDS);
     for (const { element, lines, ...clip } of texts) {
-      // In a lesson, a card has the place of the buttons and of the words among them. In a crowded one, that may be any text.
-      const mayCover = (cover) => cover.closest(CARDS) && element.closest(isCrowded() ? ".lesson-text, .way" : ".turn, .way");
+      // In a lesson, the card of You has the place of the words among the buttons. In a crowded one, that may be any text.
+      const mayCover = (cover) =>
+        isMenu(cover) || (cover.closest(CARDS) && element.closest(isCrowded() ? ".lesson-text, .way" : ".turn, .way"));
       for (const line of lines) requireBox(element, line, clip, nameOf(element.closest(WORDS)), mayCover);
     }
     if (replacesCaption()) return;
@@ -310,11 +312,14 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     if (answers.slice(0, -1).some((answer) => answer.ariaDisabled === "true")) add("among the choices: the button that hands them in");
   }
 
+  /** Without the room for What happened, a card has the place of the logs. */
+  const replacesLogs = () => one(".with-card:not(.planned, .with-drawer)") && !all(".account").some((account) => account.checkVisibility());
+
   function logsAreInSight() {
-    const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length;
+    const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length && !replacesLogs();
     // A long log scrolls sideways, so its name and its last entry stand for its row.
     const parts = `.logs [data-log] > :is(${one(".in-rows") ? "" : "th, "}td.named:not(.spare), :nth-last-child(1 of .cell))`;
-    if (sight.shown(parts).length) requireAll(all(parts));
+    if (sight.shown(parts).length) requireAll(all(parts), isMenu);
     else if (areNeeded) add("hidden: the logs");
   }
 
@@ -329,8 +334,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     const areNeeded = (mode() === "task" && !one(".offer, .moves button")) || sight.shown(".drawer").length;
     const isTight = playground.clientHeight < LOW_FRAME && !one(".planned");
     const mayGo = !areNeeded && isTight && sight.shown(".logs [data-log], .desk").length;
-    // Among the tools, the card of an entry or a message has to lie somewhere. A server's menu finds a place beside the servers.
-    const mayCover = (cover) => cover.closest(CARDS) && !one(".server.selected, .with-inspector");
+    // Without logs or a lesson, a card has to lie on the picture.
+    const mayCover = (cover) => isMenu(cover) || (cover.closest(".popup") && !one(".with-board, .planned"));
     if (sight.shown(".server .body").length) requireAll(all(".server .body"), mayCover);
     else if (!mayGo) add("hidden: the servers");
   }
@@ -339,7 +344,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
   function cardIsBeside(subject) {
     const [element] = sight.shown(subject);
     if (element) requireBox(element, sight.boxOf(element), sight.drawn.get(element), "what the card is about");
-    else add("hidden: what the card is about");
+    else if (!(replacesLogs() && one(".entry-card"))) add("hidden: what the card is about");
     const [first] = textsIn(CARDS);
     if (first) requireBox(first.element, first.lines[0], first, "the card");
     else add("hidden: the card");
@@ -442,7 +447,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     const keyOf = (cell) => `${cell.parentElement.dataset.log} ${cell.dataset.index} of ${all(".logs thead th").length}`;
     return {
       // In a lesson, all of this keeps its place and its size from the first step to the last.
-      planned: one(".led:not(.with-tools, .with-inspector)") && {
+      planned: one(".led:not(.with-tools)") && {
         // A learner is square, and takes the same room as a round voter.
         "a server": by(".server .halo", "server"),
         "a client": by(".client .face", "client"),
@@ -487,8 +492,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
           addBeyond(SLACK, Math.max(...sides.map((side) => Math.abs(box[side] - earlier[side]))), `moves in its lesson: ${name}`);
       }
     }
-    // The cluster makes room for the inspector, and returns afterwards.
-    if (before.step !== now.step || one(".with-inspector")) return;
+    if (before.step !== now.step) return;
     for (const [kind, name] of Object.entries({ servers: "a server", rows: "a row of the logs", texts: "a text" })) {
       for (const [id, box] of now[kind]) {
         if (before[kind].has(id)) addBeyond(SLACK, shift(before[kind].get(id), box), `moves: ${name}`);
@@ -520,7 +524,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     if (["reading", "asked"].includes(mode()) && !one(".as-known")) namesAreMarked();
     if (one(".led") && !screen.presents) textIsForReading();
     if (one(".planned") && mode() === "task") buttonsFollowTheirInstruction();
-    if (one(".planned:not(.with-inspector)")) serversHeadTheirLogs();
+    if (one(".planned")) serversHeadTheirLogs();
     if (mode() === "asked" && screen.presents) questionIsLargest();
     if (mode() === "welcome" && LARGE_START.width <= innerWidth) startPageFillsTheWindow();
   }
@@ -563,7 +567,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
   /** Every number can be read, every cell has its term, and no server moves while the members stay the same. */
   function faultsInLongRun() {
     [sight, found] = [sightOf(root), new Map()];
-    nothingIsOverprinted((cover) => Boolean(cover.element.closest(".menu-body, .server-menu, .notices")));
+    nothingIsOverprinted((cover) => Boolean(cover.element.closest(".menu-body, .action-menu, .notices")));
     const covered = [...found.keys()].filter((fault) => /\d[^“]*” in /.test(fault));
     const members = String([all(".server").length, all(".roster").length]);
     const boxes = new Map(sight.shown(".server .halo").map((halo) => [halo.closest("[data-server]").dataset.server, sight.boxOf(halo)]));

@@ -33,7 +33,7 @@ export function missingMarks() {
     ["the members", /\b(members?|voter|(old|new) list|configurations?|C-old|C-new)\b/, () => has(".marks .group")],
   ];
 
-  if (["asked", "task"].includes(root.querySelector(".frame")?.dataset.mode) || root.querySelector(".with-inspector")) return [];
+  if (["asked", "task"].includes(root.querySelector(".frame")?.dataset.mode) || root.querySelector(".with-card, .action-menu")) return [];
   const sentences = (root.querySelector(".sentence")?.textContent ?? "").replace(/\s/g, " ").split(/(?<=[.?]) /);
   const told = sentences.filter((sentence) => IS_ABOUT_SERVER.test(sentence) && !IS_GENERAL.test(sentence));
   return SUBJECTS.flatMap(([name, words, isDrawn]) => {

@@ -36,6 +36,11 @@ export function toursOf({ playground, one, pressable, mode, isOver, fitted, pres
       if (!element) continue;
       const subject = subjectOf(element);
       await press(element);
+      if (one(".action-menu")) {
+        yield look(`${label} with the menu before ${name}`, { subject });
+        if (await press(one(".to-card"))) await waitFor(".card");
+        else await key("Escape");
+      }
       if (!one(".popup, .card, .entry-card")) continue;
       yield look(`${label} with ${name}`, { subject });
       if (!(await press(one("[data-control=close-entry]")))) await key("Escape");

@@ -66,9 +66,11 @@ pub(super) fn describe(action: &Action) -> Sentence {
         Action::Cluster(ClusterAction::SpreadTimers) => {
             (None, tr!("The election timers will expire one after the other"), "")
         }
-        Action::Cluster(ClusterAction::LineUpTimers) => {
-            (None, tr!("All election timers will expire at the same time"), "")
-        }
+        Action::Cluster(ClusterAction::LineUpTimers) => (
+            None,
+            tr!("All election timers will expire at the same time"),
+            translatable("A heartbeat from a leader would restart them."),
+        ),
         Action::Cluster(ClusterAction::FollowRaft) => (
             None,
             tr!("From here on, the servers follow Raft"),

@@ -79,7 +79,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
             "stale-candidate",
             "Request 284799-366518, Election 466518-941177, Repair 941177-",
             "S2 won term 4, after 475 ms without a working leader. S1 also asked for votes, but couldn't win. \
-             S1's log is empty, and S2's isn't.",
+             S1's log was empty, and S2's wasn't.",
         ),
         (
             "nobody-can-win",

@@ -4,7 +4,7 @@ use language::tr;
 use raft::{Role, ServerId, ServerSet, Term};
 use sim::{Host, Status, World};
 
-use super::{Speaker, Voice, Words, joined, obstacle_of, share, stale_log, why_it_stood};
+use super::{Speaker, Voice, Words, joined, obstacle_of, share, stale_log_then, why_it_stood};
 use crate::Situation;
 use crate::account::leadership::heard_leader;
 use crate::account::{
@@ -70,7 +70,7 @@ impl Speaker<'_> {
         {
             joined([
                 tr!("{} also asked for votes, but couldn't win.", campaign.candidate),
-                stale_log(campaign.candidate, log),
+                stale_log_then(campaign.candidate, log),
             ])
         } else if let Some(round) = tie
             && was_first_to_time_out

@@ -1,12 +1,12 @@
 //! The card of a message: its fields as named in the paper, and what would happen if it arrived now.
 
-use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, Term, VotePurpose};
+use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, VotePurpose};
 use scenario::Sentence;
 use sim::{Answer, Ask, Flight, MessageId, Packet};
 
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::features::shared::card::{InspectorCard, card, section};
+use crate::features::shared::card::{Card, route, section};
 use crate::features::shared::refusal;
 use crate::features::{Command as AnyCommand, message};
 use crate::ui::CardFact;
@@ -28,11 +28,7 @@ impl Feature for State {
 fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<AnyCommand>) -> Html {
     use sim::MessageAction::{Deliver, Drop, Duplicate, Hold, Release};
     let packet = &flight.packet;
-    let (from, to) = (text::endpoint(packet.from()), text::endpoint(packet.to()));
-    let term = match packet {
-        Packet::Raft(message) => message.term,
-        Packet::Request { .. } | Packet::Answer { .. } => Term::ZERO,
-    };
+    let to = text::endpoint(packet.to());
     let mut facts = fields(packet);
     facts.push(CardFact::new(translatable("sent"), format!("{} s", text::seconds(flight.sent))));
     facts.push(arrival(cx.player, flight, &to));
@@ -51,19 +47,12 @@ fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<
         Packet::Request { .. } | Packet::Answer { .. } => None,
     };
     let cause = cause.map(|why| html! { <p class="why-not-granted"><b>{ why.headline }</b>{ translated(". ") }{ why.detail }</p> });
-    let details = html! { <>{ cause }{ prediction.as_ref().map(draw_prediction) }{ section("", &facts) }</> };
-    let name = translated(text::kind(packet));
-    let subtitle = format!("{from} → {to}");
-    let close = button(look::Command::Close, None, on);
-    if !cx.screen.has_inspector(cx.player) {
-        return card(name, &subtitle, term, buttons, Html::default(), Some(details), close);
-    }
-    let card = InspectorCard {
+    let card = Card {
         class: classes!("of-message"),
-        label: tr!("{name}, {subtitle}"),
-        top: html! { <><h2>{ name }{ " " }<span>{ subtitle }</span></h2>{ close }</> },
-        body: html! { <div class="holds" tabindex="0" role="group" aria-label={translated("Details")}>{ details }</div> },
-        actions: Some(buttons),
+        title: translated(text::kind(packet)).to_owned(),
+        subtitle: route(packet),
+        controls: button(look::Command::Close, None, on),
+        body: html! { <><div class="acts">{ buttons }</div>{ cause }{ prediction.as_ref().map(draw_prediction) }{ section("", &facts) }</> },
     };
     card.draw()
 }

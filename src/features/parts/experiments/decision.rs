@@ -77,7 +77,7 @@ impl State {
 
     pub(super) fn go_to_decision(&mut self, player: &mut Player, screen: &mut Screen) {
         if let Some(moment) = self.decisive_moment(player) {
-            screen.enter_tab(Tab::Why);
+            screen.enter_tab(Tab::Why, player);
             // The deciding event is often a heartbeat that restarts an election timer, so include routine events in the list.
             screen.filter.routine = true;
             screen.filter.lists_events = true;

@@ -240,19 +240,20 @@ fn picture(audience: Audience, cx: &ViewContext) -> Html {
     html! { <figure>{ image("light") }{ has_dark.then(|| image("dark")) }<figcaption>{ caption }</figcaption></figure> }
 }
 
-/// A table that maps RaftScope's controls to this playground's. Many lecturers have taught with RaftScope, the visualization on the Raft
+/// How to improvise in free play, with a table that maps RaftScope's controls to this playground's. Many lecturers have taught with RaftScope, the visualization on the Raft
 /// website.
 fn from_raftscope() -> Html {
-    const HABITS: [(&str, &str); 7] = [
-        ("Click a server for its state", "Click the server. You also see what it knows about the cluster"),
+    const HABITS: [(&str, &str); 8] = [
+        ("Click a server for its state", "Click the server, then What S1 knows"),
         ("Stop, resume, time out, request", "Click the server, then Crash, Restart, Time out or Send here"),
         ("Drop a message", "Click the message, then Drop"),
         ("C: a request to the leader", "Send"),
-        ("A and T: align or spread the timers", "Align and Stagger, under Details"),
+        ("A and T: align or spread the timers", "Align is under More. Stagger is under Details, in Members"),
         (
             "Space to pause, and the time slider",
             "Space to pause, and the timeline. Step goes to the next decision",
         ),
+        ("The speed slider", "− and + beside the timeline"),
         (
             "F: fork, and discard the future",
             "Go back and do something else. The original run is kept as a branch",
@@ -260,7 +261,9 @@ fn from_raftscope() -> Html {
     ];
     html! {
         <section>
-            <h3>{ "If you know RaftScope" }</h3>
+            <h3>{ "Improvise in a lecture" }</h3>
+            <p>{ "Open Playground, and choose More and then Present. Start again waits at 0 s, so the class can watch the first election. \
+                Click a server to time it out, crash it or cut it off. If you know RaftScope, this is where its controls are." }</p>
             <table class="habits">
                 <tr><th scope="col">{ "In RaftScope" }</th><th scope="col">{ "Here" }</th></tr>
                 for (there, here) in HABITS { <tr><td>{ there }</td><td>{ here }</td></tr> }

@@ -8,33 +8,38 @@ use player::variables::{Change, Variable};
 use raft::Membership;
 use scenario::{Source, rule_broken_by};
 
-use super::heading;
-use crate::features::look;
 use crate::features::prelude::*;
-use crate::features::shared::card::InspectorCard;
+use crate::features::shared::card::Card;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::rules;
+use crate::features::{look, time};
 use crate::ui::source;
 use crate::ui::with_spoken_forms;
 
 pub(super) fn card(cx: &ViewContext, decision: &Decision, on: &Callback<Command>) -> Html {
     let server = decision.server;
-    let title = tr!("{server} decides");
-    let knows = look::Command::OpenMenu(server);
-    let actions = (!cx.is_locked(knows.clone())).then(
-        || html! { <button type="button" onclick={click(knows, on)}>{ tr!("What {server} knows") }</button> },
-    );
-    let card = InspectorCard {
+    // The playback controls normally have these buttons.
+    let has_steps = cx.screen.detail(cx.player) == Detail::Tools && !cx.screen.panels.shows(Panel::Transport);
+    let controls = html! {
+        <>
+            if has_steps { { cx.visible_buttons([time::Command::PreviousDecision, time::Command::NextDecision], on) } }
+            if !cx.is_locked(look::Command::Select(server)) {
+                <button type="button" onclick={click(look::Command::OpenCard, on)}>{ tr!("What {server} knows") }</button>
+            }
+            { button(look::Command::Close, None, on) }
+        </>
+    };
+    let card = Card {
         class: classes!("inside", "decides"),
-        label: title.clone(),
-        top: html! { <>{ heading(title, cx) }{ button(look::Command::Close, None, on) }</> },
+        title: tr!("{server} decides"),
+        subtitle: String::new(),
+        controls,
         body: body(decision, cx.player),
-        actions,
     };
     card.draw()
 }
 
-pub(super) fn body(decision: &Decision, player: &Player) -> Html {
+fn body(decision: &Decision, player: &Player) -> Html {
     let checks = decision.main().deciding_checks();
     let (verdict, words) = decision.main().verdict();
     let tone = match verdict {

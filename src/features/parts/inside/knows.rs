@@ -1,51 +1,41 @@
-//! The card that shows a server's state variables from Figure 2.
+//! The card of a server: its state variables from Figure 2, its latest decisions, and all actions on it.
 
 use player::variables::{Value, Variable};
 use raft::Role;
 
-use super::{Side, State, actions, heading, links};
+use super::{decisions, facts, followers, links};
 use crate::control::icon;
+use crate::features::look;
 use crate::features::prelude::*;
-use crate::features::shared::card::InspectorCard;
+use crate::features::shared::card::{Card, condition};
+use crate::features::shared::context::Slot;
 use crate::features::shared::draw::icon;
 use crate::features::shared::pane::answer_first;
-use crate::features::{look, time};
 use crate::ui::with_spoken_forms;
 
-/// The maximum number of servers for which the switches that cut and heal links fit into one row.
-const MAX_IN_A_ROW: usize = 5;
-
-pub(super) fn card(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
-    let server = host.id();
-    let title = tr!("{server} knows");
-    let links = links::section(cx, server, on);
-    let side = match cx.state.side {
-        Side::Front => "shows-front",
-        Side::Links => "shows-links",
-        Side::IncomingLinks => "shows-links incoming",
-        Side::Sides => "shows-links joins",
+pub(super) fn card(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
+    let (player, server) = (cx.player, host.id());
+    let is_for_experts = player.is_free() || cx.screen.detail(player) == Detail::Tools;
+    let body = html! {
+        if player.waits_for_answer() {
+            { answer_first() }
+        } else {
+            { variables(host, player) }
+            if cx.screen.looks_inside(player) && player.has_taught_entries() { { decisions::list(cx, server, on) } }
+            if is_for_experts && !player.has_guests() { { facts::others(host, player) } }
+        }
     };
-    let is_large = cx.player.world().hosts().len() > MAX_IN_A_ROW;
-    let variables = if cx.player.waits_for_answer() { answer_first() } else { variables(host, cx.player) };
-    let card = InspectorCard {
-        class: classes!("inside", "knows", side, is_large.then_some("of-many")),
-        label: title.clone(),
-        top: html! { <>{ heading(title, &cx.view) }{ play(cx, on) }{ button(look::Command::Close, None, on) }</> },
-        actions: Some(actions::buttons(cx, host, links.is_some(), on)),
-        body: html! { <>{ variables }{ links }</> },
+    let controls = html! {
+        <>
+            <details class="more">
+                <summary><span>{ translated("More actions") }</span>{ icon(icon::DOWN) }</summary>
+                <div class="all-actions">{ cx.slot(Slot::ServerActions, on) }{ links::section(cx, server, on) }</div>
+            </details>
+            { button(look::Command::Close, None, on) }
+        </>
     };
-    card.draw()
-}
-
-/// Draws a Play button if the visitor has performed an action since opening the card, so that they can watch the action's effect. During
-/// playback the button becomes Pause instead of disappearing, so it keeps the focus.
-fn play(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
-    let has_acted = cx.player.last_action() > cx.state.opened;
-    let command = if cx.player.is_playing() { time::Command::Pause } else { time::Command::Play };
-    let control = command.control();
-    (has_acted && cx.view.availability(command.clone()) == Availability::Enabled).then(|| {
-        html! { <button type="button" class="goes-on" onclick={click(command, on)}>{ translated(control.name) }</button> }
-    })
+    let (title, subtitle) = (server.to_string(), condition(cx, host));
+    Card { class: classes!("inside", "knows"), title, subtitle, controls, body }.draw()
 }
 
 fn variables(host: &Host, player: &Player) -> Html {
@@ -57,21 +47,22 @@ fn variables(host: &Host, player: &Player) -> Html {
     ];
     let in_memory = [(tr!("committed"), Variable::CommitIndex), (tr!("applied"), Variable::LastApplied)];
     let last_row = votes(host, player).or_else(|| row((tr!("leader"), Variable::Leader)));
+    let leader = host.leading().filter(|_| player.has_taught_entries() && !player.has_guests());
     html! {
         <div class="variables">
-            <section class="on-disk">
-                <h3>{ icon(icon::DISK) }{ translated("On disk") }</h3>
+            <section>
+                <h3>{ translated("On disk") }</h3>
                 <dl>{ for on_disk.into_iter().filter_map(row) }</dl>
             </section>
             <section>
+                <h3>{ translated("In memory") }</h3>
                 if host.server().is_some() {
-                    <h3>{ translated("In memory") }<small>{ translated("lost in a crash") }</small></h3>
                     <dl>{ for in_memory.into_iter().filter_map(row) }{ last_row }</dl>
                 } else {
-                    <h3>{ translated("In memory") }</h3>
                     <p>{ translated("lost in the crash") }</p>
                 }
             </section>
+            if let Some((_, leader)) = leader { { followers::table(leader) } }
         </div>
     }
 }
@@ -91,14 +82,19 @@ fn row(word: String, variable: Variable, host: &Host, player: &Player) -> Option
     };
     // Only say "saving" if a disk write is in progress, because a flaw (a deliberate bug) can prevent a value from ever being saved.
     let state = if host.disk().writing() > 0 { translated("saving") } else { translated("not saved") };
-    let note = if variable.is_unsaved(host) {
-        html! { <small class="unsaved">{ state }</small> }
-    } else if variable == Variable::Leader || !player.has_taught_entries() {
-        Html::default()
+    let name = if variable == Variable::Leader || !player.has_taught_entries() {
+        word
     } else {
-        html! { <small>{ variable.name() }</small> }
+        variable.name().to_string()
     };
-    is_shown.then(|| html! { <div><dt>{ word }{ " " }{ note }</dt><dd>{ with_spoken_forms(&value.words()) }</dd></div> })
+    let is_changed =
+        player.changed().before(host.id()).is_some_and(|before| variable.of(before) != variable.of(host));
+    is_shown.then(|| html! {
+        <div class={is_changed.then_some("changed")}>
+            <dt>{ name }if variable.is_unsaved(host) { { " " }<small class="unsaved">{ state }</small> }</dt>
+            <dd>{ with_spoken_forms(&value.words()) }</dd>
+        </div>
+    })
 }
 
 /// Draws the votes that a candidate has received. They replace the "leader" row, because a candidate doesn't know of any leader.

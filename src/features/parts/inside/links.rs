@@ -2,45 +2,25 @@
 
 use player::servers::{all_servers, sides};
 
-use super::command::Command::{Join, Switch, Turn};
-use super::{Side, State};
+use super::command::Command::{Join, Switch};
 use crate::features::prelude::*;
 
-/// Whether a server's card shows its network controls. The controls are hidden during a lesson's question, because cutting a link could
-/// give away the answer. They are also hidden during a lesson's task, because a task has its own buttons.
-pub(super) fn are_shown(cx: &ViewContext) -> bool {
-    cx.player.world().hosts().len() > 1 && !cx.player.waits_for_answer() && cx.controls_of_task().is_none()
-}
-
-/// Draws the network section of the card. Returns `None` if none of its controls are available.
-pub(super) fn section(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) -> Option<Html> {
-    let join = join_button(cx, server, on);
-    let switches = switches(&cx.view, server, on);
-    if join.is_none() && switches.is_none() {
-        return None;
+/// Draws the network controls. They are hidden during a lesson's question, because cutting a link could give away the answer, and during a
+/// task, which has its own buttons.
+pub(super) fn section(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -> Html {
+    html! {
+        if cx.player.world().hosts().len() > 1 && !cx.player.waits_for_answer() && cx.controls_of_task().is_none() {
+            { switches(cx, server, on) }
+            { other_sides(cx, server, on) }
+        }
     }
-    let other_direction =
-        if cx.state.side == Side::IncomingLinks { Side::Links } else { Side::IncomingLinks };
-    let lists_sides = cx.state.side == Side::Sides && join.is_some();
-    Some(html! {
-        <section class="network">
-            <h3>{ translated("You control") }</h3>
-            if lists_sides {
-                { side_buttons(&cx.view, server, on) }
-            } else {
-                { switches }
-                <button type="button" class="flips" onclick={click(Turn(other_direction), on)}>{ translated("Other way") }</button>
-            }
-            { join }
-        </section>
-    })
 }
 
-/// Draws the link switches. Returns `None` if they are hidden or locked.
-pub(super) fn switches(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -> Option<Html> {
+/// Draws the link switches, unless they are locked.
+fn switches(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -> Option<Html> {
     let world = cx.player.world();
     let others = all_servers(world).without(server);
-    if !are_shown(cx) || others.iter().any(|other| cx.is_locked(Switch(server, other))) {
+    if others.iter().any(|other| cx.is_locked(Switch(server, other))) {
         return None;
     }
     let switch = |from, to, other: ServerId| {
@@ -52,43 +32,27 @@ pub(super) fn switches(cx: &ViewContext, server: ServerId, on: &Callback<Command
     };
     Some(html! {
         <>
-            <div class="link-row outward">
+            <div class="link-row">
                 <p>{ tr!("Links from {server} to") }</p>{ for others.iter().map(|other| switch(server, other, other)) }
             </div>
-            <div class="link-row inward">
+            <div class="link-row">
                 <p>{ tr!("Links to {server} from") }</p>{ for others.iter().map(|other| switch(other, server, other)) }
             </div>
         </>
     })
 }
 
-fn other_sides(cx: &ViewContext, server: ServerId) -> Vec<ServerSet> {
+/// Draws a button for each other side of a partition that the server can join.
+fn other_sides(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -> Option<Html> {
     let mut others = sides(cx.player.world());
-    others.retain(|side| are_shown(cx) && !side.contains(server) && !cx.is_locked(Join(server, *side)));
-    others
-}
-
-/// Draws the *Join …* button, if the network is partitioned and the server can join another side.
-pub(super) fn join_button(
-    cx: &FeatureContext<State>,
-    server: ServerId,
-    on: &Callback<Command>,
-) -> Option<Html> {
-    let is_open = cx.state.side == Side::Sides;
-    let onclick = click(Turn(if is_open { Side::Links } else { Side::Sides }), on);
-    (!other_sides(&cx.view, server).is_empty()).then(|| {
-        html! { <button type="button" class="lists-sides" aria-expanded={is_open.to_string()} {onclick}>{ translated("Join …") }</button> }
-    })
-}
-
-fn side_buttons(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -> Html {
+    others.retain(|side| !side.contains(server) && !cx.is_locked(Join(server, *side)));
     let title = tr!("Move {server} to the side of");
-    html! {
-        <div class="other-sides" role="group" aria-label={title.clone()}>
+    (!others.is_empty()).then(|| html! {
+        <div class="link-row" role="group" aria-label={title.clone()}>
             <p>{ title }</p>
-            for side in other_sides(cx, server) {
+            for side in others {
                 <button type="button" data-control="join-side" onclick={click(Join(server, side), on)}>{ text::servers(side) }</button>
             }
         </div>
-    }
+    })
 }

@@ -293,7 +293,7 @@ fn a_follower_sends_you_on_and_without_a_leader_refuses() {
     says(&mut page, "The request was answered after 63 ms. S4 redirected the request to S3.");
     update(&mut page, cluster::Command::StartAgain);
     update(&mut page, stage::Command::Send);
-    says(&mut page, "Your write x←9 was refused by S1");
+    says(&mut page, "Your write x←1 was refused by S1");
 }
 
 #[test]

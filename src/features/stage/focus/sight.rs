@@ -42,7 +42,7 @@ pub(super) fn focus(sight: &Sight, inputs: StageInputs<'_>) -> StageFocus {
 
 fn heard(peer: &Peer, listener: ServerId, world: &World) -> Label {
     let words = match peer.role {
-        _ if world.link(peer.id, listener).cut => tr!("heard earlier"),
+        _ if world.link(peer.id, listener).cut || world.server(peer.id).is_none() => tr!("heard earlier"),
         Some(Status::Leader) => tr!("heartbeats"),
         Some(Status::Candidate) => tr!("asked"),
         _ => tr!("answered"),

@@ -127,22 +127,6 @@ impl Needs {
         row.row(pixels)
     }
 
-    /// The layout for a picture whose leftmost `covered` pixels are hidden by a card. To make room, the clients are removed first, unless
-    /// `keeps_clients` is set. The servers only move if that doesn't free enough space.
-    pub(crate) fn fit_beside(self, covered: f64, pixels: Vector) -> Layout {
-        let usual = self.fit(pixels);
-        let edge = usual.view.min().x + covered * usual.view.size.x / pixels.x;
-        if !self.keeps_clients && usual.positions().iter().all(|at| at.x - usual.shape.shore() >= edge) {
-            return Layout { clients: ClientSet::default(), ..usual };
-        }
-        let rest = vector((pixels.x - covered).max(1.0), pixels.y);
-        let mut layout = Needs { has_column: self.has_column && self.keeps_clients, ..self }.fit(rest);
-        let extra = covered * layout.view.size.x / rest.x;
-        layout.view.size.x += extra;
-        layout.view.center.x -= extra / 2.0;
-        layout
-    }
-
     /// A layout with its scale and sizes set, but with every position still at the origin.
     pub(super) fn scaled(self, shape: Shape, pixels: Vector, radius_px: f64) -> Layout {
         let scale = radius_px / BODY;

@@ -90,6 +90,8 @@ pub(crate) struct Controls {
     /// Whether each crashed server has a button that restarts it.
     pub(crate) offers_restart: bool,
     pub(crate) links: LinkUse,
+    /// Whether the menu of a server or a message is open.
+    pub(crate) has_menu: bool,
 }
 
 /// Which symbols and labels are drawn.
@@ -125,9 +127,6 @@ pub(crate) struct Room<'a> {
     pub(crate) size: Option<(u32, u32)>,
     /// The least factor by which the picture and its words are enlarged.
     pub(crate) min_zoom: f64,
-    /// How many pixels at the left of the picture are covered by the inspector (the card of the selected server, message or entry). `None`
-    /// if the inspector is closed.
-    pub(crate) inspector: Option<u32>,
     /// The precomputed space requirements of the scenario, which cover all of its steps.
     pub(crate) plan: Option<&'a StagePlan>,
     /// The precomputed layout of the logs. This is only set if the servers form a column, with each server to the left of its own log.

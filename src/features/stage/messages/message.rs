@@ -80,7 +80,7 @@ impl MessageView {
     }
 }
 
-/// Draws a message. A click opens the message's card, which shows its name in the Raft paper.
+/// Draws a message. A click opens the message's menu, which shows its name in the Raft paper.
 pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Html {
     let MessageView { id, flight, is_selected, .. } = view;
     let plate = view.plate();
@@ -96,7 +96,7 @@ pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
         flight.held.is_some().then_some("held"),
         flight.waits.then_some("waits"),
     );
-    let (onclick, onkeydown) = press_handlers(on, look::Command::SelectMessage(*id).into(), *is_selected);
+    let (onclick, onkeydown) = press_handlers(on, look::Command::TapMessage(*id).into(), *is_selected);
     let shape = match &view.look {
         Look::Label(plate) => plate.draw(),
         Look::Dot { heading } => dot(*heading, view.kind),

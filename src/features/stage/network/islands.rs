@@ -93,7 +93,7 @@ fn island(layout: Layout, servers: ServerSet, groups: &[ServerSet]) -> Island {
     Island { discs, bands, is_filled: has_area && is_alone }
 }
 
-/// Whether the background shapes of two groups cross, because their servers alternate around the ring. This can happen while the inspector
+/// Whether the background shapes of two groups cross, because their servers alternate around the ring. This can happen while a card
 /// is open, because the servers aren't reordered then.
 fn cross(layout: Layout, one: ServerSet, other: ServerSet) -> bool {
     let sides: Vec<bool> =

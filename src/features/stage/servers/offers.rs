@@ -71,7 +71,7 @@ pub(crate) fn draw(
         _ => None,
     };
     html! {
-        <g class={classes!("plate", "action", *class)} role="button" tabindex="0" aria-label={label.clone()}
+        <g class={classes!("plate", "action", *class)} role="button" tabindex="0" aria-label={crate::ui::spoken(label)}
             transform={translate(*at)} data-heir={heir} {onclick} {onkeydown}>
             { rectangle("hit", Rect::new(target.center - *at, target.size), 0.0) }
             { plate.draw() }

@@ -53,7 +53,7 @@ pub(crate) fn view(
         return unknown(id, layout);
     }
     let knowledge =
-        inputs.viewpoint.sight.map(|sight| &sight.knowledge).filter(|knowledge| knowledge.server != id);
+        inputs.limited_sight().map(|sight| &sight.knowledge).filter(|knowledge| knowledge.server != id);
     if let Some(knowledge) = knowledge
         && let Some(peer) = knowledge.peer(id)
     {
@@ -90,8 +90,11 @@ pub(crate) fn view(
         !named.contains(id) || inputs.player.waits_for_answer() || !inputs.player.named().callouts.is_empty()
     };
     let is_bystander = standing == Standing::NoMember && inputs.is_read() && hides_removal();
+    let belief = belief_about(host, inputs).filter(|_| knowledge.is_none());
     let tag = if is_viewer {
         labels::tag(host, tr!("its view"), space)
+    } else if let Some(belief) = &belief {
+        labels::tag(host, belief.clone(), space)
     } else if is_spare || is_silent || is_bystander {
         None
     } else {
@@ -122,9 +125,23 @@ pub(crate) fn view(
     };
     let mut label = description::label(host, standing, inputs);
     label.extend(knowledge.map(|knowledge| tr!(", unknown to {}", knowledge.server)));
+    label.extend(belief.map(|belief| translated(", ").to_owned() + &belief));
     label.extend(news::in_words(host, inputs).map(|news| translated(", ").to_owned() + &news));
     let label = label.into();
     ServerView { id, status, term, is_selected, label, class, position, seat: layout.seat(id), drawing }
+}
+
+/// What the server whose card is open believes about `host`, if that differs from what the picture shows.
+fn belief_about(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
+    let knowledge = &inputs.viewpoint.sight.filter(|_| !inputs.player.shows_decision())?.knowledge;
+    let believer = knowledge.server;
+    match knowledge.peer(host.id()) {
+        Some(Peer { role: Some(Status::Leader), .. }) if host.status() != Status::Leader => {
+            Some(tr!("{believer} thinks it leads"))
+        }
+        None if knowledge.silent.contains(host.id()) => Some(tr!("{believer} has heard nothing")),
+        _ => None,
+    }
 }
 
 /// Draws a server whose state is hidden from the reader, so that only its name is shown.

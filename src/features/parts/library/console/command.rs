@@ -55,7 +55,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::GoTo => {
                 screen.scenario_tab = ScenarioTab::Text;
-                screen.open_tab(Tab::Scenario);
+                screen.open_tab(Tab::Scenario, player);
                 line.put_line_caret(screen);
             }
             Command::Enter => line.enter_line(player, screen),

@@ -87,7 +87,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Show(tab) => {
                 (player.scene, screen.scenario_tab) = (Scene::Frame, tab);
-                screen.enter_tab(Tab::Scenario);
+                screen.enter_tab(Tab::Scenario, player);
             }
             Command::Run => state.run_text(player, screen),
             Command::Copy => screen.effects.push(SideEffect::Copy(state.text(player).to_string())),

@@ -117,7 +117,7 @@ impl State {
 
     fn show_text(&mut self, screen: &mut Screen) {
         screen.scenario_tab = ScenarioTab::Text;
-        screen.open_tab(Tab::Scenario);
+        screen.choose_tab(Tab::Scenario);
     }
 
     /// Puts a text into the panel and shows it. The open scenario stays as it is.

@@ -35,7 +35,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Compare(other) if other != shown && screen.panels.shows(Panel::Tab(Tab::Compare)) => {
                 player.compare_with(Some(other));
-                screen.enter_tab(Tab::Compare);
+                screen.enter_tab(Tab::Compare, player);
             }
             Command::Compare(_) => {}
             Command::CompareLast if player.comparison().is_none() => {

@@ -27,8 +27,9 @@ pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                     </tr>
                 </thead>
                 <tbody>
-                    // Adding a server is the main task in this panel, so the servers that can be added come first.
-                    for server in newcomers(cx).chain(world.hosts().iter().map(Host::id)) {
+                    // Adding a server is the main task in this panel, so the next server comes first. Further ones come last, so
+                    // that ticking a box doesn't move the other rows.
+                    for server in newcomers(cx).take(1).chain(world.hosts().iter().map(Host::id)).chain(newcomers(cx).skip(1)) {
                         { member(cx, server, on) }
                     }
                 </tbody>
