@@ -160,6 +160,8 @@ export class PlaygroundRun extends Run {
     this.onAbort(() => {
       this.#playground?.destroy();
       this.#playground = undefined;
+      // Yew never lets go of its container, which would otherwise keep the whole element in memory.
+      container.remove();
     });
     return playground;
   }

@@ -11,6 +11,7 @@ export class PrintLink {
   #settings;
   #link = element("a");
   #timer = 0;
+  #cancel = () => clearTimeout(this.#timer);
   /** Only print shows it. */
   line = element("p", { className: "printed", dir: "ltr", lang: "en" }, ["Raft Playground: ", this.#link]);
 
@@ -30,12 +31,14 @@ export class PrintLink {
     const address = this.#addressOfSettings(seed);
     if (!address) return;
     this.#show(address, address);
-    clearTimeout(this.#timer);
+    this.#cancel();
     if (!moment) return;
     const { link, language, signal } = moment;
     // The link to a moment is the same in all languages.
     const beforeMoment = language === "en" ? "#" : `?lang=${language}#`;
     const show = (/** @type {string} */ exact) => signal.aborted || this.#show(address, exact.replace("#", beforeMoment));
+    // The timer would keep a removed element in memory.
+    signal.addEventListener("abort", this.#cancel);
     this.#timer = setTimeout(() => signal.aborted || link().then(show, () => {}), DELAY_MS);
   }
 
