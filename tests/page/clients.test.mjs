@@ -91,3 +91,11 @@ test("a violation of linearizability is explained by the contradicting answers",
   assert.equal((await state(page)).digest, violation.digest);
   assert.deepEqual(errors, []);
 });
+
+test("the bar of a new request has room for its whole number", async () => {
+  const { page } = await open("?seed=1&load=0&paused");
+  await page.evaluate(() => document.querySelector("raft-playground").run("request C1 S1 add x 12345"));
+  await page.keyboard.press("G");
+  const bar = page.locator(".history [data-operation]");
+  assert.ok(await bar.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
+});

@@ -55,6 +55,19 @@ impl<'a> Chart<'a> {
         (self.column(asked.called), until)
     }
 
+    /// The width of a column in pixels, such that every bar has room for its label. A cut label could read as another number.
+    fn step_px(&self) -> usize {
+        const LEAST_PX: usize = 30;
+        const LETTER_PX: usize = 9;
+        const WITNESS_LETTERS: usize = 2;
+        let needed = |asked: &&Asked| {
+            let (from, until) = self.span(asked);
+            let letters = language::width(&label(asked)) + self.witness(asked).map_or(0, |_| WITNESS_LETTERS);
+            ((letters + 1) * LETTER_PX).div_ceil((until - from).max(1))
+        };
+        self.lanes.values().flatten().map(needed).fold(LEAST_PX, usize::max)
+    }
+
     /// Finds the linearizability violation that involves the operation, if any. Returns the operation's number among the contradicting
     /// operations (counting from 1), and the violation.
     fn witness(&self, asked: &Asked) -> Option<(usize, &'a Arc<Contradiction>)> {
@@ -120,11 +133,12 @@ fn description(asked: &Asked, witness: Option<usize>) -> String {
 pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let chart = view(cx);
     let columns = chart.moments.len();
+    let is_clear_of_now = |(column, _): &(usize, &Moment)| cx.state.until.is_some() || column + 2 < columns;
     html! {
         <>
             <div class="history" role="group" tabindex="0"
                 aria-label={translated("Requests of each client, newest last")}>
-                <ul ~style={style(format!("--columns: {}", columns + 1))}>
+                <ul ~style={style(format!("--columns: {}; --step: {}px", columns + 1, chart.step_px()))}>
                     for (client, lane) in &chart.lanes {
                         <li key={client.0} class="lane">
                             <b>{ short_name(*client) }</b>
@@ -136,7 +150,7 @@ pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                         </li>
                     }
                     <li class="times" aria-hidden="true">
-                        for (column, moment) in chart.moments.iter().enumerate().step_by(LABEL_SPACING) {
+                        for (column, moment) in chart.moments.iter().enumerate().step_by(LABEL_SPACING).filter(is_clear_of_now) {
                             <i ~style={style(format!("grid-column: {}", column + 2))}>{ text::seconds(moment.at) }{ " s" }</i>
                         }
                         if cx.state.until.is_none() {
