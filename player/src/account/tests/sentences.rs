@@ -2,10 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use experiment::Session;
+
 use super::{played_by_hand, random, scenes};
-use crate::Player;
+use crate::account::RECORDED;
 use crate::account::words::{Voice, joined};
 use crate::explain::random_runs::free_play;
+use crate::{Player, SessionSource};
 
 const SOURCES: [&str; 6] = [
     include_str!("../words.rs"),
@@ -93,6 +96,17 @@ fn case(statements: &str, look: &mut dyn FnMut(&Player)) -> Player {
     played_by_hand(&format!("{start}; {statements}").replace("; ", "\n"), look)
 }
 
+/// The run of a case, as a host page opens it from a snippet whose author performed the actions.
+fn recorded(statements: &str) -> Player {
+    let mut player = case(statements, &mut |_| {});
+    let session = Session::of(&player.run, vec![RECORDED.to_owned()]).unwrap();
+    player.open_session(SessionSource::HostPage, session);
+    while player.is_opening() {
+        player.continue_opening();
+    }
+    player
+}
+
 fn text(player: &Player, voice: Voice) -> String {
     let words = player.narration(voice);
     joined([words.headline.clone(), words.gray_line()])
@@ -137,6 +151,7 @@ fn each_sentence_that_the_headline_can_say_is_said_in_some_run() {
     for (statements, _) in CASES {
         case(statements, &mut listen);
     }
+    listen(&recorded("request C12 S3 get x; until C12 answered"));
     let mut untouched = free_play(&sim::Setup::default());
     untouched.run.seek(untouched.run.history().begins_at());
     for _ in 0..50 {
