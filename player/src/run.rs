@@ -63,9 +63,7 @@ pub fn is_by_page(action: &sim::Action, may_be_first: bool) -> bool {
 
 /// Creates a run and advances it until there is a leader, all servers store `FIRST_VALUE` for `x`, and no message is in flight.
 pub(crate) fn with_value(setup: &Setup) -> Experiment {
-    let Ok(mut run) = Experiment::bare(Setup { load_interval: None, ..setup.clone() }) else {
-        unreachable!("the setup already works")
-    };
+    let mut run = at_zero(Setup { load_interval: None, ..setup.clone() });
     let until =
         |run: &mut Experiment, holds: &dyn Fn(&World) -> bool| while !holds(run.world()) && run.step() {};
     until(&mut run, &|world| world.leader().is_some());

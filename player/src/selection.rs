@@ -97,9 +97,14 @@ impl Player {
         self.release();
     }
 
-    /// Whether playback only waits for a menu to close. The page then looks as it does during playback.
-    pub fn waits_for_menu(&self) -> bool {
+    /// Whether playback only waits for a menu to close.
+    fn waits_for_menu(&self) -> bool {
         self.is_held() && self.inspection.opened == Opened::Menu
+    }
+
+    /// Whether the playback row and the headline look as they do during playback.
+    pub fn looks_playing(&self) -> bool {
+        self.is_playing() || self.waits_for_menu()
     }
 
     /// Whether the page offers *Pause* instead of *Play*.

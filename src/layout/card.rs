@@ -12,7 +12,8 @@ use crate::ui::{Popover, spoken};
 
 /// The feature that draws the open card.
 pub(super) fn shown(cx: &ViewContext) -> Option<LazyFeature> {
-    let (player, screen) = (cx.player, cx.screen);
+    let player = cx.player;
+    let screen = cx.screen;
     // Someone who steps through decisions with a tool open wants to watch the tool, and the headline describes each decision.
     let card = screen.card(player).filter(|_| !(player.shows_decision() && screen.has_drawer(player)));
     let has_evidence = screen.detail(player) == Detail::Tools && screen.panels.shows(Panel::Card);
@@ -39,7 +40,8 @@ pub(super) fn menu(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 fn draw_menu(menu: ActionMenu, selected: Selected, on: &Callback<Command>) -> Html {
     let ActionMenu { title: name, subtitle, note, items, to_card } = menu;
-    let (anchor, label) = (selector_of(selected), spoken(&tr!("{name}, {subtitle}")));
+    let anchor = selector_of(selected);
+    let label = spoken(&tr!("{name}, {subtitle}"));
     html! {
         // With a new element for each selection, `www/element/manners.js` can tell a click that moved the menu from a click beside it.
         <Popover key={anchor.clone()} anchor={anchor.clone()} avoids="[data-server] .body, .log-grid, .headline" class="action-menu" {label}>

@@ -74,7 +74,7 @@ fn of_run(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     if waits_long && cx.screen.plays_by_hand(player) && !cx.is_locked(time::Command::NextDecision) {
         detail = joined([detail, tr!("Press Step to skip the wait.")]);
     }
-    let is_playing = player.is_playing() || player.waits_for_menu();
+    let is_playing = player.looks_playing();
     if cx.screen.plays_by_hand(player) && !is_playing {
         detail.insert_str(
             0,

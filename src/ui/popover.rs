@@ -26,7 +26,9 @@ pub(crate) struct PopoverProps {
 pub(crate) fn Popover(props: &PopoverProps) -> Html {
     let layer = use_node_ref();
     let arrange = {
-        let (layer, anchor, avoids) = (layer.clone(), props.anchor.clone(), props.avoids);
+        let layer = layer.clone();
+        let anchor = props.anchor.clone();
+        let avoids = props.avoids;
         move || _ = layer.cast().and_then(|layer| arrange(&layer, &anchor, avoids))
     };
     let resized = arrange.clone();
@@ -41,8 +43,8 @@ pub(crate) fn Popover(props: &PopoverProps) -> Html {
 
 /// Measures the page, and moves the box to its place.
 fn arrange(layer: &HtmlElement, anchor: &str, avoids: &str) -> Option<()> {
-    let (frame, popup) =
-        (layer.parent_element()?, layer.first_element_child()?.dyn_into::<HtmlElement>().ok()?);
+    let frame = layer.parent_element()?;
+    let popup = layer.first_element_child()?.dyn_into::<HtmlElement>().ok()?;
     let origin = layer.get_bounding_client_rect();
     // A slide may be scaled with CSS, which changes the measured pixels, but not those of the style.
     let scale = origin.width() / f64::from(layer.offset_width());
@@ -63,9 +65,11 @@ fn arrange(layer: &HtmlElement, anchor: &str, avoids: &str) -> Option<()> {
 
 /// The place beside `anchor` and within `frame` that hides the smallest share of the anchor, and then of the `others`.
 fn place(size: Vector, anchor: Rect, frame: Rect, others: &[Rect]) -> Rect {
-    let (away, along) = ((anchor.size + size) / 2.0 + vector(GAP, GAP), (size - anchor.size) / 2.0);
+    let away = (anchor.size + size) / 2.0 + vector(GAP, GAP);
+    let along = (size - anchor.size) / 2.0;
     let hidden = |place: Rect, other: Rect| {
-        let (from, to) = (other.nearest(place.min()), other.nearest(place.max()));
+        let from = other.nearest(place.min());
+        let to = other.nearest(place.max());
         (to.x - from.x) * (to.y - from.y) / (other.size.x * other.size.y).max(1.0)
     };
     let cost = |place: &Rect| {

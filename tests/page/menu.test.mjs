@@ -53,7 +53,8 @@ for (const [name, style] of [
       Math.max(one.x - other.x - other.width, other.x - one.x - one.width, one.y - other.y - other.height, other.y - one.y - one.height);
     for (let number = 1; number <= 5; number += 1) {
       await server(page, number).click();
-      const [menu, body] = [await page.locator(".action-menu").boundingBox(), await server(page, number).boundingBox()];
+      const menu = await page.locator(".action-menu").boundingBox();
+      const body = await server(page, number).boundingBox();
       assert.ok(0 <= gap(menu, body) && gap(menu, body) < 10, `S${number} is ${gap(menu, body)} px away`);
       assert.ok(frame.x <= menu.x && menu.x + menu.width <= frame.x + frame.width, `S${number}`);
       assert.ok(frame.y <= menu.y && menu.y + menu.height <= frame.y + frame.height, `S${number}`);

@@ -187,7 +187,8 @@ test("no tool covers the name of a server, whatever panel is open, and a double 
 test("the middle mouse button draws no cut", async () => {
   const { page } = await open("?seed=1&paused");
   await control(page, "cut").click();
-  const [left, right] = [await middle(page, 5), await middle(page, 2)];
+  const left = await middle(page, 5);
+  const right = await middle(page, 2);
   await page.mouse.move(left.x - 70, left.y - 70);
   await page.mouse.down({ button: "middle" });
   await page.mouse.move(right.x + 70, right.y - 70, { steps: 8 });

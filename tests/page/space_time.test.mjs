@@ -249,6 +249,7 @@ test("on a slide that is scaled with CSS, a click goes to the same moment", asyn
     await page.mouse.click(x + width / 4, y + 4);
     return (await state(page)).now_us;
   };
-  const [plain, scaled] = [await momentAt(1), await momentAt(0.5)];
+  const plain = await momentAt(1);
+  const scaled = await momentAt(0.5);
   assert.ok(plain < 600_000 && Math.abs(plain - scaled) < 5_000, `${plain} and ${scaled}`);
 });

@@ -145,7 +145,8 @@ test("a finger that swipes up from an embedded timeline scrolls the host page, a
   await aLeader(page);
   await page.evaluate(() => document.querySelector("raft-playground").pause());
   const from = await pointOn(page.locator("[data-tape]"), 0.02);
-  const [{ now_us }, scrolled] = [await state(page), await page.evaluate(() => scrollY)];
+  const { now_us } = await state(page);
+  const scrolled = await page.evaluate(() => scrollY);
   await swipe(page, [from, moved(from, 0, -200)]);
   await until(page, (scrolled) => scrolled < scrollY, scrolled);
   assert.equal((await state(page)).now_us, now_us);

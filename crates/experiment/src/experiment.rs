@@ -442,7 +442,8 @@ impl<W: Watch> Experiment<W> {
     ///
     /// If the action is refused, or there are too many branches. Then nothing changes.
     pub fn act(&mut self, action: Action) -> Result<(), Refused> {
-        let (branch, name) = (self.branch().id(), named_after(&action));
+        let branch = self.branch().id();
+        let name = named_after(&action);
         let before = self.happened.len();
         self.history.act(action, &mut self.happened)?;
         self.happened.drain(..before);

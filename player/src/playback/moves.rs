@@ -78,7 +78,7 @@ impl Player {
 
     /// Resumes playback if it was only paused because a menu or a card was open.
     pub fn release(&mut self) {
-        if let Motion::Held = self.playback.motion {
+        if self.is_held() {
             self.playback.motion = Motion::Playing;
         }
     }

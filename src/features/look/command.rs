@@ -45,8 +45,6 @@ commands! {
         HideTools = button("all-tools", "Details", "Hide the tools").always();
         /// Open a server's card.
         Select(ServerId) = one_of(&["choose-server"]);
-        /// Select a server for a tool, without opening anything.
-        Mark(ServerId) = one_of(&["choose-server"]);
         /// Open a server's menu, or close it if it is open.
         Tap(ServerId) = one_of(&["choose-server"]);
         /// Open a server's menu with the keyboard, and move the focus to its first item.
@@ -169,10 +167,6 @@ impl CommandHandler<State> for Command {
             Command::TapMessage(id) => open_menu(Selected::Message(id), Focus::Menu, player, screen),
             Command::Select(server) => open_card(Selected::Server(server), player, screen),
             Command::SelectMessage(id) => open_card(Selected::Message(id), player, screen),
-            Command::Mark(server) => {
-                player.select(Selected::Server(server), false);
-                player.close_menu_or_card();
-            }
             Command::OpenCard => {
                 if let Some(selected) = player.selection() {
                     open_card(selected, player, screen);

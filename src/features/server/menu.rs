@@ -13,7 +13,8 @@ use crate::features::shared::card::condition;
 
 /// The menu of a server.
 pub(crate) fn menu(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> ActionMenu {
-    let (player, server) = (cx.player, host.id());
+    let player = cx.player;
+    let server = host.id();
     let has_card = cx.screen.has_server_cards(player);
     let has_note =
         has_card && host.server().is_some() && player.has_taught_entries() && !player.waits_for_answer();
@@ -45,14 +46,15 @@ fn items(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
         true => item(Do(Resume), icon::PLAY, tr!("Resume")),
         false => item(TimeOutOne(server), icon::TIMEOUT, tr!("Time out")),
     };
-    let network = match () {
-        // Cutting a link could give away the answer to a question.
-        () if cx.player.world().hosts().len() < 2 || cx.player.waits_for_answer() => Html::default(),
-        () if cx.player.run.cut_offs().contains(server) && !cx.is_locked(ReconnectOne(server)) => {
-            item(ReconnectOne(server), icon::HEAL, tr!("Reconnect"))
-        }
-        () if is_cut_off(cx.player.world(), server) => item(Reconnect, icon::HEAL, tr!("Heal links")),
-        () => item(CutOffOne(server), icon::PARTITION, tr!("Cut off")),
+    // Cutting a link could give away the answer to a question.
+    let network = if cx.player.world().hosts().len() < 2 || cx.player.waits_for_answer() {
+        Html::default()
+    } else if cx.player.run.cut_offs().contains(server) && !cx.is_locked(ReconnectOne(server)) {
+        item(ReconnectOne(server), icon::HEAL, tr!("Reconnect"))
+    } else if is_cut_off(cx.player.world(), server) {
+        item(Reconnect, icon::HEAL, tr!("Heal links"))
+    } else {
+        item(CutOffOne(server), icon::PARTITION, tr!("Cut off"))
     };
     html! { <>{ wake }{ power }{ item(Request, icon::REQUEST, tr!("Send here")) }{ network }</> }
 }

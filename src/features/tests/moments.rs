@@ -135,7 +135,8 @@ fn check_link(sent: &Page, case: &str) {
 #[test]
 fn a_link_shows_what_its_sender_was_looking_at() {
     for seed in 0..12 {
-        let (mut page, mut dice) = (played(seed), Dice::new(seed));
+        let mut page = played(seed);
+        let mut dice = Dice::new(seed);
         let check = |page: &Page, what: &str| check_link(page, &format!("seed {seed}, {what}"));
         let end = page.player.run.moment();
         let episodes: Vec<_> = page.player.account().unwrap().episodes().cloned().collect();
@@ -156,7 +157,8 @@ fn a_link_shows_what_its_sender_was_looking_at() {
         let decision = page.player.run.moment();
         update(&mut page, why::Command::Return);
         update(&mut page, event_list::Command::ListEvents(decision, end));
-        let (topic, rule) = (Topic::ALL[dice.below(6) as usize], Rule::ALL[dice.below(50) as usize]);
+        let topic = Topic::ALL[dice.below(6) as usize];
+        let rule = Rule::ALL[dice.below(50) as usize];
         let filter = Filter { server: Some(S2), topic: Some(topic), rule: Some(rule), ..page.screen.filter };
         update(&mut page, why::Command::Filter(filter));
         update(&mut page, event_list::Command::Explain(decision, None));

@@ -26,7 +26,8 @@ fn three_clicks_split_the_vote_whenever_they_come() {
             update(&mut page, stage::Command::Send);
         }
         play(&mut page, dice.below(100));
-        let (leader, term) = (page.player.world().leader().unwrap(), page.player.world().highest_term());
+        let leader = page.player.world().leader().unwrap();
+        let term = page.player.world().highest_term();
         update(&mut page, server::Command::CrashOne(leader));
         // The visitor opens the menu at once or within two seconds, and then reads it for ten.
         let frames = dice.below(2) * dice.below(40);

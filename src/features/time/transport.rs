@@ -32,7 +32,7 @@ pub(crate) fn buttons(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let [back, forward] = step_commands(cx);
     let (back, refusal) = cx.view.checked(back);
     let play = if cx.player.can_pause() { time::Command::Pause } else { time::Command::Play };
-    let is_playing = cx.player.is_playing() || cx.player.waits_for_menu();
+    let is_playing = cx.player.looks_playing();
     let row = html! {
         <div class={classes!("transport", "playback", (!is_playing).then_some("stopped"))} role="group" aria-label={translated("Playback")}>
             { button(&back, refusal, on) }

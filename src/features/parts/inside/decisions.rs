@@ -26,8 +26,8 @@ pub(super) fn list(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -
             </li>
         }
     };
-    let (refusals, latest) = (refusals(&cx.player.run, server), latest(&cx.player.run, server));
-    let others = latest
+    let refusals = refusals(&cx.player.run, server);
+    let others = latest(&cx.player.run, server)
         .into_iter()
         .filter(|(moment, _)| refusals.iter().all(|(refused, _)| refused != moment))
         .collect();
@@ -62,14 +62,17 @@ fn latest(run: &Experiment, server: ServerId) -> Vec<(Moment, Reason)> {
     let mut latest: Vec<(Moment, Reason)> = Vec::new();
     for item in run.feed().latest(false) {
         let News::Explained(moment, by, reason) = item.news else { continue };
-        let is_full = latest.len() == LATEST;
-        match latest.last_mut() {
-            _ if by != server || !is_decision(&reason) => {}
-            Some(listed) if listed.0 == moment => {
-                listed.1 = if is_incidental(listed.1) { reason } else { listed.1 }
+        if by != server || !is_decision(&reason) {
+            continue;
+        }
+        if let Some((_, listed)) = latest.last_mut().filter(|(listed_at, _)| *listed_at == moment) {
+            if is_incidental(*listed) {
+                *listed = reason;
             }
-            _ if is_full => break,
-            _ => latest.push((moment, reason)),
+        } else if latest.len() == LATEST {
+            break;
+        } else {
+            latest.push((moment, reason));
         }
     }
     latest

@@ -14,7 +14,8 @@ use crate::features::shared::pane::answer_first;
 use crate::ui::with_spoken_forms;
 
 pub(super) fn card(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
-    let (player, server) = (cx.player, host.id());
+    let player = cx.player;
+    let server = host.id();
     let is_for_experts = player.is_free() || cx.screen.detail(player) == Detail::Tools;
     let body = html! {
         if player.waits_for_answer() {
@@ -34,7 +35,8 @@ pub(super) fn card(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Htm
             { button(look::Command::Close, None, on) }
         </>
     };
-    let (title, subtitle) = (server.to_string(), condition(cx, host));
+    let title = server.to_string();
+    let subtitle = condition(cx, host);
     Card { class: classes!("inside", "knows"), title, subtitle, controls, body }.draw()
 }
 

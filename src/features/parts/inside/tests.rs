@@ -102,7 +102,7 @@ fn a_leader_sees_in_a_followers_log_what_was_confirmed_even_after_the_disk_is_wi
     let logs = |page: &Page| texts(logs::draw(&page.view_context(), &Callback::noop())).join(" ");
     update(&mut page, Select(S3));
     assert!(
-        logs(&page).contains("x←7 S1: entry 1, term 1, set x to 7, not known to be committed"),
+        logs(&page).contains("S1 term 1 x←7 S1: entry 1, term 1, set x to 7, not known to be committed"),
         "{}",
         logs(&page)
     );
@@ -317,7 +317,8 @@ fn two_clicks_say_why_a_server_refused_its_vote_even_after_the_next_election() {
     for seed in 1..=8 {
         let mut page = free_play(&format!("seed={seed}"));
         let followers = Vec::from_iter(ServerSet::first(5).without(leader(&page)).iter());
-        let (behind, voter) = (followers[0], followers[1]);
+        let behind = followers[0];
+        let voter = followers[1];
         update(&mut page, CrashOne(behind));
         update(&mut page, stage::Command::Send);
         until(&mut page, |player| player.receipts().last().unwrap().fate == Fate::Done);

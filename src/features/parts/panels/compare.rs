@@ -57,7 +57,8 @@ fn difference(compare: &BranchComparison, ends: [Time; 2]) -> Vec<String> {
         return letters.iter().zip(events).map(on_branch).collect();
     }
     let shorter = usize::from(ends[1] < ends[0]);
-    let (letter, end) = (&letters[shorter], text::seconds(ends[shorter]));
+    let letter = &letters[shorter];
+    let end = text::seconds(ends[shorter]);
     // If the branches differ only in an action, `found.difference` stays `None` until that action has a consequence.
     vec![match found.actions_differ {
         _ if found.gave_up => tr!("The first difference is too far away to find."),

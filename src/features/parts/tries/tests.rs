@@ -326,7 +326,8 @@ fn the_run_pauses_at_the_harm_and_the_replay_with_the_rule_has_none() {
 fn start_again_switches_the_rules_on_keeps_the_ticks_and_can_be_undone() {
     let mut page = free_play(7);
     press(&mut page, &[RuleOff(Flaw::CommitWithoutQuorum), Send, DONE]);
-    let (digest, request) = (page.player.world().digest(), page.player.request.text.clone());
+    let digest = page.player.world().digest();
+    let request = page.player.request.text.clone();
     update(&mut page, cluster::Command::StartAgain);
     assert_eq!(page.player.request.text, "set x 1");
     assert!(

@@ -44,7 +44,8 @@ fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
 fn vote(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     /// On a phone, more servers than this would push the longer labels into the ring, where the messages travel.
     const MAX_SERVERS_WITH_WORDS: u32 = 6;
-    let (vote, layout) = (split_vote(host, inputs)?, space.layout);
+    let vote = split_vote(host, inputs)?;
+    let layout = space.layout;
     let has_room = !layout.is_phone || layout.servers.len() <= MAX_SERVERS_WITH_WORDS;
     let forms = [
         (vote == host.id() && !layout.is_phone).then(|| tr!("voted for itself")),

@@ -107,7 +107,7 @@ mod tests {
         let mut page = led();
         let leader = page.player.world().leader().unwrap();
         let follower = page.player.world().hosts().iter().map(Host::id).find(|id| *id != leader).unwrap();
-        let choose = |server| look::Command::Mark(server);
+        let choose = |server| look::Command::Select(server);
         assert_eq!(look(&mut page, choose(follower)), Question::Leads(follower));
         assert_eq!(look(&mut page, choose(leader)), Question::Commits(leader, LogIndex(1)));
         let cell = LogCell { server: follower, index: Some(LogIndex(1)) };
