@@ -117,6 +117,7 @@ test("the keys lead through a server's menu into its card, and Escape back to it
   await page.locator('[data-server="3"]').focus();
   for (const key of ["Enter", "Tab", "Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await page.locator(".card").waitFor();
+  await page.locator(".card .more > summary:focus").waitFor();
   for (const key of ["Enter", "Tab"]) await page.keyboard.press(key);
   assert.equal(await focused(), "time-out");
   await page.keyboard.press("Enter");

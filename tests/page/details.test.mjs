@@ -168,4 +168,8 @@ test("choosing a tool closes a server's card, and the server stays selected for 
   await openPanel(page, "figure-2");
   await page.getByText("State of S2").waitFor();
   assert.equal(await page.locator(".card").count(), 0);
+  await page.keyboard.press("2");
+  await page.locator(".card").waitFor();
+  await openPanel(page, "world");
+  await page.locator(".card").waitFor({ state: "detached" });
 });

@@ -179,23 +179,30 @@ test("the focus is always visible, and never trapped", async () => {
   await page.locator(".card").waitFor();
   await look(page, (root) => root.querySelector(".more").toggleAttribute("open"));
   const places = new Set();
-  for (let step = 0; step < 120; step += 1) {
-    await page.keyboard.press("Tab");
-    const place = await look(page, (root) => {
-      const on = root.activeElement;
-      if (!on) return null;
-      const ring = [on.parentElement, on, ...on.querySelectorAll("*")].map((element) => getComputedStyle(element));
-      const seen = ring.some(
-        ({ outlineStyle, outlineWidth, stroke, strokeWidth }) =>
-          (outlineStyle !== "none" && 2 <= parseFloat(outlineWidth)) || (stroke !== "none" && 3 <= parseFloat(strokeWidth)),
-      );
-      return { name: on.dataset.control ?? on.getAttribute("aria-label") ?? on.tagName, seen };
-    });
-    if (!place) break;
-    assert.ok(place.seen, `${place.name} shows that it has the keyboard`);
-    places.add(place.name);
+  async function tabToTheEnd() {
+    for (let step = 0; step < 120; step += 1) {
+      await page.keyboard.press("Tab");
+      const place = await look(page, (root) => {
+        const on = root.activeElement;
+        if (!on) return null;
+        const ring = [on.parentElement, on, ...on.querySelectorAll("*")].map((element) => getComputedStyle(element));
+        const seen = ring.some(
+          ({ outlineStyle, outlineWidth, stroke, strokeWidth }) =>
+            (outlineStyle !== "none" && 2 <= parseFloat(outlineWidth)) || (stroke !== "none" && 3 <= parseFloat(strokeWidth)),
+        );
+        return { name: on.dataset.control ?? on.getAttribute("aria-label") ?? on.tagName, seen };
+      });
+      if (!place) break;
+      assert.ok(place.seen, `${place.name} shows that it has the keyboard`);
+      places.add(place.name);
+    }
   }
-  for (const name of ["play", "crash", "wipe", "open-why"]) assert.ok(places.has(name), `${name} of ${[...places].join(", ")}`);
+  await tabToTheEnd();
+  // The card lies over the open tool, whose controls come into reach when the card closes.
+  await page.locator(".card [data-control=close]").press("Enter");
+  await tabToTheEnd();
+  for (const name of ["play", "crash", "wipe", "open-why", "list-events"])
+    assert.ok(places.has(name), `${name} of ${[...places].join(", ")}`);
   assert.deepEqual(errors, []);
 });
 

@@ -24,7 +24,7 @@ for (const [width, height] of [
   [1280, 800],
   [390, 844],
 ]) {
-  test(`at ${width} pixels a notice moves nothing, leaves the playback free, and goes with the next thing`, async () => {
+  test(`at ${width} pixels a notice moves nothing, covers only the bar, and goes with the next thing`, async () => {
     const { page, errors } = await open("?seed=1&speed=1", { viewport: { width, height } });
     await aLeader(page);
     await page.keyboard.press("Space");
@@ -39,7 +39,7 @@ for (const [width, height] of [
       await told.waitFor();
       assert.deepEqual(await places(page, STILL), before);
       const { x, y, width, height } = await told.boundingBox();
-      const controls = await places(page, ".server .body, .actions button, .bottom button");
+      const controls = await places(page, ".server .body, .actions button, .card-top button, .bottom button, [role=tab]");
       const isOver = ([left, top, right, bottom]) => left < x + width && x < right && top < y + height && y < bottom;
       assert.deepEqual(controls.filter(isOver), []);
       assert.equal(await page.locator("[data-say]", { hasText: words }).count(), 1, "a screen reader says it once");

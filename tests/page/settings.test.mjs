@@ -215,13 +215,10 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
       });
       assert.ok(seen.picture > height * 0.55, `${size}: the picture is ${seen.picture} high`);
       assert.ok(!seen.overflows, size);
-      // Undo is there if there is room.
-      const names = seen.buttons.map(({ name }) => name).filter((name) => name !== "undo");
-      assert.deepEqual(
-        names,
-        ["previous-decision", "play", "next-decision", ...(width < 360 ? ["the time"] : ["slower", "the time", "faster"])],
-        size,
-      );
+      const names = seen.buttons.map(({ name }) => name);
+      const speed = width < 360 ? ["the time"] : ["slower", "the time", "faster"];
+      const undo = query === MOMENT && width >= 480 ? ["undo"] : [];
+      assert.deepEqual(names, ["previous-decision", "play", "next-decision", ...speed, ...undo], size);
       for (const { name, left, right, top, bottom, width: w, height: h } of seen.buttons) {
         assert.ok(w >= 24 && h >= 24, `${size}: ${name} can be hit`);
         assert.ok(left >= 0 && right <= width && top >= 0 && bottom <= height, `${size}: ${name} is in sight`);
@@ -233,13 +230,19 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
   }
 });
 
-test("in the smallest frame a menu covers the stage, and can be closed", async () => {
+test("in the smallest frame a menu or a card covers the stage, and can be closed", async () => {
   const { page, errors } = await framed(MOMENT, 320, 240);
   await page.locator("[data-server='1']").click();
   await page.locator(".action-menu").waitFor();
   assert.ok(await page.locator("[data-control='play']").isVisible());
   await page.page().keyboard.press("Escape");
   await page.locator(".action-menu").waitFor({ state: "detached" });
+  await page.locator("[data-server='1']").click();
+  await page.locator(".to-card").click();
+  await page.locator(".card").waitFor();
+  assert.ok(await page.locator("[data-control='play']").isVisible());
+  await page.page().keyboard.press("Escape");
+  await page.locator(".card").waitFor({ state: "detached" });
   await page.locator("[data-control='next-decision']").click();
   assert.deepEqual(errors, []);
 });
