@@ -239,20 +239,24 @@ impl Copies {
         let (some, all) = self.share;
         let some =
             self.known.filter(|_| self.verdict == Some(Verdict::Committed)).map_or(some, |(_, known)| known);
-        draw_count(&Count {
-            term: self.term,
-            name: self.name.clone(),
-            share: (some, all),
-            words: self.words(),
-        })
+        let shares = self.halves.map_or_else(|| vec![(some, all)], Vec::from);
+        tally(self.term, &self.name, &shares, &self.words())
     }
 }
 
-pub(super) fn draw_count(Count { term, name, share: (some, all), words }: &Count) -> Html {
-    let pip = |pip| html! { <i class={classes!((pip < *some).then_some("yes"), (pip == all / 2 + 1).then_some("beyond"))} /> };
+pub(super) fn draw_count(Count { term, name, share, words }: &Count) -> Html {
+    tally(*term, name, &[*share], words)
+}
+
+/// Draws a group of dots for each majority that the entry needs, with a line after the dots that make the majority.
+fn tally(term: Term, name: &str, shares: &[(u32, u32)], words: &str) -> Html {
+    let dots = |&(some, all): &(u32, u32)| {
+        let dot = |dot| html! { <i class={classes!((dot < some).then_some("yes"), (dot == all / 2 + 1).then_some("beyond"))} /> };
+        html! { <span>{ for (0..all).map(dot) }</span> }
+    };
     html! {
-        <p class={classes!("copies", term_class(*term))}>
-            <span aria-hidden="true">{ for (0..*all).map(pip) }</span>
+        <p class={classes!("copies", term_class(term))}>
+            <span aria-hidden="true">{ for shares.iter().map(dots) }</span>
             <span>{ crate::ui::with_spoken_forms(name) }{ translated(": ") }</span><b>{ words }</b>
         </p>
     }
@@ -331,6 +335,17 @@ mod tests {
     fn a_joint_configuration_has_a_count_for_the_old_voters_and_one_for_the_new() {
         let text = "servers 3\nelect S1\nrequest C1 S1 set x 1\nuntil all commit 1\nreplace S1 S4 S5\ncrash S2 S3\nuntil S4 S5 log 2\nsay Look.";
         assert_eq!(at_step(text).unwrap().halves, Some([(1, 3), (3, 3)]));
+    }
+
+    #[test]
+    fn in_free_play_the_two_counts_of_a_joint_configuration_need_no_more_room_than_one() {
+        let mut page = crate::features::tests::visit("at=playground/&seed=7&paused");
+        let voters = ServerSet::first(4);
+        let change = raft::Change::Replace(voters);
+        page.act(sim::Action::Cluster(sim::ClusterAction::ChangeMembership { via: None, change }));
+        page.change(|player| while !membership(player.world()).is_joint() && player.run.step() {});
+        assert!(copies(&page.player, &page.screen).unwrap().halves.is_some());
+        assert_eq!(super::super::roster::lines(&page.player), 1);
     }
 
     #[test]

@@ -37,7 +37,9 @@ struct List {
 /// How many lines of text to reserve below the logs. One line is enough to say how many servers have an entry. Lists of voters need more
 /// lines.
 pub(super) fn lines(player: &Player) -> usize {
-    let is_joint = |host: &Host| host.leading().is_some() && host.membership().is_joint();
+    // In free play, a joint configuration comes and goes, so its two counts share the one line, and the page stays still.
+    let is_joint =
+        |host: &Host| host.leading().is_some() && host.membership().is_joint() && !player.is_free_play();
     let hosts = player.world().hosts();
     match hosts.len() {
         _ if !changes_members(player) && !hosts.iter().any(is_joint) => 1,

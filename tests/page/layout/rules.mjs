@@ -569,7 +569,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     [sight, found] = [sightOf(root), new Map()];
     nothingIsOverprinted((cover) => Boolean(cover.element.closest(".menu-body, .action-menu, .notices")));
     const covered = [...found.keys()].filter((fault) => /\d[^“]*” in /.test(fault));
-    const members = String([all(".server").length, all(".roster").length]);
+    const members = all(".server").length;
     const boxes = new Map(sight.shown(".server .halo").map((halo) => [halo.closest("[data-server]").dataset.server, sight.boxOf(halo)]));
     const hasMoved = ([id, box]) =>
       ["left", "top", "right"].some((side) => sight.SLACK < Math.abs(box[side] - lastStop.boxes.get(id)?.[side]));
