@@ -11,7 +11,7 @@ use crate::features::prelude::{Mode, Phase};
 use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::route::Route;
-use crate::features::{Page, lesson, stage, time};
+use crate::features::{Page, lesson, logs, stage, time};
 
 /// The text of a lesson, split into parts. Every part except the last ends with a question or a task, and the next part has the answer.
 pub(super) struct Transcript {
@@ -75,6 +75,8 @@ impl Transcript {
         let mut page = picture::visit(Route::Lesson(lesson), &site.root);
         let height = if page.player.is_for_beginners() { 400 } else { 300 };
         page.update(stage::Command::Resize(420, height), &mut Vec::new());
+        let has_values = page.screen.plan.as_ref().is_some_and(|plan| plan.logs.has_values);
+        page.update(logs::Command::Resize(logs::Room::of_text(has_values)), &mut Vec::new());
         let mut reader = Reader {
             parts: vec![Vec::new()],
             site,

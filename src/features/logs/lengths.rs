@@ -21,9 +21,16 @@ impl Room {
         Room { width: if has_values { 2_000 } else { 2_400 }, row: 0, target: 0 }
     }
 
+    /// The room before the browser has measured it. A prerendered picture uses it, and so shortens no command that a phone shows whole.
+    pub(super) fn unmeasured(has_values: bool) -> Room {
+        Room { row: 240, ..Room::of_phone(has_values) }
+    }
+
     /// The room beside the cluster in a lesson's text, where nothing can be measured.
-    pub(super) fn of_text(has_values: bool) -> Room {
-        Room { width: Room::of_phone(has_values).width - 200, row: 240, target: 0 }
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn of_text(has_values: bool) -> Room {
+        let room = Room::unmeasured(has_values);
+        Room { width: room.width - 200, ..room }
     }
 }
 

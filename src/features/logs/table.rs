@@ -130,7 +130,7 @@ impl Table {
 
         let planned = plan.filter(|_| sight.is_none()).map(|plan| &plan.logs);
         let room =
-            cx.state.room.unwrap_or_else(|| Room::of_text(planned.is_some_and(|plan| plan.has_values)));
+            cx.state.room.unwrap_or_else(|| Room::unmeasured(planned.is_some_and(|plan| plan.has_values)));
         let machine = |host: &Host| {
             // For beginners, the state machine is shown next to each server in the cluster instead.
             let text =
