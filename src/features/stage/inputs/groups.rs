@@ -162,7 +162,7 @@ pub(crate) enum LinkUse {
     /// A click does nothing. In a lesson, most clicks on a link would be accidental.
     #[default]
     None,
-    /// A click cuts the link. The link appears when the pointer hovers over it.
+    /// A click cuts the link. Outside a ring, the link appears only when the pointer hovers over it.
     Hidden,
     /// A click cuts the link. All links are drawn, so that the picture doesn't give away which link solves a task.
     Offered,

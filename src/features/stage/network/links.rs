@@ -17,8 +17,8 @@ use crate::features::stage::inputs::{LinkUse, StageInputs, press_handlers};
 
 use crate::ui::point::Rect;
 
-/// The largest cluster in which all links are drawn even if they can't be clicked. In a larger cluster, idle links would fill the picture. A larger cluster also has room
-/// for round-trip times only on the leader's links.
+/// The largest cluster in which all links are drawn even if they can't be clicked. In a larger cluster, idle links would fill the
+/// picture. A larger cluster also has room for round-trip times only on the leader's links.
 const MAX_WITH_ALL_LINKS: usize = 5;
 const NARROW_PX: u32 = 400;
 
@@ -206,7 +206,8 @@ impl LinkView {
 pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Command>)) -> Html {
     let are_buttons = view.usage != LinkUse::None;
     let draws_idle = layout.shape.is_ring()
-        && (layout.servers.len() as usize <= MAX_WITH_ALL_LINKS || view.usage == LinkUse::Visible);
+        && (layout.servers.len() as usize <= MAX_WITH_ALL_LINKS
+            || matches!(view.usage, LinkUse::Visible | LinkUse::Hidden));
     let (role, label) = are_buttons.then_some(("group", translated("Links"))).unzip();
     // In a large ring, first draw the long links that run through the middle. If they were drawn last, they would completely cover a
     // shorter link.
