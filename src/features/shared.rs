@@ -52,5 +52,6 @@ pub mod screen;
 pub(crate) mod session;
 pub(crate) mod things_to_try;
 pub(crate) mod timer_arc;
+pub(crate) mod tool_view;
 pub(crate) mod typed;
 pub mod views;

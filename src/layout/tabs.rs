@@ -82,7 +82,7 @@ pub(super) fn tools(cx: &ViewContext) -> Vec<Tool> {
 /// The currently open tool, identified by the command that opens it.
 pub(super) fn chosen(cx: &ViewContext) -> Command {
     match cx.screen.open_panel() {
-        Tab::Scenario if cx.screen.scenario_tab == ScenarioTab::Catch => CATCH,
+        Tab::Scenario if cx.screen.tool_view.scenario_tab == ScenarioTab::Catch => CATCH,
         tab => open(tab),
     }
 }

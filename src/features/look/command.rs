@@ -195,7 +195,7 @@ impl CommandHandler<State> for Command {
             Command::EnterCard => screen.focus(Focus::Card),
             Command::Close => close(player, screen),
             Command::Open(tab) => {
-                (player.scene, screen.scenario_tab) = (Scene::Frame, ScenarioTab::Text);
+                (player.scene, screen.tool_view.scenario_tab) = (Scene::Frame, ScenarioTab::Text);
                 screen.open_tab(tab, player);
             }
             Command::OpenByKey(tab) => {

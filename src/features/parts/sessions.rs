@@ -15,6 +15,7 @@ impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, screen: &mut Screen) {
         let PlayerEvent::Reopened(_, view) = event else { return };
         screen.filter.restore(view, player);
+        screen.tool_view.restore(view);
         if screen.detail(player) == Detail::Tools {
             reopen_explanations(view, player, screen);
         }

@@ -15,6 +15,7 @@ use super::pace::SteadyPace;
 use super::panels::{Panel, Panels, ScenarioTab};
 use super::plan::Plan;
 use super::route::Route;
+use super::tool_view::ToolView;
 use super::views::Views;
 use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, LazyFeature, Part, Tab};
@@ -29,8 +30,6 @@ pub struct Screen {
     pub shows_tools: bool,
     /// The open panel in the drawer.
     pub tab: Tab,
-    /// The open tab of the Scenario panel.
-    pub(crate) scenario_tab: ScenarioTab,
     /// The controls that are not locked.
     pub allowed: Allowed,
     /// The playground's URL, and which page of the site it shows.
@@ -43,7 +42,7 @@ pub struct Screen {
     pub(crate) is_unpacking: bool,
     /// Which events are listed.
     pub(crate) filter: Filter,
-
+    pub(crate) tool_view: ToolView,
     /// The layout plan of the open scenario.
     pub(crate) plan: Option<Rc<Plan>>,
     /// The name of the open dialog, and the number of notices that had been posted when the dialog opened.
@@ -160,6 +159,7 @@ impl Screen {
         match event {
             PlayerEvent::RunBegan => {
                 (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false);
+                self.tool_view.restore(&[]);
                 // An opened log file has no steps, so the visitor needs the timeline, which is one of the tools, to move through it.
                 self.shows_tools |= player.shows_trace();
             }
@@ -298,7 +298,7 @@ impl Screen {
             (_, Some(practice), ..) => Route::Practice(practice),
             (_, _, Some(lesson), _) => Route::Lesson(lesson),
             (.., None | Some(Tab::Logs | Tab::Why)) => Route::Playground,
-            (.., Some(Tab::Scenario)) if self.scenario_tab == ScenarioTab::Catch => Route::Catch,
+            (.., Some(Tab::Scenario)) if self.tool_view.scenario_tab == ScenarioTab::Catch => Route::Catch,
             (.., Some(tab)) => Route::Tool(tab),
         }
     }
@@ -320,7 +320,7 @@ impl Screen {
 
     /// The lazily loaded chunks of code that are needed to draw the panel `tab` and the drawer around it.
     pub(crate) fn needs_for(&self, tab: Tab) -> Vec<Need> {
-        let is_catching = tab == Tab::Scenario && self.scenario_tab == ScenarioTab::Catch;
+        let is_catching = tab == Tab::Scenario && self.tool_view.scenario_tab == ScenarioTab::Catch;
         let own = tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch)));
         let drawer = (tab != Tab::Logs).then_some(Views::Drawer);
         own.chain(Views::OF_TOOLS.into_iter().chain(drawer).map(Need::Views)).collect()
@@ -436,7 +436,7 @@ impl Screen {
             _ if player.scene == Scene::Frame && !self.shows_tools => view.push(WITHOUT_TOOLS.to_owned()),
             _ => {}
         }
-        view.extend(self.filter.lines());
+        view.extend(self.filter.lines().chain(self.tool_view.lines()));
         view.extend(player.origin().regions().iter().map(|site| format!("site {site}")));
         view
     }
@@ -468,7 +468,7 @@ impl Screen {
         self.shows_tools = !view.iter().any(|line| line.starts_with("scene "));
         match view.iter().find_map(|line| Route::parse(line.strip_prefix("at ")?)) {
             Some(Route::Library(page)) => self.location.library_page = page,
-            Some(Route::Catch) => self.scenario_tab = ScenarioTab::Catch,
+            Some(Route::Catch) => self.tool_view.scenario_tab = ScenarioTab::Catch,
             _ => {}
         }
     }

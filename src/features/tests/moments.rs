@@ -124,6 +124,7 @@ fn check_link(sent: &Page, case: &str) {
             compared,
             screen.shows_tools.then_some(screen.tab),
             screen.filter,
+            screen.tool_view.clone(),
         )
     };
     let session = sent.session().expect("the run is short");
@@ -164,6 +165,12 @@ fn a_link_shows_what_its_sender_was_looking_at() {
         update(&mut page, event_list::Command::Explain(decision, None));
         update(&mut page, time::Command::PreviousEvent);
         check(&page, "the causes of an event, and a filter");
+
+        update(&mut page, look::Command::OpenByKey(Tab::SpaceTime));
+        update(&mut page, space_time::Command::ZoomOut);
+        update(&mut page, figure_two::Command::ChooseSection("Leaders"));
+        assert_eq!(page.screen.tool_view.span_ms, Some(250));
+        check(&page, "the zoom of Messages, and a section of Figure 2");
 
         // A session renumbers the branches after one has been deleted.
         let mut branches = Vec::new();

@@ -33,20 +33,13 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Events, LazyFeature::FigureTwo),
 };
 
-/// What the visitor has chosen in the Figure 2 panel.
+/// The Figure 2 panel. The visitor's choice of a section is in the screen's `tool_view`.
 #[derive(Default)]
-pub struct State {
-    /// The name of the section that the visitor has pinned open. If `None`, the section of the most recently fired rule is open.
-    section: Option<&'static str>,
-}
+pub struct State;
 
 impl Feature for State {
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-        figure_two(cx, self.section, on)
-    }
-
-    fn begin_run(&mut self) {
-        self.section = None;
+        figure_two(cx, on)
     }
 }
 
@@ -102,15 +95,11 @@ impl Fired {
 }
 
 /// Draws the panel: the sections of rules, one of which is open, and the state of the server.
-fn figure_two(
-    cx: &ViewContext,
-    chosen: Option<&'static str>,
-    on: &Callback<crate::features::Command>,
-) -> Html {
+fn figure_two(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let figure = FigureView::new(cx);
     let step = (!cx.player.is_playing()).then(|| cx.player.world().events());
     let sections = figure.sections();
-    let open = open_section(&sections, chosen);
+    let open = open_section(&sections, cx.screen.tool_view.section.as_deref());
     html! {
         <div role="group" class="figure-2" aria-label={translated("Figure 2")}>
             <Rules {step} server={figure.server} rule={cx.screen.filter.rule}>
@@ -124,10 +113,11 @@ fn figure_two(
 }
 
 /// The name of the section to open. Before any rule has fired, the default is *Followers*, because every server starts as a follower.
-fn open_section(sections: &[Section], chosen: Option<&'static str>) -> &'static str {
+fn open_section(sections: &[Section], chosen: Option<&str>) -> &'static str {
     let fired = sections.iter().filter(|section| section.fired().is_some());
     let latest = || fired.max_by_key(|section| (section.has_chosen_line(), section.fired()));
-    chosen.or_else(|| Some(latest()?.name)).unwrap_or("Followers")
+    let chosen = sections.iter().find(|section| Some(section.name) == chosen);
+    chosen.or_else(latest).map_or("Followers", |section| section.name)
 }
 
 #[derive(PartialEq, Properties)]

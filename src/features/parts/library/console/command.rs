@@ -54,7 +54,7 @@ impl CommandHandler<State> for Command {
     fn run(self, State { line }: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::GoTo => {
-                screen.scenario_tab = ScenarioTab::Text;
+                screen.tool_view.scenario_tab = ScenarioTab::Text;
                 screen.open_tab(Tab::Scenario, player);
                 line.put_line_caret(screen);
             }

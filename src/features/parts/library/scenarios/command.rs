@@ -86,7 +86,7 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Show(tab) => {
-                (player.scene, screen.scenario_tab) = (Scene::Frame, tab);
+                (player.scene, screen.tool_view.scenario_tab) = (Scene::Frame, tab);
                 screen.enter_tab(Tab::Scenario, player);
             }
             Command::Run => state.run_text(player, screen),

@@ -111,12 +111,12 @@ impl State {
         if let Some(text) = self.kept.take() {
             self.keep();
             self.set_text(Some(text), player);
-            screen.scenario_tab = ScenarioTab::Text;
+            screen.tool_view.scenario_tab = ScenarioTab::Text;
         }
     }
 
     fn show_text(&mut self, screen: &mut Screen) {
-        screen.scenario_tab = ScenarioTab::Text;
+        screen.tool_view.scenario_tab = ScenarioTab::Text;
         screen.choose_tab(Tab::Scenario);
     }
 

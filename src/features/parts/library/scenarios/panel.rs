@@ -9,7 +9,7 @@ use crate::features::{console, scenarios};
 
 /// The Scenario panel.
 pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let chosen = cx.screen.scenario_tab;
+    let chosen = cx.screen.tool_view.scenario_tab;
     html! {
         <div class="scenario">
             if cx.state.kept.is_some() {

@@ -18,10 +18,13 @@ commands! {
 }
 
 impl CommandHandler<State> for Command {
-    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::ChooseRule(server, rule) => choose_rule(server, rule, player, screen),
-            Command::ChooseSection(name) => state.section = (state.section != Some(name)).then_some(name),
+            Command::ChooseSection(name) => {
+                let chosen = &mut screen.tool_view.section;
+                *chosen = (chosen.as_deref() != Some(name)).then(|| name.to_owned());
+            }
         }
     }
 }

@@ -18,7 +18,7 @@ fn lines(page: &Page) -> Vec<LineView> {
 }
 
 fn open(page: &Page) -> &'static str {
-    open_section(&FigureView::new(&page.view_context()).sections(), page.state::<State>().section)
+    open_section(&FigureView::new(&page.view_context()).sections(), page.screen.tool_view.section.as_deref())
 }
 
 fn line(page: &Page, rule: Rule) -> Option<LineView> {

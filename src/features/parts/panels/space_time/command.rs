@@ -72,8 +72,8 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Earlier => state.pan_to(from - quarter, player),
             Command::Later => state.pan_to(from + quarter, player),
-            Command::ZoomOut => state.zoom(1, player),
-            Command::ZoomIn => state.zoom(-1, player),
+            Command::ZoomOut => state.zoom(1, player, screen),
+            Command::ZoomIn => state.zoom(-1, player, screen),
             Command::ToCursor => state.is_pinned = false,
             Command::Heartbeats => state.hides_routine = !state.hides_routine,
             Command::Save => {

@@ -92,6 +92,8 @@ impl Feature for State {
             (self.diagram, self.is_behind) = (None, false);
             return;
         }
+        let chosen = SPANS_MS.iter().position(|span_ms| Some(*span_ms) == screen.tool_view.span_ms);
+        self.zoom = chosen.unwrap_or(INITIAL_ZOOM);
         let run = &player.run;
         self.on_step(run);
         if !self.is_pinned {
@@ -154,12 +156,13 @@ impl State {
 
     /// Zooms in if `by` is -1, and out if it is 1. The marker of the current time stays at the same position on the screen. If that marker
     /// isn't visible, the middle of the diagram stays in place instead.
-    pub(super) fn zoom(&mut self, by: isize, player: &Player) {
+    pub(super) fn zoom(&mut self, by: isize, player: &Player, screen: &mut Screen) {
         let now = player.world().now();
         let anchor =
             if self.from <= now && now <= self.until() { now } else { self.from + self.span_fraction(2) };
         let (before, ahead) = (self.span().as_micros(), anchor.since(self.from).as_micros());
         self.zoom = self.zoom.saturating_add_signed(by).min(SPANS_MS.len() - 1);
+        screen.tool_view.span_ms = Some(SPANS_MS[self.zoom]);
         self.from = anchor - Duration::from_micros(ahead * self.span().as_micros() / before);
     }
 }
