@@ -119,7 +119,7 @@ impl Player {
         }
         // A lesson says in its own words how to get back to its course.
         if self.run.branch().id() != here.branch && self.scene == Scene::Frame && !self.has_words() {
-            self.inform_of_branch(translated("The old future is kept as a branch."), here.branch);
+            self.inform_of_branch(translated("The original run is kept as a branch."), here.branch);
         }
         result
     }

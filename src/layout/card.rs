@@ -34,7 +34,8 @@ pub(super) fn menu(cx: &ViewContext, on: &Callback<Command>) -> Html {
         };
         Some(draw_menu(menu, selected, on))
     });
-    let waits = if player.is_held() { translated("The run waits until you close this.") } else { "" };
+    let waits =
+        if player.is_held() { translated("The simulation is paused while this is open.") } else { "" };
     html! { <>{ menu.unwrap_or_default() }{ announcement(player, "waiting", Due::WhenChanged, waits) }</> }
 }
 

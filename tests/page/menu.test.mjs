@@ -96,7 +96,7 @@ test("a crashed leader looks crashed while a follower's card says that it leads"
   const { page } = await site.open("playground/?seed=7", LAPTOP);
   await control(page, "crash").click();
   await openCard(page, '[data-server="1"] .body');
-  await page.locator(".picture").getByText("S1 thinks it leads").waitFor();
+  await page.locator(".picture").getByText("S1 thinks S3 leads").waitFor();
   assert.equal(await page.locator('[data-server="3"]').getAttribute("data-role"), "crashed");
   assert.equal(await page.locator(".picture .hatch").count(), 0);
 });

@@ -139,7 +139,7 @@ test("the notice about a new branch opens the comparison", async () => {
   await drag(page, 0.6, 0.4);
   await page.keyboard.press(String(leader));
   await page.keyboard.press("c");
-  await page.locator(".notice", { hasText: "The old future is kept" }).getByRole("button", { name: "Compare" }).click();
+  await page.locator(".notice", { hasText: "The original run is kept" }).getByRole("button", { name: "Compare" }).click();
   await page.locator(".difference").waitFor();
   assert.equal(await page.locator(".notice").count(), 0);
 });

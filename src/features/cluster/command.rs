@@ -55,7 +55,7 @@ commands! {
             .help("Remove this rule. Held messages stay held until you release them");
         /// Add the actions of free play to an embedded moment.
         TryYourself = button("try-yourself", translatable("Try it yourself"), translatable("Try it yourself"))
-            .help(translatable("Show the buttons that act on this cluster")).always();
+            .help(translatable("Show the buttons for requests, timeouts and crashes")).always();
         /// The *More* menu has opened (`true`) or closed.
         MoreToggled(bool) = IDLE;
         /// Start a run with this seed.

@@ -15,7 +15,7 @@ pub(crate) fn menu(cx: &ViewContext, flight: &Flight, on: &Callback<Command>) ->
     let note = match &flight.packet {
         _ if !cx.player.has_taught_entries() => String::new(),
         Packet::Raft(Message { body: Body::AppendEntries(request), .. }) if request.prev_log_index.0 > 0 => {
-            tr!("after entry {} of term {}", request.prev_log_index, request.prev_log_term)
+            tr!("previous entry: index {}, term {}", request.prev_log_index, request.prev_log_term)
         }
         Packet::Raft(message) => tr!("term {}", message.term),
         Packet::Request { .. } | Packet::Answer { .. } => String::new(),

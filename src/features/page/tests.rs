@@ -355,7 +355,7 @@ fn an_action_in_the_past_leads_to_another_future() {
     update(&mut page, Command::Look(look::Command::Select(leader)));
     press(&mut page, "c");
     let notices: Vec<&str> = page.player.notices.list().iter().map(|notice| &*notice.text).collect();
-    assert_eq!(notices, ["The old future is kept as a branch."]);
+    assert_eq!(notices, ["The original run is kept as a branch."]);
     press(&mut page, "ArrowRight");
     assert_ne!(page.player.world().digest(), digest);
     assert!(page.player.world().server(leader).is_none());

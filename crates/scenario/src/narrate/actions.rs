@@ -105,7 +105,7 @@ fn of_server(server: ServerId, action: &ServerAction) -> (String, &'static str) 
         // Only `SetState` is left, because every other action has a verb.
         _ => (
             tr!("{server}'s state is set by hand"),
-            translatable("It starts from the given state, which it did not reach by itself."),
+            translatable("Its term, vote and log were entered by hand, not produced by Raft."),
         ),
     }
 }

@@ -254,7 +254,7 @@ fn the_first_write_says_how_long_its_client_looked_for_the_leader() {
         let player = free_play(&sim::Setup { seed, ..sim::Setup::default() });
         numbers(&player, "x←7 is committed")[0][0].clone()
     };
-    assert_eq!(first_write(4), "108 ms to commit (51 ms to find the leader)");
+    assert_eq!(first_write(4), "108 ms to commit, including 51 ms to find the leader");
     assert!(first_write(1).ends_with(" ms from sending to commit"), "the client asks S1 first, which leads");
 }
 

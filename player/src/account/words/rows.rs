@@ -176,7 +176,9 @@ fn rows_of_write<'a>(episode: &'a Episode, request: &Request, run: &Experiment) 
     };
     let after = |time| duration(on_the_clock(episode.start.at, time));
     let time = match end_of_search(episode).filter(|found| *found <= commit.moment.at) {
-        Some(found) => tr!("{} to commit ({} to find the leader)", after(commit.moment.at), after(found)),
+        Some(found) => {
+            tr!("{} to commit, including {} to find the leader", after(commit.moment.at), after(found))
+        }
         None => tr!("{} from sending to commit", after(commit.moment.at)),
     };
     let messages = messages_of_write(request.copies);
@@ -260,7 +262,7 @@ fn why_more_messages(election: &Election) -> Option<String> {
     } else if attempts == election.candidates.len() {
         Some(tr!("{candidates} asked for votes"))
     } else if election.pre_votes > 0 {
-        Some(tr!("{candidates} asked for votes {attempts} times, counting pre-votes"))
+        Some(tr!("{candidates} asked for votes {attempts} times in all, including pre-votes"))
     } else {
         Some(tr!("{candidates} asked for votes {attempts} times"))
     }

@@ -36,7 +36,7 @@ pub(super) fn list(cx: &ViewContext, server: ServerId, on: &Callback<Command>) -
             if !rows.is_empty() { <section class="decisions"><h3>{ translated(title) }</h3><ol>{ for rows.into_iter().map(row) }</ol></section> }
         }
     };
-    html! { <>{ section(translatable("Votes that it refused"), refusals.clone()) }{ section(translatable("Its latest decisions"), others) }</> }
+    html! { <>{ section(translatable("Candidates that it turned down"), refusals.clone()) }{ section(translatable("Its latest decisions"), others) }</> }
 }
 
 /// The server's latest refusal of each candidate, newest first.

@@ -91,7 +91,9 @@ fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<CardFact> {
         host.is_paused().then(|| CardFact::new(translatable("paused"), translated("timers stopped"))),
     );
     facts.push(match server.timer() {
-        None => CardFact::new(translatable("times out"), translated("never, because it has no vote")),
+        None => {
+            CardFact::new(translatable("times out"), translated("never, because it isn't a voting member"))
+        }
         Some((Timer::Election, at)) => {
             CardFact::new(translatable("times out in"), text::millis(at.since(local)))
         }

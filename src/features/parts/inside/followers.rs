@@ -29,7 +29,7 @@ pub(super) fn replication(leader: &Leader, local: Time) -> Html {
             <h3>{ translated("followers") }</h3>
             <dl>
                 for (server, progress) in leader.followers() {
-                    <div><dt>{ server.to_string() }</dt><dd>{ tr!("{}, heard {} ago", pace(progress), text::millis(local.since(progress.heard))) }</dd></div>
+                    <div><dt>{ server.to_string() }</dt><dd>{ tr!("{}, latest reply {} ago", pace(progress), text::millis(local.since(progress.heard))) }</dd></div>
                 }
             </dl>
         </section>
@@ -43,6 +43,8 @@ fn pace(progress: &Progress) -> String {
         Pace::Probe { .. } if progress.next_index != progress.match_index.next() => tr!("no match yet"),
         Pace::Probe { awaiting } => tr!("{} in flight", u32::from(awaiting.is_some())),
         Pace::Replicate { in_flight } => tr!("{} in flight", in_flight.len()),
-        Pace::Snapshot { index, offset, .. } => tr!("has {offset} B of the snapshot up to {index}"),
+        Pace::Snapshot { index, offset, .. } => {
+            tr!("has received {offset} bytes of the snapshot of entries 1–{index}")
+        }
     }
 }

@@ -52,7 +52,7 @@ fn difference(compare: &BranchComparison, ends: [Time; 2]) -> Vec<String> {
             Some(Told { moment, sentence }) => {
                 tr!("Branch {letter}, at {} s: {}.", text::seconds(moment.at), sentence.headline)
             }
-            None => tr!("Branch {letter} continues as before."),
+            None => tr!("On branch {letter}, nothing new happens."),
         };
         return letters.iter().zip(events).map(on_branch).collect();
     }
@@ -65,7 +65,9 @@ fn difference(compare: &BranchComparison, ends: [Time; 2]) -> Vec<String> {
         true if ends[0] == ends[1] => tr!("Only the actions differ so far."),
         false if ends[0] == ends[1] => tr!("There is no difference so far."),
         // The branches end at different times. Compare only up to the earlier end, because after that only one branch has events.
-        true => tr!("Branch {letter} ends at {end} s. Only the actions differ up to that time."),
+        true => tr!(
+            "Branch {letter} ends at {end} s. Until then, your actions differ, but they have had no effect."
+        ),
         false => tr!("Branch {letter} ends at {end} s. There is no difference up to that time."),
     }]
 }
@@ -230,7 +232,7 @@ mod tests {
         let first = page.player.run.branch().id();
         update(&mut page, stage::Command::Send);
         let said = texts(notices::notices(&page.view_context(), &Callback::noop()));
-        assert_eq!(said[..2], ["The old future is kept as a branch.", "Compare"]);
+        assert_eq!(said[..2], ["The original run is kept as a branch.", "Compare"]);
         assert_eq!(page.player.notices.list()[0].other_branch, Some(first));
         update(&mut page, stage::Command::Send);
         assert_eq!(page.player.notices.list(), [], "the second action stays on the new branch");
@@ -283,7 +285,7 @@ mod tests {
         act(Command::CompareLast.into());
         let shown_texts = texts(compared(&page.view_context(), &Callback::noop()));
         assert!(shown_texts.iter().any(|text| text.contains("crashed")));
-        let only = " s. Only the actions differ up to that time.";
+        let only = " s. Until then, your actions differ, but they have had no effect.";
         assert!(shown_texts.iter().any(|text| text.ends_with(only)), "{shown_texts:?}");
     }
 }

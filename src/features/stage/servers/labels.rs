@@ -49,6 +49,7 @@ fn vote(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html>
     let has_room = !layout.is_phone || layout.servers.len() <= MAX_SERVERS_WITH_WORDS;
     let forms = [
         (vote == host.id() && !layout.is_phone).then(|| tr!("voted for itself")),
+        (!layout.is_phone).then(|| tr!("voted for {vote}")),
         has_room.then(|| tr!("voted {vote}")),
         Some(format!("✓ {vote}")),
     ];

@@ -137,9 +137,11 @@ fn belief_about(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let believer = knowledge.server;
     match knowledge.peer(host.id()) {
         Some(Peer { role: Some(Status::Leader), .. }) if host.status() != Status::Leader => {
-            Some(tr!("{believer} thinks it leads"))
+            Some(tr!("{believer} thinks {} leads", host.id()))
         }
-        None if knowledge.silent.contains(host.id()) => Some(tr!("{believer} has heard nothing")),
+        None if knowledge.silent.contains(host.id()) => {
+            Some(tr!("{believer} hasn't heard from {}", host.id()))
+        }
         _ => None,
     }
 }
