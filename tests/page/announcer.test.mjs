@@ -113,7 +113,8 @@ test("a question about logs that differ says their terms first", async () => {
 });
 
 test("a change in the picture isn't announced if the step's text has the same words", async () => {
-  const { page } = await visit("learn/log-figure-8/");
+  // At this speed, the step comes within the pause after the key. A slower step would rightly announce the crash on its way.
+  const { page } = await visit("learn/log-figure-8/?speed=1");
   let heard = "";
   while (!heard.includes("Step 5 of")) heard = (await press(page, mainButton(page))).join(" ");
   assert.equal(heard.split("S1 has crashed").length, 2, heard);
