@@ -70,6 +70,8 @@ pub(super) struct Contents {
     pub(super) state: Length,
     /// Whether empty columns fill the remaining room, so that a new entry moves no cell.
     pub(super) fills: bool,
+    /// The word *term* is only written if at least this many columns have room for it.
+    pub(super) wide_columns: Length,
 }
 
 /// A form, with the room that it needs.
@@ -108,7 +110,11 @@ pub(super) fn fit(contents: &Contents, room: Room) -> Layout {
     let state = if crowds_entries { 0 } else { contents.state };
     let width = room.width - state;
 
-    let fits = |candidate: &Candidate| candidate.row <= room.row && needs(candidate) <= width;
+    let fits = |candidate: &Candidate| {
+        let is_wide = matches!(candidate.form, Form::Wide | Form::WideLine);
+        let least = if is_wide { contents.wide_columns * candidate.unit } else { 0 };
+        candidate.row <= room.row && needs(candidate).max(least) <= width
+    };
     let chosen = with_commands.into_iter().find(fits).unwrap_or(narrow);
     // Indexes may stand close together to avoid a fold, but not to make room for empty columns or older entries.
     let airy = chosen.unit.max(width_of(&outline.last.max(10).to_string()) + AIRY_SPACING);

@@ -74,6 +74,8 @@ pub(super) const MIN_COLUMNS: u64 = 3;
 /// The widths that free play reserves for a command and for a state machine, so that the first two-digit value changes no column.
 const USUAL_COMMAND: &str = "x←10";
 const USUAL_STATE: &str = "x=10";
+/// See [`Contents::wide_columns`].
+const WIDE_COLUMNS: Length = 5;
 /// A state machine's text may always be this wide. Beyond that, it gets at most a quarter of the table.
 const MIN_STATE: Length = 450;
 /// The space before the text of a state machine.
@@ -144,6 +146,10 @@ impl Table {
             None => (contents_now(outline, &logs, player), room),
         };
         contents.term = contents.term.filter(|_| !is_plain);
+        // A form that barely fits the first entries would change back and forth with each pointer and each step.
+        if player.is_free_play() && cx.state.room.is_some() {
+            contents.wide_columns = WIDE_COLUMNS;
+        }
         // In a lesson, the style sheet reserves this column.
         if plan.is_none() {
             let texts = world.hosts().iter().filter_map(machine).map(|text| width_of(&text));

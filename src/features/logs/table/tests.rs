@@ -397,3 +397,13 @@ fn the_columns_that_a_lesson_keeps_for_later_entries_are_blank() {
     let table = Table::new(&page.view_context().for_feature());
     assert_eq!((table.layout.columns.len(), table.rows[0].shown), (5, MIN_COLUMNS));
 }
+
+#[test]
+fn a_short_log_on_a_projector_keeps_its_form_for_a_step_and_for_a_pointer() {
+    let projector = Room { width: 2_350, row: 240, target: 130 };
+    let mut page = after("request set x 1; request set x 2; request set x 3; until all commit 3", projector);
+    let form = table(&page).layout.form;
+    run(&mut page, "crash S2; wait 200ms");
+    assert_eq!(table(&page).layout.form, form);
+    assert_eq!(look(&mut page, crate::features::look::Command::Select(ServerId::new(1))).layout.form, form);
+}
