@@ -320,8 +320,10 @@ pub(crate) struct Remark {
 pub(crate) struct Message {
     /// For a sentence. With invented names, it is the template.
     pub(crate) said: String,
-    /// Without numbers, IDs, addresses and paths.
+    /// Without numbers, IDs, addresses and paths. With invented names, it has only wording that we know.
     pub(crate) template: String,
+    /// Messages with the same key count as the same error. It is never shown.
+    pub(crate) key: String,
 }
 
 /// The proofs between two times. `proofs` must be sorted by time.

@@ -14,6 +14,7 @@ mod level;
 mod line;
 mod omissions;
 mod pattern;
+mod phrases;
 mod prefix;
 mod products;
 mod remarks;

@@ -13,6 +13,7 @@ mod later;
 mod names;
 mod noise;
 mod omissions;
+mod planted;
 mod properties;
 mod quotes;
 mod recordings;

@@ -36,17 +36,17 @@ pub(super) fn groups(analysis: &Analysis) -> Vec<Group> {
     let mut kinds: BTreeMap<(Alarm, &str), Vec<&Remark>> = BTreeMap::new();
     for remark in &analysis.remarks {
         if let ClueKind::Complains(alarm) = remark.kind {
-            kinds.entry((alarm, &remark.message.template)).or_default().push(remark);
+            kinds.entry((alarm, &remark.message.key)).or_default().push(remark);
         }
     }
     let started = |remark: &Remark| analysis.end_of_start(remark.by?, remark.at?);
     let is_of_stop = |remark: &&Remark| {
         remark.by.zip(remark.at).is_some_and(|(by, at)| analysis.is_stopping(by, at, remark.line))
     };
-    let group = |((alarm, template), remarks): ((Alarm, &str), Vec<&Remark>)| Group {
+    let group = |((alarm, _), remarks): ((Alarm, &str), Vec<&Remark>)| Group {
         complaint: Complaint {
             severity: alarm.severity,
-            message: template.to_owned(),
+            message: remarks[0].message.template.clone(),
             count: remarks.iter().map(|remark| remark.count).sum(),
             servers: distinct(remarks.iter().filter_map(|remark| remark.by)),
             first: remarks.iter().find_map(|remark| remark.at),

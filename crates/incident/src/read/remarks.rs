@@ -1,13 +1,14 @@
 //! Works out in whose log each line is that names a cause or complains.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::line::Origin;
+use super::phrases::Phrases;
 use super::segment::{label, own_id};
 use super::{ClusterLogs, RaftGroup, alarm, complaint, prefix};
 use crate::clue::{ClueKind, Message, Remark, Weight};
-use crate::model::{Member, Severity};
+use crate::model::Severity;
 use crate::time::{Millis, Timestamp, WallClock};
 
 /// An error has passed if so many lines below a warning follow it.
@@ -81,33 +82,20 @@ pub(super) fn of(
 /// The message of a line, and whether it is a symptom.
 fn message(line: &str) -> (Rc<Message>, bool) {
     let said = complaint::said(line);
-    (
-        Rc::new(Message { template: complaint::template(&said), said: complaint::shortened(&said) }),
-        alarm::is_symptom(&said),
-    )
+    let template = complaint::template(&said);
+    let message = Message { key: template.clone(), template, said: complaint::shortened(&said) };
+    (Rc::new(message), alarm::is_symptom(&said))
 }
 
-/// Masks the names without digits, too.
-pub(super) fn hide_names(remarks: &mut [Remark], logs: &ClusterLogs, members: &[Member]) {
-    let is_in_name = |c: char| c.is_alphanumeric() || "-_".contains(c);
-    let labels: BTreeSet<&str> = (0..logs.sources.values.len())
-        .map(|source| label(logs, source))
-        .filter(|(_, is_name)| *is_name)
-        .map(|(name, _)| name)
-        .collect();
-    let is_name = |word: &str| {
-        members.iter().any(|member| member.name == word)
-            || labels.contains(word)
-            || [false, true]
-                .iter()
-                .any(|is_name| logs.words.numbers.contains_key(&(word.to_owned(), *is_name)))
-    };
+/// Leaves only the wording that we know in the messages, because any other word could be a name.
+pub(super) fn hide_names(remarks: &mut [Remark]) {
+    let phrases = Phrases::new();
+    let mut hidden: BTreeMap<String, Rc<Message>> = BTreeMap::new();
     for remark in remarks {
-        let masked = remark.message.template.split_inclusive(|c| !is_in_name(c)).map(|part| {
-            let word = part.trim_end_matches(|c| !is_in_name(c));
-            if !word.is_empty() && is_name(word) { part.replacen(word, "…", 1) } else { part.to_owned() }
+        let message = hidden.entry(remark.message.key.clone()).or_insert_with_key(|key| {
+            let template = phrases.only_known(key);
+            Rc::new(Message { said: template.clone(), template, key: key.clone() })
         });
-        let template: String = masked.collect();
-        remark.message = Rc::new(Message { said: template.clone(), template });
+        remark.message = message.clone();
     }
 }

@@ -196,7 +196,7 @@ impl Roster {
         });
         let mut members: Vec<Member> = members.into_iter().map(|(member, _)| member).collect();
         if naming == Naming::Invented {
-            remarks::hide_names(&mut remarks, logs, &members);
+            remarks::hide_names(&mut remarks);
             for (number, member) in (1..).zip(&mut members) {
                 (member.name, member.id) =
                     (format!("server-{number}"), member.id.as_ref().map(|_| number.to_string()));

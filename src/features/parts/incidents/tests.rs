@@ -133,3 +133,27 @@ fn next_leads_through_every_event_in_the_picture() {
         .count();
     assert!(10 < seen && seen == drawn, "{seen} of {drawn}");
 }
+
+#[test]
+#[cfg(not(target_arch = "wasm32"))]
+fn with_invented_names_the_page_has_no_word_of_the_logs_whatever_is_selected() {
+    let FileChunk { bytes, .. } = file("etcd-json-quorum-lost", "node-2");
+    let text = String::from_utf8(bytes).unwrap().replace("node-", "zorblat-").replace("127.0.0.1", "zorblat");
+    let mut page = page();
+    let name = "zorblat.log".to_owned();
+    run(
+        &mut page,
+        files::Command::OpenChunk(FileChunk { name, size: text.len() as u64, from: 0, bytes: text.into() }),
+    );
+    let leak = |page: &Page| {
+        let view = super::view::incident(&page.view_context().for_feature(), &Callback::noop());
+        crate::features::tests::texts(view).into_iter().find(|text| text.contains("zorblat"))
+    };
+    assert!(leak(&page).is_some());
+    run(&mut page, incidents::Command::InventNames);
+    assert_eq!(leak(&page), None);
+    for index in 0..page.state::<incidents::State>().open.as_ref().unwrap().incident.episodes.len() {
+        run(&mut page, incidents::Command::SelectEpisode(index));
+        assert_eq!(leak(&page), None);
+    }
+}

@@ -128,7 +128,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     { element(incident.cluster(open.moment), None, on) }
                 </div>
             }
-            { proof(open) }
+            { proof(open, cx.state.invents_names) }
             <div key="more" class="incident-more">
                 { insights(open, on) }
                 if !errors.is_empty() {
@@ -169,8 +169,16 @@ fn slider(open: &OpenIncident, on: &Callback<Command>) -> Html {
 }
 
 /// Draws the log lines of the event that is selected on the timeline. If no event is selected, draws the lines that support the headline.
-fn proof(open: &OpenIncident) -> Html {
+fn proof(open: &OpenIncident, invents_names: bool) -> Html {
     let episode = open.episode.map(|index| &open.incident.episodes[index]);
+    if invents_names {
+        return html! {
+            <div key="proof" class="incident-proof">
+                <p data-say="">{ episode.map(|episode| &episode.text) }</p>
+                <p>{ "The log lines are hidden, because they contain real names. To see them, turn off Invent names." }</p>
+            </div>
+        };
+    }
     let title = episode.map_or(
         if open.incident.clock.has_times() {
             "The headline is based on these lines. Click anything in the picture to see its log lines."
