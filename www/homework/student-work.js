@@ -8,6 +8,7 @@ import { isSameStudent } from "./student-number.js";
 
 /** @type {Work} */
 const NO_WORK = { codes: [], answers: "" };
+const KEY = "raft-playground homework ";
 
 /** The codes and answers of both. Where they differ, the first one counts. @type {(first: Work, second: Work) => Work} */
 function merge(first, second) {
@@ -15,6 +16,19 @@ function merge(first, second) {
   // The answers of the one with fewer codes belong to a lesson that is finished.
   const [one, other] = [first, second].map((work) => (work.codes.length === codes.length ? work.answers : ""));
   return { codes, answers: mergeAnswers(one, other) };
+}
+
+/** Makes each homework that another student has left open ask for a number again. @param {string | null} number who is here now */
+function signOutOthers(number) {
+  try {
+    for (const [key, text] of Object.entries(localStorage).filter(([key]) => key.startsWith(KEY))) {
+      const stored = JSON.parse(text);
+      const isOwn = number !== null && isSameStudent(`${stored.here}`, number);
+      if (stored.here && !isOwn) localStorage.setItem(key, JSON.stringify({ ...stored, here: null }));
+    }
+  } catch {
+    // The browser blocks the storage, or another program has written there.
+  }
 }
 
 /** A homework, and the work of all students who use this browser. Other tabs write it too, so it is read before each use. */
@@ -32,9 +46,10 @@ export class Homework {
     this.lessons = settings.getAll("do");
     /** The lecturer's example of a student number, if any. */
     this.sampleNumber = settings.get("like");
-    this.#key = `raft-playground homework ${this.lessons.join(" ")}`;
+    this.#key = KEY + this.lessons.join(" ");
     /** The student in this tab, if any. */
-    this.number = this.#read().here;
+    this.number = (this.#studentOfTab ?? this.#read().here) || null;
+    if (this.number) this.#studentOfTab = this.number;
     const number = settings.get("number");
     if (number) {
       const work = { codes: settings.getAll("code"), answers: settings.get("answers") ?? "" };
@@ -59,7 +74,32 @@ export class Homework {
   setStudent(number) {
     this.number = number;
     this.#knownWork = NO_WORK;
+    this.#studentOfTab = number;
     this.#write({ ...this.#read(), here: number });
+    signOutOthers(number);
+  }
+
+  /** Whether the latest change is missing from the browser's storage. */
+  get isUnsaved() {
+    return this.#isUnsaved;
+  }
+
+  /** Another student may have begun in another tab, so a reload needs this tab's own record. "" means that its student has left. */
+  get #studentOfTab() {
+    try {
+      return sessionStorage.getItem(this.#key);
+    } catch {
+      return null;
+    }
+  }
+
+  /** @param {string | null} number */
+  set #studentOfTab(number) {
+    try {
+      sessionStorage.setItem(this.#key, number ?? "");
+    } catch {
+      // Without storage, a reload asks for the number.
+    }
   }
 
   /** Adds to the student's work, and returns all of it. @param {Work} newWork */

@@ -1,6 +1,7 @@
 // Takes a student through a homework: asks for their number, shows one lesson after another, and then the code to hand in.
 import { load as loadProgram } from "../element/program/load.js";
 import { element } from "../element/screens.js";
+import { canStore, isForgotten } from "../element/storage.js";
 import { copy } from "../site/copy.js";
 import { unpack } from "../write/storage/packed.js";
 import { storeOf } from "../write/storage/saved-code.js";
@@ -41,7 +42,9 @@ export async function startHomework(homework, packedCode) {
   });
   byId("copy").addEventListener("click", () => copy(byId("code").value, byId("copy")));
   byId("back").addEventListener("click", () => byId("done").close());
-  byId("elsewhere").addEventListener("click", async () => copy(await homework.link(), byId("elsewhere")));
+  for (const button of [byId("elsewhere"), byId("rescue")]) {
+    button.addEventListener("click", async () => copy(await homework.link(), button));
+  }
   byId("another").addEventListener("click", () => {
     closeMenu();
     homework.setStudent(null);
@@ -54,6 +57,19 @@ export async function startHomework(homework, packedCode) {
 }
 
 const closeMenu = () => byId("actions").togglePopover(false);
+
+/** Why the student's work won't last in this browser, or "" if it will. @param {boolean} isUnsaved */
+function riskOf(isUnsaved) {
+  if (isUnsaved) return "Your work isn't saved, because this browser's storage is full or blocked.";
+  return isForgotten() ? "This browser deletes your work on this page when you quit the browser." : "";
+}
+
+/** @param {Homework} homework */
+function showRisk(homework) {
+  const risk = riskOf(homework.isUnsaved);
+  if (byId("risk").textContent !== risk) byId("risk").textContent = risk;
+  show("unsaved", Boolean(risk));
+}
 
 /** Shows whose work this is, and how far it is. @param {Homework} homework @param {(string | Node)[]} progress */
 function showStatus({ number }, ...progress) {
@@ -73,6 +89,10 @@ function askForNumber({ lessons, sampleNumber }) {
   byId("place").replaceChildren();
   show("work", false);
   show("who");
+  byId("later").textContent =
+    canStore() && !isForgotten()
+      ? "You can stop and continue later in this browser."
+      : "This browser won't keep your work, so copy a link to it before you stop.";
   byId("number").value = "";
   byId("mistake").replaceChildren();
   const format = sampleNumber ? `It should look like ${sampleNumber}` : NUMBER_RULE;
@@ -136,6 +156,7 @@ async function showWork(homework, notice = "") {
   currentLesson = thisLesson;
   show("who", false);
   show("work");
+  showRisk(homework);
   show("next", false);
   byId("done").close();
   show("early", !isFinished);
@@ -160,6 +181,7 @@ async function showWork(homework, notice = "") {
     if (currentLesson !== thisLesson) return;
     currentLesson = null;
     homework.add({ codes: [...codes, detail.code], answers: "" });
+    showRisk(homework);
     const points = element("b");
     showStatus(homework, `${position} is done. `, points);
     describePoints(homework, [detail.code]).then((text) => points.append(text));
@@ -180,6 +202,7 @@ async function showWork(homework, notice = "") {
 /** If another tab has answered a question or finished the lesson, continues from there. @param {Homework} homework */
 function syncWithOtherTabs(homework) {
   const { codes, answers } = homework.work;
+  showRisk(homework);
   if (!currentLesson) return;
   if (currentLesson.index < codes.length || answers !== currentLesson.answers) {
     showWork(homework, ", with your answers from another tab");
