@@ -5,6 +5,7 @@ use raft::Flaw;
 use web_sys::HtmlElement;
 use yew::Callback;
 
+use crate::drafts::Drafts;
 use crate::link::SessionLink;
 
 /// A side effect; the app carries it out.
@@ -38,6 +39,10 @@ pub enum SideEffect {
     FullScreen(bool),
     /// Save the visitor's learning progress in the browser's storage.
     SaveProgress,
+    /// Save the drafts that have changed.
+    SaveDrafts,
+    /// Call the given function, which stores the given figure and returns whether that has worked. Its code is in a lazy chunk.
+    SaveFigure(fn(&Drafts, u32, &str) -> bool, u32, String),
     /// Call the given function, which uses the browser's storage, with the given string. The function is passed as a pointer so that its
     /// code stays in a lazily loaded chunk, out of the main bundle.
     UseStorage(fn(&mut Player, &str) -> Option<SideEffect>, String),

@@ -1,4 +1,4 @@
-//! Replaces the player's run with another run.
+//! Replaces the player's run with another run. The visitor can undo that, unless the caller uses [`Player::forget_replaced_run`].
 
 mod placed;
 
@@ -12,10 +12,10 @@ use crate::Player;
 use crate::account::Account;
 use crate::changed::Changed;
 use crate::event::PlayerEvent;
-use crate::origin::Origin;
 use crate::playback::Motion;
-use crate::reading::{OpenScenario, Reading};
+use crate::reading::{OpenScenario, Reading, ReplacedRun, SuspendedLesson};
 use crate::run::{fresh, start_of};
+use crate::scene::Scene;
 use crate::selection::Selected;
 
 impl Player {
@@ -41,7 +41,65 @@ impl Player {
         self.release();
         let server = self.selected_server().filter(|server| run.world().host(*server).is_some());
         (self.inspection.selection, self.changed) = (server.map(Selected::Server), Changed::default());
-        self.replace_run(run, reading);
+        let suspended = self.exchange_run(run, reading);
+        self.keep_replaced_run(suspended, false);
+    }
+
+    /// Only the latest replaced run is kept, so that memory doesn't grow.
+    fn keep_replaced_run(&mut self, mut suspended: SuspendedLesson, is_undone: bool) {
+        suspended.reading.replaced = None;
+        self.reading.replaced =
+            Some(Box::new(ReplacedRun { suspended, request: self.request.text.clone(), is_undone }));
+    }
+
+    /// Makes the start of the current run final. This is for moving between lessons, and for the host page's calls.
+    pub fn forget_replaced_run(&mut self) {
+        self.reading.replaced = None;
+    }
+
+    /// Whether the next undo returns to the run that this run has replaced.
+    pub fn can_undo_start(&self) -> bool {
+        !self.can_undo() && self.reading.replaced.as_ref().is_some_and(|replaced| !replaced.is_undone)
+    }
+
+    /// Whether the next redo returns to the run whose start was undone.
+    pub fn can_redo_start(&self) -> bool {
+        !self.can_redo() && self.reading.replaced.as_ref().is_some_and(|replaced| replaced.is_undone)
+    }
+
+    /// Undoes or redoes the start of a run.
+    pub fn return_to_replaced_run(&mut self) {
+        let Some(replaced) = self.reading.replaced.take() else { return };
+        self.stop();
+        self.deselect();
+        let left = self.resume(replaced.suspended);
+        self.keep_replaced_run(left, !replaced.is_undone);
+        self.request.text = replaced.request;
+        self.scene = Scene::Frame;
+    }
+
+    /// Switches to `run`, and returns the current run with all that [`Player::resume`] needs.
+    pub(crate) fn exchange_run(&mut self, run: Experiment, reading: Reading) -> SuspendedLesson {
+        let next_caption = self.caption.for_next_run();
+        SuspendedLesson {
+            start: self.start,
+            reading: std::mem::take(&mut self.reading),
+            undo: std::mem::take(&mut self.undo),
+            compare: self.branches.take(),
+            caption: std::mem::replace(&mut self.caption, next_caption),
+            origin: std::mem::take(&mut self.origin),
+            run: self.replace_run(run, reading),
+        }
+    }
+
+    /// Returns to a suspended run, paused. The result is the run that was shown until now.
+    pub(crate) fn resume(&mut self, lesson: SuspendedLesson) -> SuspendedLesson {
+        self.set_playing(false);
+        let left = self.exchange_run(lesson.run, lesson.reading);
+        (self.start, self.undo, self.branches, self.caption) =
+            (lesson.start, lesson.undo, lesson.compare, lesson.caption);
+        self.origin = lesson.origin;
+        left
     }
 
     /// Starts a run that already has a history. The run stays at its current moment, and the visitor can still go back to earlier moments.
@@ -52,17 +110,14 @@ impl Player {
     }
 
     /// Replaces the run, resets the state that belonged to the old one, and returns the old one.
-    pub(crate) fn replace_run(&mut self, mut run: Experiment, reading: Reading) -> Experiment {
+    fn replace_run(&mut self, mut run: Experiment, reading: Reading) -> Experiment {
         Account::attach_to(&mut run);
         self.caption.chosen_episode = None;
-        self.origin = Origin::Playground;
         (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
-        (self.undo, self.branches, self.inspection.spotlight, self.inspection.cell, self.inspection.asked) =
-            Default::default();
+        (self.inspection.spotlight, self.inspection.cell, self.inspection.asked) = Default::default();
         (self.playback.remainder, self.playback.quiet_us) = (0, 0);
         self.playback.recording_end = None;
         self.playback.reset_reading_time();
-        self.caption = self.caption.for_next_run();
         self.events.push(PlayerEvent::RunBegan);
         std::mem::replace(&mut self.run, run)
     }
@@ -83,12 +138,11 @@ impl Player {
         if !self.has_scenario() {
             self.free_setup = Some(self.world().setup().clone());
         }
-        let before = self.reading.text().cloned();
         match opened {
             Some(opened) => self.begin_reading(run, Reading { opened: Some(opened), ..Reading::default() }),
             None => self.begin(run),
         }
-        self.events.push(PlayerEvent::Opened(before));
+        self.events.push(PlayerEvent::Opened);
         self.playback.motion = Motion::Paused;
     }
 
@@ -97,6 +151,7 @@ impl Player {
         let scenario = self.run.scenario().clone();
         let (opened, answers) = (self.reading.opened.clone(), std::mem::take(&mut self.reading.answers));
         self.begin_full_scenario(scenario, opened);
+        self.forget_replaced_run();
         self.reading.answers = answers;
     }
 }

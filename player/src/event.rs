@@ -1,7 +1,5 @@
 //! The events that a player emits for its views.
 
-use std::rc::Rc;
-
 use raft::Time;
 use sim::{Flight, MessageAction, MessageId, World};
 
@@ -10,8 +8,8 @@ use sim::{Flight, MessageAction, MessageId, World};
 pub enum PlayerEvent {
     /// Another run has begun, so nothing that a view knows about the previous run applies.
     RunBegan,
-    /// A scenario was opened. The value is the text of the scenario that was open before, if any.
-    Opened(Option<Rc<str>>),
+    /// A scenario was opened.
+    Opened,
     /// A session (a saved run) was opened. The values are where the session came from, and the lines of the session that store the state of
     /// the views.
     Reopened(SessionSource, Vec<String>),
@@ -82,13 +80,15 @@ pub enum SessionSource {
     /// The state that an embedded playground saved when the host page removed its element. The element has since been inserted again, and
     /// nobody can have changed the state in between.
     Return,
+    /// A figure that the visitor has edited earlier, and has chosen from a menu.
+    Figure,
     /// The host page (the page that embeds the playground). Its sessions and scenarios aren't subject to any restrictions.
     HostPage,
 }
 
 impl SessionSource {
-    /// Whether this source restores the visitor's own session, after a reload or after the playground was inserted into its page again.
+    /// Whether this source restores the visitor's own session, and not a session that someone has shared.
     pub fn is_restore(self) -> bool {
-        matches!(self, SessionSource::Reload | SessionSource::Return)
+        matches!(self, SessionSource::Reload | SessionSource::Return | SessionSource::Figure)
     }
 }

@@ -174,6 +174,9 @@ impl Player {
         let host_requests = std::mem::take(&mut self.host_requests);
         self.reopen(run);
         self.host_requests = host_requests;
+        if !matches!(source, SessionSource::File | SessionSource::Figure) {
+            self.forget_replaced_run();
+        }
         let notices = self.notices.count();
         self.restore_view(view, source);
         self.opening.sync(self.runs);
@@ -208,6 +211,7 @@ impl Player {
             SessionSource::Link | SessionSource::HostPage => "this link",
             SessionSource::File => "this file",
             SessionSource::Reload => "your session from before the reload",
+            SessionSource::Figure => "this figure",
             SessionSource::Return => "your earlier session",
         };
         self.notify(format!("Can't open {what}: {error}"));
@@ -219,6 +223,7 @@ fn version_warning(source: SessionSource, skipped: &[(Time, Instruction)]) -> St
     let since = match source {
         SessionSource::Link | SessionSource::HostPage => "this link was made",
         SessionSource::File => "this file was saved",
+        SessionSource::Figure => "this figure was edited",
         SessionSource::Reload | SessionSource::Return => "this page was last loaded",
     };
     let mut text = format!("Raft Playground has changed since {since}, so this run may differ");

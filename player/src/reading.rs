@@ -19,6 +19,7 @@ use sim::{BranchId, Moment};
 
 use crate::branches::BranchComparison;
 use crate::explain::caption::Caption;
+use crate::origin::Origin;
 use crate::progress::ReviewItem;
 use crate::replay::{Replay, Rerun};
 use crate::undo::Undo;
@@ -45,6 +46,7 @@ pub struct Reading {
     pub(crate) is_finished: bool,
     /// The suspended lesson, if the current run is a detour for a wrong answer or a replay of the lesson's task.
     pub(crate) aside: Option<Box<Aside>>,
+    pub(crate) replaced: Option<Box<ReplacedRun>>,
     /// In free play, the latest replay of the visitor's actions without the flaws.
     pub(crate) rerun: Option<Box<Rerun>>,
     /// Whether the run shows the servers that a learner has implemented, rather than a scenario.
@@ -245,4 +247,14 @@ pub(crate) struct SuspendedLesson {
     pub(crate) undo: Undo,
     pub(crate) compare: Option<Box<BranchComparison>>,
     pub(crate) caption: Caption,
+    pub(crate) origin: Origin,
+}
+
+/// The run that the current run has replaced, so that *Undo* can bring it back.
+pub(crate) struct ReplacedRun {
+    pub(crate) suspended: SuspendedLesson,
+    /// The text of the visitor's next request.
+    pub(crate) request: String,
+    /// Whether it was *Undo* that replaced this run. *Redo* then brings it back.
+    pub(crate) is_undone: bool,
 }

@@ -5,13 +5,13 @@ use experiment::{Session, SessionError};
 use lessons::Lesson;
 use raft::{ClientId, LogIndex, ServerId, Time};
 use scenario::focus::{Placed, placed_in, with_comments};
-use scenario::{Question, Scenario};
+use scenario::{Question, QuizAnswer, Scenario};
 use sim::{MessageId, Moment};
 
 use crate::event::{PlayerEvent, SessionSource};
 use crate::explain::spotlight::{Spotlight, moment_of};
 use crate::playback::{Motion, Speed};
-use crate::reading::OpenScenario;
+use crate::reading::{OpenScenario, Phase};
 use crate::scene::Scene;
 use crate::selection::{LogCell, Opened, Selected};
 use crate::servers::all_servers;
@@ -23,6 +23,11 @@ pub const MAX_NOTE_LENGTH: usize = 200;
 /// The prefixes of the view state lines that store a scenario's comments (see `docs/sessions.md`).
 const FOCUS_LINE: &str = "focus ";
 const SUMMARY_LINE: &str = "summary ";
+const ABOUT_LINE: &str = "about ";
+/// Stands for *Show answer* in a line with an answer.
+const SHOWN: &str = "shown";
+/// Marks the question that is asked again after a detour.
+const AGAIN: &str = "again";
 
 impl Player {
     /// Serializes the session for a link, a file or a reload. `view` contains additional lines of UI state that the caller wants to save;
@@ -90,6 +95,48 @@ impl Player {
         lines.into_iter().flatten()
     }
 
+    /// The lines with the reader's answers, oldest first. They are for the reader's own session, and not for links. A student's answers
+    /// are left out, because the homework keeps them.
+    pub fn lines_of_answers(&self) -> Vec<String> {
+        let (run, reading) = match (&self.reading.aside, &self.reading.phase) {
+            (Some(aside), _) => (&aside.lesson.run, &aside.lesson.reading),
+            (None, Phase::Trying(trial)) => (&trial.0.run, &trial.0.reading),
+            (None, _) => (&self.run, &self.reading),
+        };
+        if self.student().is_some() {
+            return Vec::new();
+        }
+        let answers = &reading.answers;
+        let asked: Vec<u32> = run.scenario().questions().map(|question| question.line).collect();
+        let line = |(line, words): (u32, String)| {
+            Some(format!("answer {} {words}", asked.iter().position(|other| *other == line)? + 1))
+        };
+        let words = |(line, answer): &(u32, Option<QuizAnswer>)| {
+            (*line, answer.map_or_else(|| SHOWN.to_owned(), |answer| answer.to_string()))
+        };
+        let again = answers.reopened.map(|line| (line, AGAIN.to_owned()));
+        answers.given.iter().chain(&answers.retried).map(words).chain(again).filter_map(line).collect()
+    }
+
+    /// Restores an answer from what follows the keyword of its line, such as `2 S1 S3`.
+    fn restore_answer(&mut self, words: &str) -> Option<()> {
+        let (number, words) = words.split_once(' ')?;
+        let question = self.run.scenario().questions().nth(number.parse::<usize>().ok()?.checked_sub(1)?)?;
+        let answers = &mut self.reading.answers;
+        let answer = match words {
+            AGAIN => {
+                answers.reopened = Some(question.line);
+                return Some(());
+            }
+            SHOWN => None,
+            words => Some(question.read(words)?),
+        };
+        let list =
+            if answers.to(question.line).is_some() { &mut answers.retried } else { &mut answers.given };
+        list.push((question.line, answer));
+        Some(())
+    }
+
     /// The lesson that a serialized session refers to, if any. [`Player::restore_view`] compares the run with that lesson's text.
     pub fn lesson_in_session(text: &str) -> Option<&'static Lesson> {
         text.lines().find_map(|line| Lesson::named(line.strip_prefix("lesson ")?.trim_end()))
@@ -108,8 +155,12 @@ impl Player {
         };
         let comments: Vec<Placed> = view.iter().filter_map(placed).collect();
         let summary = view.iter().find_map(|line| line.strip_prefix(SUMMARY_LINE)).unwrap_or_default();
-        if self.has_scenario() && !(comments.is_empty() && summary.is_empty()) {
-            let opened = OpenScenario::of_printed_text(printed_with(self.run.scenario(), &comments, summary));
+        let about = view.iter().find_map(|line| line.strip_prefix(ABOUT_LINE));
+        if self.has_scenario() && (!comments.is_empty() || !summary.is_empty() || about.is_some()) {
+            let first_line = about.map_or_else(String::new, |about| format!("# {about}\n"));
+            let opened = OpenScenario::of_printed_text(
+                first_line + &printed_with(self.run.scenario(), &comments, summary),
+            );
             // With the comments added, the text may exceed the maximum length of a scenario and fail to parse.
             if opened.whole.is_some() {
                 self.reading.opened = Some(opened);
@@ -171,6 +222,7 @@ impl Player {
                 ("step", step) => self.select_stop(step.parse().unwrap_or_default()),
                 ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
                 _ if !source.is_restore() => {}
+                ("answer", words) if self.student().is_none() => _ = self.restore_answer(words),
                 ("presents", _) => self.shows.to_class = true,
                 ("plays", _) => self.playback.motion = Motion::Playing,
                 _ => {}
@@ -193,8 +245,8 @@ pub fn moment_at_start_of(words: &str) -> Option<(Moment, &str)> {
     Some((Moment { events, at }, words.next().unwrap_or_default()))
 }
 
-/// Builds the lines of view state that store the `# focus` comments and the closing summary of `text`. If `scenario` doesn't include
-/// the solution, the solution's comments are left out too.
+/// Builds the lines of view state that store the description, the `# focus` comments and the closing summary of `text`. If `scenario`
+/// doesn't include the solution, the solution's comments are left out too.
 pub fn comments_for_view(text: &str, scenario: &Scenario) -> Vec<String> {
     let steps = scenario.statements().filter(|statement| statement.is_step()).count();
     let comments = placed_in(text).into_iter().filter(|comment| comment.step <= steps);
@@ -202,6 +254,8 @@ pub fn comments_for_view(text: &str, scenario: &Scenario) -> Vec<String> {
         comments.map(|comment| format!("{FOCUS_LINE}{} {}", comment.step, comment.words)).collect();
     let summary = lessons::known(text).replace(char::is_control, " ");
     lines.extend((steps > 0 && !summary.is_empty()).then(|| format!("{SUMMARY_LINE}{summary}")));
+    let about = lessons::about(text).replace(char::is_control, " ");
+    lines.extend((!about.is_empty()).then(|| format!("{ABOUT_LINE}{about}")));
     lines
 }
 

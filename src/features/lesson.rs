@@ -43,7 +43,7 @@ struct Votes {
 
 impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, screen: &mut Screen) {
-        if let PlayerEvent::Opened(_) | PlayerEvent::Reopened(..) = event {
+        if let PlayerEvent::Opened | PlayerEvent::Reopened(..) = event {
             *self = State { gone_on: self.gone_on, first_run: self.first_run, ..State::default() };
             record_lesson(player, screen);
         }

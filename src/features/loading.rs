@@ -92,7 +92,7 @@ impl CommandHandler<State> for Command {
 impl State {
     pub(super) fn cancel(&mut self, screen: &mut Screen) {
         self.held.clear();
-        (self.failure, self.has_retried, screen.is_unpacking) = (None, false, false);
+        (self.failure, self.has_retried, screen.location.is_unpacking) = (None, false, false);
     }
 
     fn has_banner(&self) -> bool {

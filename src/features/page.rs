@@ -33,6 +33,7 @@ impl Page {
         let screen = &mut page.screen;
         (screen.panels, screen.tab, screen.allowed) =
             (options.panels, options.panels.first_tab(), options.controls.clone());
+        screen.drafts = options.drafts.clone();
         screen.shows_tools = options.names_panels && !options.present;
         screen.motion.has_autoplay = options.autoplay.is_some();
         // If the host page's scenario can't be opened, show it in the editor, so that its author sees the errors.
@@ -45,12 +46,12 @@ impl Page {
             page.begin_at(route, options);
         }
         if let Some(form) = &options.plan {
-            page.screen.then(super::plan::Command::Open(form.clone()));
+            page.screen.then(super::plan::Command::Arrive(form.clone()));
         }
         if let Some(logs) = &options.logs {
-            page.screen.then(exam::Command::Open(logs.clone()));
+            page.screen.then(exam::Command::Arrive(logs.clone()));
         }
-        page.change(|_| {});
+        page.change(Player::forget_replaced_run);
         page
     }
 
@@ -101,7 +102,7 @@ impl Page {
             let runs = self.player.runs();
             let sequel = Sequel::of(&command);
             let events = self.player.world().events();
-            self.update_for_host(command, out);
+            self.execute(command, out);
             if runs != self.player.runs() && !self.player.keeps_card_of_session() {
                 self.uncover();
             }
@@ -118,8 +119,18 @@ impl Page {
 
     /// Runs a command of the host page and adds its side effects to `out`. Locks and availability aren't checked.
     pub fn update_for_host(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
-        let scene = self.player.scene;
         let command = command.into();
+        // A download that ends, and a frame, may complete something that the visitor has begun.
+        let is_own = !matches!(command, Command::Loading(_) | Command::Time(_));
+        let runs = self.player.runs();
+        self.execute(command, out);
+        if is_own && runs != self.player.runs() {
+            self.player.forget_replaced_run();
+        }
+    }
+
+    fn execute(&mut self, command: Command, out: &mut Vec<SideEffect>) {
+        let scene = self.player.scene;
         let has_ended = matches!(command, Command::Loading(loading::Command::Ended(..)));
         match command {
             Command::Time(time::Command::Pass(elapsed_us)) => self.tick(elapsed_us),
@@ -212,7 +223,10 @@ impl Page {
         let is_decorative =
             player.scene == Scene::Welcome && screen.motion.is_reduced && !player.has_changed_run();
         let is_choosing = screen.has_any_dialog() || features.cluster.awaits_choice(player, screen);
-        player.set_waiting(is_choosing || screen.is_unpacking || is_decorative);
+        player.set_waiting(is_choosing || screen.location.is_unpacking || is_decorative);
+        if screen.drafts.take_change() {
+            screen.effects.push(SideEffect::SaveDrafts);
+        }
         if std::mem::take(&mut screen.preferences.has_changed) {
             let mut lines = Vec::new();
             features.each().for_each(|feature| feature.preferences(player, screen, &mut lines));
@@ -257,10 +271,10 @@ impl Page {
         self.screen.session(&self.player)
     }
 
-    /// The session to restore after a reload. Unlike a shared link, it includes the figure captions that the visitor is still editing.
+    /// The session to restore after a reload. Unlike a shared link, it includes the visitor's answers, and the figure that they are editing.
     pub(crate) fn own_session(&self) -> Result<String, SessionError> {
         let draft = self.features.each().find_map(Feature::draft).unwrap_or(&self.unclaimed_draft);
-        self.screen.session_with_draft(draft, &self.player)
+        self.screen.session_with_draft(&[&self.player.lines_of_answers(), draft].concat(), &self.player)
     }
 
     /// The index of the current step, if that step has a question to answer or a task to solve.

@@ -10,7 +10,7 @@
 //! | loading on first use | [`part`], [`need`], [`views`] |
 //! | the screen space that a lesson needs | `plan` |
 //! | when to redraw | `pane`, `pace` |
-//! | views and inputs | `draw`, `art`, `timer_arc`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
+//! | views and inputs | `draw`, `art`, `timer_arc`, `card`, `classes`, `editor`, `draft_bar`, `request`, `local`, [`filter`] |
 //! | settings of the simulated world | [`dial`], [`quantity`], `typed` |
 
 pub(crate) mod action_menu;
@@ -23,6 +23,7 @@ pub mod command;
 pub(crate) mod context;
 pub mod controls;
 pub mod dial;
+pub(crate) mod draft_bar;
 pub(crate) mod draw;
 pub(crate) mod earlier_figures;
 pub(crate) mod editor;

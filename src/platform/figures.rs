@@ -5,17 +5,16 @@
 //! time of the last edit in milliseconds since 1970, a line with the title, and the saved run (session).
 
 use js_sys::Date;
-use language::translatable;
 use wasm_bindgen::JsValue;
 
 use super::preferences;
+use crate::drafts::Drafts;
 use crate::effect::SideEffect;
 
 const KEY: &str = "raft-playground figure ";
 /// The size limit for all stored figures together. It leaves room in the browser's storage for the learning progress and for the programs
 /// that the visitor writes in *Write Raft*. A typical figure takes 2,000 bytes.
 const MAX_BYTES: usize = 1_000_000;
-const NOT_STORED: &str = translatable("This browser can't store your figure. To keep it, copy its link");
 
 #[derive(PartialEq)]
 pub(crate) struct StoredFigure {
@@ -26,10 +25,10 @@ pub(crate) struct StoredFigure {
 }
 
 impl StoredFigure {
-    fn parse(key: &str, text: &str) -> Option<StoredFigure> {
+    fn parse(key: &str, suffix: &str, text: &str) -> Option<StoredFigure> {
         let mut lines = text.splitn(3, '\n');
         Some(StoredFigure {
-            id: key.strip_prefix(KEY)?.parse().ok()?,
+            id: key.strip_prefix(KEY)?.strip_suffix(suffix)?.parse().ok()?,
             edited_ms: lines.next()?.parse().ok()?,
             title: lines.next()?.to_owned(),
             session: lines.next()?.to_owned(),
@@ -44,23 +43,24 @@ impl StoredFigure {
     }
 }
 
-/// All stored figures, the most recently edited first.
-pub(crate) fn all() -> Vec<StoredFigure> {
+/// The figures of the playground whose keys end with `suffix`, the most recently edited first.
+pub(crate) fn all(suffix: &str) -> Vec<StoredFigure> {
+    let stored = preferences::starting_with(KEY);
     let mut figures: Vec<_> =
-        preferences::all().iter().filter_map(|(key, text)| StoredFigure::parse(key, text)).collect();
+        stored.iter().filter_map(|(key, text)| StoredFigure::parse(key, suffix, text)).collect();
     figures.sort_by_key(|figure| std::cmp::Reverse(figure.edited_ms));
     figures
 }
 
-/// The side effect that stores a figure. If the storage is full, it notifies the visitor instead of deleting other figures.
+/// The side effect that stores a figure.
 pub(crate) fn store(id: u32, title: &str, session: &str) -> SideEffect {
-    let text = format!("{}\n{session}", title.replace('\n', " "));
-    SideEffect::of_part(move |_, notify| {
-        let used: usize = all().iter().filter(|other| other.id != id).map(|other| other.session.len()).sum();
-        let is_stored = used + text.len() <= MAX_BYTES
-            && preferences::write(&format!("{KEY}{id}"), &format!("{}\n{text}", Date::now() as u64));
-        if !is_stored {
-            notify.emit(NOT_STORED);
-        }
-    })
+    SideEffect::SaveFigure(write, id, format!("{}\n{session}", title.replace('\n', " ")))
+}
+
+/// If there is no room, this fails instead of deleting other figures.
+fn write(drafts: &Drafts, id: u32, text: &str) -> bool {
+    let key = format!("{KEY}{id}{}", drafts.suffix());
+    let others = preferences::starting_with(KEY).into_iter().filter(|(other, _)| *other != key);
+    let used: usize = others.map(|(_, figure)| figure.len()).sum();
+    used + text.len() <= MAX_BYTES && preferences::write(&key, &format!("{}\n{text}", Date::now() as u64))
 }

@@ -13,7 +13,7 @@ use crate::architecture::feature_of;
 use crate::source::{APP, Module, Modules, Names, circle, items, read};
 
 /// The parts of `src`, each of which uses only the later ones.
-const LAYERS: [&str; 14] = [
+const LAYERS: [&str; 15] = [
     "element",
     "sandbox",
     "app",
@@ -27,6 +27,7 @@ const LAYERS: [&str; 14] = [
     "effect",
     "link",
     "control",
+    "drafts",
     "text",
 ];
 

@@ -309,6 +309,7 @@ async fn define_once() {
             false,
             None,
             false,
+            None,
             Function::new_no_args(""),
         )
         .into()

@@ -13,6 +13,7 @@ import { documentParsed, INTERFACE_VERSION, Run, shownSeed } from "./run.js";
 import { element, loading, sheetsHiding } from "./screens.js";
 import { SETTINGS } from "./setting-names.js";
 import { watchSight } from "./sight.js";
+import { draftHome } from "./storage.js";
 import { firstViews } from "./views.js";
 /** @import { Playground, Program, RunContext, StartOptions } from "./types.js" */
 
@@ -153,7 +154,8 @@ export class PlaygroundRun extends Run {
     const query = settings.query(program.settings(), this.#options.seed);
     this.#hideLocked(program, query);
     const { scenarioText, page, ownsAddress, site, welcomes } = settings;
-    const playground = program.mount(container, query, scenarioText, page, ownsAddress, site, welcomes, this.#onEvent);
+    const home = draftHome(host, settings);
+    const playground = program.mount(container, query, scenarioText, page, ownsAddress, site, welcomes, home, this.#onEvent);
     this.#playground = playground;
     followPrinting(host, container, () => playground.set_printing(isPrinting(), ownsAddress && window !== parent), signal);
     watchSight(host, container, (isVisible) => playground.show(isVisible), signal);

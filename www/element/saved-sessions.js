@@ -1,5 +1,6 @@
 // Saves a playground's session, so that the visitor loses nothing to a reload, an update, a panic, or a host page that removes the
 // element for a while.
+import { isReturn } from "./storage.js";
 /** @import { Settings } from "./settings.js" */
 /** @import { Playground, StartOptions } from "./types.js" */
 
@@ -70,9 +71,8 @@ export class SavedSessions {
     const interrupted = this.atRemoval ?? inStorage((storage) => take(storage, this.#updateKey));
     if (interrupted) return (playground) => playground.reopen(interrupted, true);
     if (!this.#settings.ownsAddress) return undefined;
-    const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
     // A reload for a newer version must not find the session of an earlier visit.
-    if (!["reload", "back_forward"].includes(navigation?.type)) this.forgetForReload();
+    if (!isReturn()) this.forgetForReload();
     const reloaded = inStorage((storage) => storage.getItem(reloadKey()));
     if (!reloaded) return location.hash ? (playground) => playground.open(location.hash) : undefined;
     this.#checkpoint = this.#withSettings(reloaded);

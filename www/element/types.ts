@@ -16,6 +16,7 @@ export interface Program {
     hasAddress: boolean,
     site: string | undefined,
     welcomes: boolean,
+    home: { embed: string | undefined; isReturn: boolean; isForgotten: boolean },
     onEvent: (type: string, json: string) => void,
   ): Playground;
   prepare(query: string, text: string | undefined, forGuests: boolean): Promise<void>;
@@ -30,7 +31,7 @@ export interface Program {
   check_codes(file: Uint8Array, past: string, passes: Uint8Array, separator: string, link: string): Promise<string>;
   unfinished_code(lesson: string, number: string, answers: string): Promise<string | undefined>;
   written_code(task: string, number: string, text: string): Promise<string | undefined>;
-  transfer_progress(file?: string): Promise<string>;
+  transfer_progress(file?: string, student?: string): Promise<string>;
   install_language(catalog: string): void;
   number_instance(instance: number): void;
   set_worker(create: () => Worker): void;

@@ -78,7 +78,7 @@ export class WriteRun extends Run {
       codeFor: async (task, number, text) => (await program.get()).written_code(task, number, text),
       onResult: this.#onResult,
       onLoadError: () => void upgrade(this, true),
-      transfer: async (file) => (await program.get()).transfer_progress(file),
+      transfer: async (file) => (await program.get()).transfer_progress(file, settings.get("for") ?? undefined),
       emit: (type, detail) => this.emit(type, detail),
     });
     this.onAbort(stop);

@@ -10,6 +10,8 @@ const MAX_LENGTH = 2e7;
 /** Under this key is a digest of the work that was added, so that an old bookmark doesn't offer it again. */
 const BROUGHT = `${OURS}brought`;
 const WORK = /^raft-playground (progress|write|homework)(?: (.+))?$/;
+/** These are only added under keys that are free. */
+const DRAFT = /^raft-playground (draft|figure) /;
 const PREFERENCES = [`${OURS}language`, `${OURS}habits`];
 
 const by = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -25,7 +27,7 @@ export async function arrive(luggage, { top, version, orderCopy }) {
     .then((text) => ({ ...JSON.parse(text) }))
     .catch(() => undefined);
   const own = storedData();
-  const work = Object.entries(data ?? {}).filter(([key]) => WORK.test(key));
+  const work = Object.entries(data ?? {}).filter(([key]) => WORK.test(key) || DRAFT.test(key));
   // Browsers list their keys in any order.
   const digest = await digestOf(new TextEncoder().encode(JSON.stringify(work.toSorted())));
   const isHere = own[BROUGHT] === digest || (work.every(([key, text]) => text === own[key]) && !luggage.has("copy"));
@@ -38,6 +40,7 @@ export async function arrive(luggage, { top, version, orderCopy }) {
   };
   const bring = async () => {
     for (const key of PREFERENCES) if (data?.[key] && !own[key]) localStorage.setItem(key, data[key]);
+    for (const [key, text] of work) if (DRAFT.test(key) && !(key in own)) localStorage.setItem(key, text);
     await add(work, `${top}${version}/files.js`);
     if (luggage.has("copy")) await orderCopy();
     localStorage.setItem(BROUGHT, digest);

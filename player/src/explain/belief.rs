@@ -154,7 +154,7 @@ impl Grounds {
             Grounds::Votes(voters) if voters.is_empty() => tr!("No other server has said Yes yet."),
             Grounds::Votes(voters) => tr!("It got a Yes from {}.", text::servers(voters)),
             Grounds::HearsLeader => tr!(
-                "A follower knows only its own log. The blue ring is a timer that resets with each heartbeat."
+                "A follower knows only its own log. The ring around it is a timer that resets with each heartbeat."
             ),
             Grounds::Waits(Some(vote)) => {
                 tr!("It voted for {vote} in this term and is waiting to hear from a leader.")

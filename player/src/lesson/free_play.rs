@@ -1,5 +1,4 @@
-//! Keeps the suspended runs that the visitor can return to in free play. There are two: the run from before *Start again*, and the
-//! visitor's own run during a *Show me* demonstration.
+//! *Start again* in free play, and the *Show me* demonstrations, during which the visitor's own run is suspended.
 
 use experiment::Experiment;
 use raft::Flaw;
@@ -9,11 +8,10 @@ use crate::reading::SuspendedLesson;
 use crate::run::{at_zero, with_value};
 use crate::{NextRequest, Player, Speed};
 
-/// The suspended runs that the visitor can return to. Each is stored with the number (`Player::runs`) of the run that replaced it. When a
-/// further run begins, the number no longer matches, and the suspended run can't be resumed.
 #[derive(Default)]
 pub(crate) struct FreePlay {
-    previous: Option<(u64, Box<(SuspendedLesson, String)>)>,
+    /// The visitor's own run, with the number (`Player::runs`) of the demonstration. When a further run begins, the number no longer
+    /// matches, and the visitor's run can't be resumed.
     own: Option<(u64, Box<OwnRun>)>,
 }
 
@@ -25,7 +23,7 @@ struct OwnRun {
 }
 
 impl Player {
-    /// Restarts the run. In free play, the restart switches all flaws off, and can be undone.
+    /// Restarts the run. In free play, the restart switches all flaws off.
     pub fn start_again(&mut self) {
         self.end_demonstration();
         if !self.is_free_play() {
@@ -35,26 +33,10 @@ impl Player {
         let mut setup = self.world().setup().clone();
         Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));
         // Other new runs skip the wait for the first timeout, but this one is for showing why an election begins.
-        let previous = self.suspend_for(at_zero(setup));
-        self.start = self.run.moment();
-        let request = std::mem::replace(&mut self.request.text, NextRequest::default().text);
-        self.lesson.free_play.previous = Some((self.runs, Box::new((previous, request))));
+        self.begin(at_zero(setup));
+        self.request.text = NextRequest::default().text;
         self.deselect();
         self.set_playing(false);
-    }
-
-    /// Whether the next undo returns to the run before *Start again*.
-    pub fn can_undo_start(&self) -> bool {
-        !self.can_undo() && self.lesson.free_play.previous.as_ref().is_some_and(|(run, _)| *run == self.runs)
-    }
-
-    /// Returns to the run before *Start again*.
-    pub fn undo_start(&mut self) {
-        if let Some((_, previous)) = self.lesson.free_play.previous.take() {
-            let (run, request) = *previous;
-            self.resume(run);
-            self.request.text = request;
-        }
     }
 
     /// Suspends the visitor's run and starts a healthy cluster of five servers, in which every *Show me* demonstration works.
@@ -78,9 +60,6 @@ impl Player {
         {
             self.deselect();
             self.resume(own.suspended);
-            // The run from before *Start again* can only be restored while its stored number equals `runs`. Starting and ending the
-            // demonstration each incremented `runs`, so add 2 to the stored number.
-            self.lesson.free_play.previous.iter_mut().for_each(|(run, _)| *run += 2);
             self.request = own.request;
             self.set_speed(own.speed);
             self.set_playing(own.was_playing);

@@ -95,6 +95,7 @@ impl Player {
                 questions().map(|question| (question.line, variant.choice_order(question))).collect();
             let opened = OpenScenario { text: variant.text.into(), answer_key, choice_orders, ..opened };
             self.begin_scenario(scenario, Some(opened));
+            self.forget_replaced_run();
         }
     }
 
@@ -154,6 +155,7 @@ impl Player {
         if let Err(errors) = self.begin_text(text) {
             self.notify(errors.to_string());
         }
+        self.forget_replaced_run();
     }
 
     fn report_invalid_scenario(&mut self, why: &str) {
@@ -181,6 +183,7 @@ impl Player {
             self.give_up_task();
             let answers = std::mem::take(&mut self.reading.answers);
             self.begin_full_scenario(scenario, opened);
+            self.forget_replaced_run();
             self.reading.answers = answers;
             self.seek(Place::OwnLine(line));
             // Several steps can share this moment. Skip past the steps before the solution, because the reader has already read them.
@@ -201,6 +204,7 @@ impl Player {
         }
         let setup = self.free_setup.take().unwrap_or_default();
         self.begin(fresh(setup));
+        self.forget_replaced_run();
     }
 
     /// Discards the visitor's changes to the run, and returns to the lesson's current step.
@@ -246,13 +250,14 @@ impl Player {
         // When homework is restarted, it keeps the lesson's original setup, because the student's completion code (the proof of having
         // finished) is verified by a replay with that setup. It also keeps the student's first answers, because the completion code
         // contains them.
-        let mut first_answers = Vec::new();
         if is_homework {
-            first_answers = std::mem::take(&mut self.reading.answers.given);
+            let first_answers = std::mem::take(&mut self.reading.answers.given);
+            self.begin_scenario(scenario, opened);
+            self.forget_replaced_run();
+            self.reading.answers.given = first_answers;
         } else {
             scenario.setup = setup;
+            self.begin_scenario(scenario, opened);
         }
-        self.begin_scenario(scenario, opened);
-        self.reading.answers.given = first_answers;
     }
 }

@@ -48,6 +48,7 @@ impl Player {
             ..OpenScenario::default()
         };
         self.begin_scenario(scenario, Some(opened));
+        self.forget_replaced_run();
         self.enter_frame(true);
     }
 }

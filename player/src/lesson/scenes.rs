@@ -10,6 +10,7 @@ impl Player {
     /// Shows the start page. Its cluster uses `setup`, and already has a leader and a stored value.
     pub fn welcome(&mut self, setup: &Setup) {
         self.begin(with_value(setup));
+        self.forget_replaced_run();
         // Suggest a value that differs from the value that all servers already store.
         self.request.text = "set x 8".to_owned();
         (self.scene, self.inspection.selection) = (Scene::Welcome, None);

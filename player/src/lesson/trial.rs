@@ -36,17 +36,6 @@ impl Player {
     pub(super) fn suspend_for(&mut self, run: Experiment) -> SuspendedLesson {
         self.set_playing(false);
         let own = Reading { opened: self.reading.opened.clone(), ..Reading::default() };
-        let (start, reading, undo) =
-            (self.start, std::mem::take(&mut self.reading), std::mem::take(&mut self.undo));
-        let fresh_caption = self.caption.for_next_run();
-        let (compare, caption) = (self.branches.take(), std::mem::replace(&mut self.caption, fresh_caption));
-        SuspendedLesson { run: self.replace_run(run, own), start, reading, undo, compare, caption }
-    }
-
-    pub(super) fn resume(&mut self, lesson: SuspendedLesson) {
-        self.set_playing(false);
-        self.replace_run(lesson.run, lesson.reading);
-        (self.start, self.undo, self.branches, self.caption) =
-            (lesson.start, lesson.undo, lesson.compare, lesson.caption);
+        self.exchange_run(run, own)
     }
 }

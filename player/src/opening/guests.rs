@@ -23,6 +23,7 @@ impl Player {
         while run.step() {}
         let wrong = first_failure(&run).map(Destination::Moment);
         self.reopen(run);
+        self.forget_replaced_run();
         self.reading.has_guests = true;
         let destination = at.map(Destination::Time).or(wrong).unwrap_or(Destination::End);
         self.start_jump(destination, Jump { keeps_playing: plays, ..Jump::default() });

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
+use super::homework::is_same_student;
+
 /// The key under which the browser stores a learner's Raft code. In homework, the key is followed by a space and the student's number.
 const KEY: &str = "raft-playground write";
 /// The prefix of each line of a progress file that holds a learner's Raft code.
@@ -22,11 +24,14 @@ pub(super) fn tasks(stored: &str) -> Map<String, Value> {
 }
 
 /// Converts the value that the browser stores under `key` to lines of a progress file. Returns an empty string if `key` isn't one of the
-/// keys for a learner's Raft code.
-pub(super) fn lines(key: &str, stored: &str) -> String {
+/// keys for a learner's Raft code, or if that code is the homework of a student other than `owner`.
+pub(super) fn lines(key: &str, stored: &str, owner: Option<&str>) -> String {
     let Some(student) = key.strip_prefix(KEY).map(|rest| rest.strip_prefix(' ')) else {
         return String::new();
     };
+    if student.is_some_and(|student| owner.is_none_or(|owner| !is_same_student(student, owner))) {
+        return String::new();
+    }
     let line = |(name, task): (String, Value)| {
         let kept = ["text", "savedAt", "solved", "others"].map(|field| (field, task[field].clone()));
         let fields = [("task", name.into()), ("for", student.into())].into_iter().chain(kept);

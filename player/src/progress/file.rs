@@ -13,6 +13,8 @@ type Stored = BTreeMap<String, String>;
 
 /// The prefix of the line that gives the file's line count, which is used to detect a truncated file.
 const LINES: &str = "lines ";
+/// The prefix of the line that says whose homework the file has.
+const STUDENT: &str = "student ";
 /// The maximum number of lines in a file, which is far more than a learner needs. The limit exists because merging takes quadratic
 /// time.
 const MAX_LINES: usize = 3_000;
@@ -23,12 +25,19 @@ impl LearningProgress {
         text.lines().next().is_some_and(|line| line.trim() == FIRST_LINE)
     }
 
-    /// Builds a progress file from this progress and all the work in the browser's storage.
-    pub fn file(&self, stored: &Stored) -> String {
+    /// The student whose homework belongs in a progress file: `given` if the page has a student number, or else the student who has
+    /// entered their number on the homework page, and hasn't left.
+    pub fn student_of_file(given: Option<&str>, stored: &Stored) -> Option<String> {
+        given.map(str::to_owned).or_else(|| homework::current_student(stored))
+    }
+
+    /// Builds a progress file from this progress and the work in the browser's storage. Of the homework, it has only that of `student`.
+    pub fn file(&self, stored: &Stored, student: Option<&str>) -> String {
         let progress = self.with(stored);
-        let mut rest = progress.text().split_off(FIRST_LINE.len() + 1) + &progress.left_line();
-        rest.extend(stored.iter().filter_map(|(key, text)| homework::line(key, text)));
-        rest.extend(stored.iter().map(|(key, text)| code::lines(key, text)));
+        let mut rest = student.map_or_else(String::new, |student| format!("{STUDENT}{student}\n"));
+        rest += &(progress.text().split_off(FIRST_LINE.len() + 1) + &progress.left_line());
+        rest.extend(stored.iter().filter_map(|(key, text)| homework::line(key, text, student?)));
+        rest.extend(stored.iter().map(|(key, text)| code::lines(key, text, student)));
         format!("{FIRST_LINE}\n{LINES}{}\n{rest}", rest.lines().count() + 2)
     }
 
@@ -68,6 +77,10 @@ impl LearningProgress {
         }
         *self = merged;
         let mut news = news(&before, &self.stored, versions, &homework);
+        if let Some(student) = file.lines().find_map(|line| line.strip_prefix(STUDENT)) {
+            news += language::gap();
+            news += &tr!("The homework in the file is that of student {}.", crate::text::short(student));
+        }
         if homework.has_conflict {
             news += language::gap();
             news += &tr!(
@@ -98,10 +111,10 @@ impl LearningProgress {
     fn merge(&mut self, file: &str) {
         let mut other = LearningProgress::default();
         other.add(file);
-        // A learner can choose a path through the course. If the learner has finished no lesson and still has the default path, ignore
-        // that path, because it isn't a real choice.
-        let has_path = |side: &&LearningProgress| side.has_any() || side.path != Path::default();
-        let path = [&*self, &other].into_iter().filter(has_path).map(|side| side.path).max();
+        // The default path counts only if the learner has chosen it.
+        let chosen =
+            [&*self, &other].into_iter().filter(|side| side.has_chosen_path || side.path != Path::default());
+        let path = chosen.map(|side| side.path).max();
         // `add` lets the data that is added last determine the current test scenarios and the most recently finished lesson. So add this
         // browser's own progress again after the file, to keep this browser's values.
         let own = self.text();
@@ -141,6 +154,7 @@ fn has_meaning(line: &str) -> bool {
     progress.take_left(line);
     // Accept any line that holds *Write Raft* source code or homework. Such a line is validated later, when it is parsed.
     line.starts_with(code::PREFIX)
+        || line.starts_with(STUDENT)
         || line.starts_with(homework::PREFIX)
         || progress.left.is_some()
         || progress.text() != LearningProgress::default().text()

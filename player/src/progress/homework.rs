@@ -1,7 +1,9 @@
 //! Converts homework between browser storage (see `www/homework/student-work.js`) and the lines of a progress file (see
 //! `docs/sessions.md`).
 
-use homework::{Code, SavedAnswers};
+use std::collections::BTreeMap;
+
+use homework::{Code, Number, SavedAnswers};
 use serde_json::{Value, json};
 
 /// The prefix of an assignment's storage key. The rest of the key lists the assignment's lessons.
@@ -26,13 +28,32 @@ pub(super) fn parse(stored: &str) -> Value {
     }
 }
 
-/// Converts the value stored under `key` to a line of a progress file. Returns `None` unless the value is an assignment that a student
-/// has begun.
-pub(super) fn line(key: &str, stored: &str) -> Option<String> {
+/// The student who is using this browser, unless the assignments disagree about that.
+pub(super) fn current_student(stored: &BTreeMap<String, String>) -> Option<String> {
+    let assignments = stored.iter().filter(|(key, _)| key.starts_with(KEY));
+    let mut present = assignments.filter_map(|(_, text)| parse(text)["here"].as_str().map(str::to_owned));
+    let first = present.next()?;
+    present.all(|other| is_same_student(&first, &other)).then_some(first)
+}
+
+/// Whether two student numbers are spellings of the same number, such as `1001` and `01001`.
+pub(super) fn is_same_student(one: &str, other: &str) -> bool {
+    let is_in = |number, cell| Number::typed(number).is_some_and(|number| number.is_in(cell));
+    one == other || is_in(one, other) || is_in(other, one)
+}
+
+/// Converts the value stored under `key` to a line of a progress file, with only the work of `student`. Returns `None` unless the value
+/// is an assignment that this student has begun.
+pub(super) fn line(key: &str, stored: &str, student: &str) -> Option<String> {
     let lessons = key.strip_prefix(KEY)?;
     let homework = parse(stored);
-    let is_begun = !list(&homework["students"]).is_empty();
-    is_begun.then(|| format!("{PREFIX}{}\n", json!({ "lessons": lessons, "stored": homework })))
+    let is_own = |number: &Value| is_same_student(text(number), student);
+    let students: Vec<&Value> =
+        list(&homework["students"]).iter().filter(|work| is_own(&work["number"])).collect();
+    let first = &students.first()?["number"];
+    let here = if is_own(&homework["here"]) { &homework["here"] } else { first };
+    let stored = json!({ "here": here, "students": students });
+    Some(format!("{PREFIX}{}\n", json!({ "lessons": lessons, "stored": stored })))
 }
 
 /// Parses a line, without its prefix, into a storage key and an assignment. Returns `None` if the line is damaged.

@@ -118,19 +118,49 @@ impl Player {
     /// saved by another version of the playground, in which the lesson differed in more than its wording.
     pub(crate) fn recognize_lesson(&mut self, name: &str) {
         let Some(lesson) = Lesson::named(name) else { return };
-        let Some(text) = lesson.loaded_text() else { return };
-        let Ok(whole) = Scenario::parse(text) else { return };
-        let stored = self.run.scenario().lines.iter().map(|line| &line.statement);
-        if whole.lines.iter().take(stored.len()).map(|line| &line.statement).ne(stored) {
-            return;
+        if let Some(opened) = lesson.loaded_text().and_then(|text| self.opened_from(text)) {
+            self.reading.opened = Some(OpenScenario { name: Some(lesson.name), ..opened });
         }
-        self.reading.opened = Some(OpenScenario {
-            name: Some(lesson.name),
+    }
+
+    /// Makes `text` the source of the visitor's own scenario, if it has the same statements. Returns whether `text` is the source now.
+    pub fn adopt_source(&mut self, text: &str) -> bool {
+        if self.reading.text().is_some_and(|own| **own == *text) {
+            return true;
+        }
+        // Only a session's scenario, which was printed, has line numbers that differ from its text.
+        let is_printed = |opened: &OpenScenario| {
+            opened.name.is_none() && opened.recipe.is_none() && opened.numbers.is_some()
+        };
+        let running = self.run.scenario();
+        let is_same = |whole: &Scenario| {
+            whole.title == running.title
+                && whole.setup == running.setup
+                && whole.solution() == running.solution()
+        };
+        let source = self
+            .reading
+            .opened
+            .as_ref()
+            .filter(|opened| is_printed(opened))
+            .and_then(|_| self.opened_from(text));
+        let Some(opened) = source.filter(|opened| opened.whole.as_deref().is_some_and(is_same)) else {
+            return false;
+        };
+        self.reading.opened = Some(opened);
+        true
+    }
+
+    /// The running scenario with `text` as its source, if `text` begins with the same statements.
+    fn opened_from(&self, text: &str) -> Option<OpenScenario> {
+        let whole = Scenario::parse(text).ok()?;
+        let stored = self.run.scenario().lines.iter().map(|line| &line.statement);
+        whole.lines.iter().take(stored.len()).map(|line| &line.statement).eq(stored).then(|| OpenScenario {
             text: text.into(),
             numbers: Some(whole.lines.iter().map(|line| line.number).collect()),
             whole: Some(Rc::new(whole)),
             ..OpenScenario::default()
-        });
+        })
     }
 
     /// The kind of practice question, if the open scenario is a generated practice question.

@@ -31,7 +31,7 @@ impl CommandHandler<State> for Command {
 fn open_link(source: SessionSource, fragment: &str, player: &mut Player, screen: &mut Screen) {
     match SessionLink::read(fragment) {
         Some(Ok(link)) => {
-            screen.is_unpacking = true;
+            screen.location.is_unpacking = true;
             screen.effects.push(SideEffect::Unpack(source, link));
         }
         Some(Err(error)) => player.refuse_to_open(source, &error.to_string()),

@@ -8,9 +8,12 @@ mod picture;
 
 use ::exam::{EXAMPLES, GivenServer, Logs, LogsError, NamedLogs, Outlook, Puzzle, PuzzleKind, Verdict};
 
+use crate::drafts::Editor;
 use crate::features::prelude::*;
 
 pub use command::{Command, Pen};
+
+const EDITOR: Editor = Editor::Logs;
 
 /// The logs that the visitor has entered, and the results of analyzing them.
 pub struct State {
@@ -28,6 +31,8 @@ pub struct State {
     quiz: Option<Quiz>,
     /// The number of practice questions asked so far.
     asked: u64,
+    /// Whether the page has been shown. Before that, the draft isn't analyzed.
+    has_begun: bool,
 }
 
 /// A practice question about the logs.
@@ -51,6 +56,7 @@ impl Default for State {
             pen: Pen::Term(1),
             quiz: None,
             asked: 0,
+            has_begun: false,
         }
     }
 }
@@ -75,9 +81,25 @@ impl State {
         self.text = self.named.lines();
     }
 
+    /// Shows the visitor's draft, unless there is none or something covers it.
+    fn show_draft(&mut self, screen: &Screen) {
+        self.has_begun = true;
+        if let Some(text) = screen.drafts.text(EDITOR) {
+            self.read(text.parse());
+            self.text = text.to_owned();
+        }
+    }
+
     /// Replaces the logs, but keeps the server names.
-    fn edit(&mut self, servers: Vec<GivenServer>) {
+    fn edit(&mut self, servers: Vec<GivenServer>, screen: &mut Screen) {
+        // The grid has no place for a text with a mistake, and fewer servers have no place for the other logs.
+        let loses_text = self.error.is_some() || servers.len() < self.named.logs.servers().len();
         self.set(Logs::new(servers).map(|logs| NamedLogs::new(logs, &self.named.names)));
+        if loses_text {
+            screen.drafts.replace(EDITOR, Some(&self.text));
+        } else {
+            screen.drafts.write(EDITOR, &self.text);
+        }
     }
 
     /// Whether a practice question is unanswered, in which case the analysis of the logs is hidden.
@@ -92,7 +114,10 @@ impl Feature for State {
         html! { <div class="exam">{ editor::editor(&cx, on) }{ answers::answers(&cx, on) }</div> }
     }
 
-    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
+        if player.scene == Scene::Exam && !self.has_begun {
+            self.show_draft(screen);
+        }
         // The visitor has gone to the list of lessons. Discard the practice question, so that a link back to this page opens the log editor
         // instead of the question.
         if player.scene == Scene::Lessons {

@@ -5,8 +5,7 @@
 //!
 //! - The editor works on a copy of the run (`recording`), so the visitor's run never changes.
 //! - A figure is exported as an ordinary scenario (`script`), so its readers don't need to download this module's code.
-//! - Each edit is written to the `draft` immediately. On the playground's own site, it is also saved in the browser's storage. The editor
-//!   itself exists only while it is shown.
+//! - Each edit is written to the `draft` immediately, and saved in the browser's storage. The editor itself exists only while it is shown.
 
 mod captions;
 mod command;

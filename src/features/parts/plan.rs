@@ -4,22 +4,26 @@ mod command;
 mod form;
 pub(crate) mod view;
 
+use std::collections::BTreeMap;
+
 use planner::{Forecast, FormField, PlanForm};
 
+use crate::drafts::Editor;
 use crate::features::prelude::*;
 
 pub use command::Command;
 
 /// The number of events to simulate per animation frame. This takes about 10 ms on a laptop.
 const EVENTS_PER_FRAME: u64 = 8_000;
-/// The planned cluster is stored as one line of the visitor's preferences. That line starts with this prefix.
+const EDITOR: Editor = Editor::Plan;
+/// Older versions stored the plan as a line of the preferences, with this prefix.
 const PREFERENCE_PREFIX: &str = "plan ";
 
 /// The cluster that the visitor is planning, and the forecast for it.
 #[derive(Default)]
 pub struct State {
     form: PlanForm,
-    /// Whether the visitor or a link has filled in the form. If so, the plan from an earlier visit isn't restored.
+    /// Whether the form has been filled in, from a link or from an earlier visit.
     is_set: bool,
     /// The forecast for the most recent valid input in the form. It is kept while a field is invalid.
     forecast: Option<Forecast>,
@@ -39,7 +43,7 @@ pub struct State {
 
 impl State {
     fn set(&mut self, form: PlanForm) {
-        (self.error, self.is_without_times) = (None, false);
+        (self.error, self.is_without_times, self.is_set) = (None, false, true);
         match form.read() {
             Ok(blueprint) if self.forecast.as_ref().is_some_and(|old| *old.blueprint() == blueprint) => {
                 // The form's text may have changed without changing the plan. Keep the forecast, and only update the report.
@@ -58,9 +62,56 @@ impl State {
         (self.what_ifs, self.form) = (form.what_ifs(), form);
     }
 
+    /// Shows the visitor's draft, or else the plan that an older version has stored, or else the example.
+    fn show_draft(&mut self, screen: &Screen) {
+        self.set(
+            screen.drafts.text(EDITOR).and_then(form_of).or_else(|| older_plan(screen)).unwrap_or_default(),
+        );
+    }
+
+    /// Changes the form after the visitor has edited a field.
+    fn edit(&mut self, form: PlanForm, screen: &mut Screen) {
+        write_draft(&form, screen);
+        self.set(form);
+    }
+
+    /// Changes the form in a way that discards some of its text, so that the old form can be restored.
+    fn replace(&mut self, form: PlanForm, screen: &mut Screen) {
+        write_draft(&self.form, screen);
+        screen.drafts.replace(EDITOR, Some(&draft_of(&form)));
+        self.set(form);
+    }
+
     fn forecasts(&self) -> impl Iterator<Item = &Forecast> {
         self.forecast.iter().chain(self.other.iter().map(|(.., other)| other))
     }
+}
+
+fn older_plan(screen: &Screen) -> Option<PlanForm> {
+    let line = screen.preferences.unclaimed.iter().find_map(|line| line.strip_prefix(PREFERENCE_PREFIX))?;
+    PlanForm::from_line(line).ok()
+}
+
+fn write_draft(form: &PlanForm, screen: &mut Screen) {
+    // The first draft hides the plan of an older version, so that plan becomes the earlier text.
+    if let (None, Some(older)) = (screen.drafts.latest(EDITOR), older_plan(screen)) {
+        screen.drafts.write(EDITOR, &draft_of(&older));
+        screen.drafts.cover(EDITOR);
+    }
+    screen.drafts.write(EDITOR, &draft_of(form));
+}
+
+/// The text of each field as JSON. A link has only what the planner has understood, but a draft also keeps mistakes.
+fn draft_of(form: &PlanForm) -> String {
+    let fields = BTreeMap::from(FormField::ALL.map(|field| (field.name(), form.entered(field))));
+    serde_json::to_string(&fields).expect("it has only text")
+}
+
+fn form_of(draft: &str) -> Option<PlanForm> {
+    let mut fields: BTreeMap<String, String> = serde_json::from_str(draft).ok()?;
+    let fill =
+        |form: PlanForm, field: FormField| form.with(field, fields.remove(field.name()).unwrap_or_default());
+    Some(FormField::ALL.into_iter().fold(PlanForm::default(), fill))
 }
 
 impl Feature for State {
@@ -68,15 +119,15 @@ impl Feature for State {
         view::plan(&cx.for_feature(), on)
     }
 
-    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         let is_new = player.origin().regions().is_empty() && player.scenario_title() == Some(planner::TITLE);
         if let Some(plan) = self.forecast.as_ref().filter(|_| is_new).map(Forecast::blueprint) {
             let regions = plan.members.iter().map(|site| plan.sites[*site].clone()).collect();
             player.set_origin(player::Origin::Plan { regions });
         }
         self.is_shown = player.scene == Scene::Plan;
-        if self.is_shown && self.forecast.is_none() && self.error.is_none() && !self.is_without_times {
-            self.set(self.form.clone());
+        if self.is_shown && !self.is_set {
+            self.show_draft(screen);
         }
     }
 
@@ -102,23 +153,6 @@ impl Feature for State {
 
     fn is_busy(&self) -> bool {
         self.is_shown && self.forecasts().any(|forecast| forecast.percent() < 100)
-    }
-
-    fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
-        lines.extend(
-            Some(self.form.line())
-                .filter(|line| !line.is_empty())
-                .map(|line| format!("{PREFERENCE_PREFIX}{line}")),
-        );
-    }
-
-    fn restore_preference(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
-        if let Some(Ok(form)) =
-            line.strip_prefix(PREFERENCE_PREFIX).filter(|_| !self.is_set).map(PlanForm::from_line)
-        {
-            (self.form, self.forecast, self.error, self.is_without_times) = (form, None, None, false);
-        }
-        line.starts_with(PREFERENCE_PREFIX)
     }
 }
 

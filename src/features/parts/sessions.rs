@@ -76,7 +76,7 @@ impl CommandHandler<State> for Command {
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let Command::OpenText(source, text) = self;
-        screen.is_unpacking = false;
+        screen.location.is_unpacking = false;
         screen.close_dialog(player);
         if let Err(error) = text.and_then(|text| open_text(source, &text, player, screen)) {
             player.refuse_to_open(source, &error);

@@ -1,4 +1,4 @@
-//! A menu of the figures (captioned pictures of a run) that the visitor has edited on this site.
+//! A menu of the figures (captioned pictures of a run) that the visitor has edited on this site, or in this embedded playground.
 
 use crate::control::icon;
 use crate::features::prelude::*;
@@ -10,17 +10,19 @@ use crate::ui::menu;
 pub(crate) struct Props {
     /// The id of the figure that is open, which the menu leaves out.
     pub(crate) except: Option<u32>,
+    /// See [`Drafts::suffix`](crate::drafts::Drafts::suffix).
+    pub(crate) suffix: String,
     /// Called with the session of the figure that the visitor chooses.
     pub(crate) on_open: Callback<String>,
 }
 
 /// A menu of the stored figures, other than the open one. Renders nothing if there are none.
 #[component]
-pub(crate) fn EarlierFigures(Props { except, on_open }: &Props) -> Html {
+pub(crate) fn EarlierFigures(Props { except, suffix, on_open }: &Props) -> Html {
     let stored = use_state(Vec::new);
     let setter = stored.setter();
     // Read the browser's storage in an effect, because effects don't run when the page is rendered without a browser.
-    use_effect_with(*except, move |_| setter.set(figures::all()));
+    use_effect_with((*except, suffix.clone()), move |(_, suffix)| setter.set(figures::all(suffix)));
     let item = |figure: &StoredFigure| {
         let session = figure.session.clone();
         html! {

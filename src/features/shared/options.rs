@@ -8,6 +8,7 @@ use player::{Pin, Place, Player, Speed, StartPosition};
 use raft::Duration;
 use sim::Setup;
 
+use crate::drafts::Drafts;
 use crate::features::Part;
 use crate::features::shared::allowed::Allowed;
 use crate::features::shared::need::Need;
@@ -63,11 +64,14 @@ pub struct Options {
     pub controls: Allowed,
     /// Whether the playground is light, is dark, or follows the host page.
     pub theme: Theme,
+    /// The drafts from earlier visits. They never come from a query string.
+    pub drafts: Drafts,
 }
 
 impl Default for Options {
     fn default() -> Options {
         Options {
+            drafts: Drafts::default(),
             plan: None,
             logs: None,
             route: None,

@@ -17,6 +17,7 @@ use super::plan::Plan;
 use super::route::Route;
 use super::tool_view::ToolView;
 use super::views::Views;
+use crate::drafts::Drafts;
 use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, LazyFeature, Part, Tab};
 use crate::text::short;
@@ -38,8 +39,6 @@ pub struct Screen {
     pub(crate) motion: Motion,
     /// Whether full-screen mode has been requested. Browsers allow that request only after a key press or a click.
     pub(crate) has_tried_full_screen: bool,
-    /// Whether the browser is unpacking the saved session that a shared link contains.
-    pub(crate) is_unpacking: bool,
     /// Which events are listed.
     pub(crate) filter: Filter,
     pub(crate) tool_view: ToolView,
@@ -53,6 +52,8 @@ pub struct Screen {
     pub(crate) redraw: Redraw,
     /// The visitor's preferences, except those that an individual feature stores itself.
     pub(crate) preferences: Preferences,
+    /// What the visitor has typed into the editors.
+    pub(crate) drafts: Drafts,
     /// The follow-up commands, which run after the current one.
     pub(in crate::features) next: VecDeque<Command>,
 }
@@ -79,6 +80,8 @@ pub struct Location {
     /// The prefix for the path of a [`Route`] in a link. It is `Some` only if the playground runs as our own site, below the site's header,
     /// and isn't embedded in another page.
     pub site: Option<String>,
+    /// Whether the browser is unpacking the saved session that a shared link contains.
+    pub(crate) is_unpacking: bool,
     /// The page of the library that is open, or was open last.
     pub(crate) library_page: LibraryPage,
 }
@@ -158,7 +161,7 @@ impl Screen {
     pub(in crate::features) fn on_event(&mut self, event: &PlayerEvent, player: &mut Player) {
         match event {
             PlayerEvent::RunBegan => {
-                (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false);
+                (self.filter.rule, self.dialog, self.location.is_unpacking) = (None, None, false);
                 self.tool_view.restore(&[]);
                 // An opened log file has no steps, so the visitor needs the timeline, which is one of the tools, to move through it.
                 self.shows_tools |= player.shows_trace();

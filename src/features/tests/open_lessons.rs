@@ -244,7 +244,7 @@ fn typed_text_is_never_lost() {
     assert_eq!(
         (
             &*page.state::<scenarios::State>().text(&page.player),
-            page.state::<scenarios::State>().kept.is_some()
+            page.screen.drafts.can_restore(crate::drafts::Editor::Scenario)
         ),
         (typed, false)
     );

@@ -222,7 +222,10 @@ fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
             "{name}"
         );
         assert!(
-            matches!(out.last(), Some(SideEffect::Focus(Focus::Text { line: 2, .. }))),
+            matches!(
+                out.iter().rfind(|effect| **effect != SideEffect::SaveDrafts),
+                Some(SideEffect::Focus(Focus::Text { line: 2, .. }))
+            ),
             "{name}: {out:?}"
         );
         let told = &page.player.notices.list().last().expect("it is said").text;
@@ -282,9 +285,9 @@ fn playback_waits_until_a_link_is_open() {
     update(&mut page, Command::Opening(opening::Command::OpenLink(SessionSource::Link, link)));
     let before = page.player.run.moment();
     update(&mut page, FRAME);
-    assert_eq!((page.screen.is_unpacking, page.player.run.moment()), (true, before));
+    assert_eq!((page.screen.location.is_unpacking, page.player.run.moment()), (true, before));
     open(&mut page, SessionSource::Link, &sent.session().expect("it can be told"));
-    assert_eq!((page.screen.is_unpacking, position(&page)), (false, position(&sent)));
+    assert_eq!((page.screen.location.is_unpacking, position(&page)), (false, position(&sent)));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use sim::ServerAction;
 use crate::features::loading::{self, DownloadFailure};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
-use crate::features::{ARRIVED, Page, all, console, help, lesson, look, plan, server, time};
+use crate::features::{ARRIVED, Page, all, console, help, lesson, look, server, time};
 
 /// Creates a page on which only the main bundle and the views have loaded, and no other lazy chunks.
 fn first_file(query: &str) -> Page {
@@ -275,19 +275,17 @@ fn the_preferences_of_a_part_survive_a_visit_without_it() {
             .into_iter()
             .find_map(|effect| if let SideEffect::SavePreferences(text) = effect { Some(text) } else { None })
     };
-    let mut page = Page::new(&Options::parse("plan").0, 1, Vec::new());
-    let change = plan::Command::Enter(planner::FormField::Product, "consul".to_owned());
-    let plan = remembered(update(&mut page, change)).expect("a plan is kept");
-
+    // The names of a log's fields belong to the part that opens files.
+    let names = r#"{"fields":{"server":"who","currentTerm":"epoch"}}"#.to_owned();
     let mut page = first_file("");
-    page.restore_preferences(&plan);
+    page.restore_preferences(&names);
     let saved = |page: &mut Page| {
         page.screen.preferences.has_changed = true;
         remembered(update(page, look::Command::Play))
     };
-    assert_eq!(saved(&mut page), Some(plan.clone()));
-    end(&mut page, Part::Plan, Ok(()));
-    assert_eq!(saved(&mut page), Some(plan));
+    assert_eq!(saved(&mut page), Some(names.clone()));
+    end(&mut page, Part::Files, Ok(()));
+    assert_eq!(saved(&mut page), Some(names));
 }
 
 #[test]

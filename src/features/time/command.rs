@@ -192,9 +192,10 @@ impl CommandHandler<State> for Command {
                 !cx.player.can_undo() && !cx.player.can_undo_start(),
                 translatable("There is nothing to undo"),
             ),
-            Command::Redo => {
-                Availability::disabled_if(!cx.player.can_redo(), translatable("There is nothing to redo"))
-            }
+            Command::Redo => Availability::disabled_if(
+                !cx.player.can_redo() && !cx.player.can_redo_start(),
+                translatable("There is nothing to redo"),
+            ),
             Command::Faster => Availability::disabled_if(
                 cx.player.speed().faster().is_none(),
                 translatable("This is the highest speed"),
@@ -238,7 +239,8 @@ impl CommandHandler<State> for Command {
             Command::GoTo(moment) => player.go_to_moment(moment),
             Command::End => player.go_to_end(),
             Command::Scrub(time) => player.drag_to(time),
-            Command::Undo if player.can_undo_start() => player.undo_start(),
+            Command::Undo if player.can_undo_start() => player.return_to_replaced_run(),
+            Command::Redo if player.can_redo_start() => player.return_to_replaced_run(),
             Command::Undo => player.undo(),
             Command::Redo => player.redo(),
             Command::SetSpeed(speed) => player.set_speed(speed),

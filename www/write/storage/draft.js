@@ -1,4 +1,6 @@
 // The code of one task in this tab, and the menu items for its versions. It follows changes from other tabs, and keeps replaced text.
+import { save } from "../../element/screens.js";
+import { isForgotten } from "../../element/storage.js";
 import { button, copyButton } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
 import { MAX_CODE, linkTo } from "./link.js";
@@ -13,7 +15,7 @@ import { isSameCode } from "../tasks/raft-file.js";
  * @property {string} [linkedCode] code that came with a link. It is saved only if the visitor asks for that
  * @property {string | null} pageUrl the base of copied links; null to offer none
  * @property {(text: string, isByLearner: boolean) => void} onReplace is called with a text that the editor must show
- * @property {(message: string) => void} warn
+ * @property {(...content: (string | Node)[]) => void} warn
  */
 
 export class Draft {
@@ -30,20 +32,14 @@ export class Draft {
 
   /** @param {string} name the task @param {DraftOptions} options */
   constructor(name, options) {
-    const { store, start, linkedCode, pageUrl } = options;
+    const { store, start, linkedCode } = options;
     this.#name = name;
     this.#options = options;
     this.#lastStoredText = store.text(name);
     this.text = linkedCode ?? this.#lastStoredText ?? start;
     /** Whether the text came with a link, and so isn't saved. */
     this.isLinked = linkedCode !== undefined;
-    const link =
-      pageUrl &&
-      copyButton(tr("Copy link"), () => linkTo(pageUrl, name, this.text), {
-        title: tr("Copy a link to this code, to share or open elsewhere"),
-        className: "stays",
-      });
-    this.items = [this.#adoptButton, link, this.#startAgainButton, this.#restoreButton, this.#useOurRaftButton];
+    this.items = [this.#adoptButton, this.#linkButton(), this.#startAgainButton, this.#restoreButton, this.#useOurRaftButton];
     this.#draw();
   }
 
@@ -78,6 +74,18 @@ export class Draft {
     );
   }
 
+  #linkButton() {
+    const { pageUrl } = this.#options;
+    const properties = { title: tr("Copy a link to this code, to share or open elsewhere"), className: "stays" };
+    return pageUrl && copyButton(tr("Copy link"), () => linkTo(pageUrl, this.#name, this.text), properties);
+  }
+
+  /** Says why the code won't last, and offers a link or a file instead. @param {string} risk */
+  #warnOfLoss(risk) {
+    const rescue = this.#linkButton() || button(tr("Save as a file"), () => save(`raft-${this.#name}.txt`, this.text));
+    this.#options.warn(risk, " ", rescue);
+  }
+
   get #isStale() {
     const stored = this.#options.store.text(this.#name);
     return !this.isLinked && stored !== undefined && stored !== this.#lastStoredText;
@@ -108,10 +116,13 @@ export class Draft {
   }
 
   #save() {
-    const { store, warn } = this.#options;
     if (!this.isLinked) {
       this.#lastStoredText = this.text;
-      if (!store.save(this.#name, { text: this.text })) warn(tr("This browser can't save your code. Copy it before you leave."));
+      if (!this.#options.store.save(this.#name, { text: this.text })) {
+        this.#warnOfLoss(tr("Your work isn't saved, because this browser's storage is full or blocked."));
+      } else if (isForgotten()) {
+        this.#warnOfLoss(tr("This browser deletes your work on this page when you quit the browser."));
+      }
     }
     this.#draw();
   }

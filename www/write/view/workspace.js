@@ -110,7 +110,7 @@ export class Workspace {
       // Homework has a link of its own.
       pageUrl: student ? null : page,
       onReplace: (text, isByLearner) => this.#replace(text, isByLearner),
-      warn: (message) => fill(this.#warning, message),
+      warn: (...content) => fill(this.#warning, ...content),
     });
     this.#draft = draft;
     this.#inheritedTexts = [...(this.#solvedTextOf ? solved.values() : []), ownStart && raft];

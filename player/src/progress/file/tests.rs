@@ -42,13 +42,18 @@ fn loaded(file: &str, mut stored: Stored) -> Stored {
 }
 
 fn file_of(stored: &Stored) -> String {
-    LearningProgress::default().file(stored)
+    LearningProgress::default().file(stored, LearningProgress::student_of_file(None, stored).as_deref())
+}
+
+fn file_for(student: &str, stored: &Stored) -> String {
+    LearningProgress::default().file(stored, Some(student))
 }
 
 #[test]
 fn old_and_new_files_open_whole_and_a_reader_of_old_ones_ignores_the_new_lines() {
     assert_eq!(loaded(OLD_FILE, Stored::new())[LearningProgress::KEY], OLD_FILE);
-    assert_eq!(file_of(&loaded(&NEW_FILE.replace('\n', "\r\n"), Stored::new())), NEW_FILE);
+    let saved = file_for("4711", &loaded(&NEW_FILE.replace('\n', "\r\n"), Stored::new()));
+    assert_eq!(saved, NEW_FILE.replace("lines 10", "lines 11\nstudent 4711"));
     let mut old = LearningProgress::default();
     old.add(NEW_FILE);
     assert_eq!(old.text(), OLD_FILE);
@@ -171,10 +176,10 @@ proptest! {
     #[test]
     #[ignore = "slow"]
     fn a_merge_loses_nothing_in_either_direction_and_a_second_one_changes_nothing(a in a_browser(), b in a_browser()) {
-        let (in_a, in_b) = (loaded(&file_of(&b), a.clone()), loaded(&file_of(&a), b.clone()));
+        let (in_a, in_b) = (loaded(&file_for("7", &b), a.clone()), loaded(&file_for("7", &a), b.clone()));
         prop_assert_eq!(work(&in_a), &work(&a) | &work(&b));
         prop_assert_eq!((work(&in_a), choices(&in_a)), (work(&in_b), choices(&in_b)));
-        prop_assert_eq!(&loaded(&file_of(&b), in_a.clone()), &in_a);
+        prop_assert_eq!(&loaded(&file_for("7", &b), in_a.clone()), &in_a);
         for (name, task) in tasks(&in_a) {
             let is_marked = |text: &str| task["notRun"].as_array().is_some_and(|texts| texts.contains(&text.into()));
             for text in code::texts(&task) {
@@ -217,13 +222,15 @@ fn all_homework() -> Vec<Vec<String>> {
 }
 
 #[test]
-fn homework_of_every_student_arrives_whole_with_fields_that_this_version_does_not_know() {
+fn an_older_file_with_several_students_arrives_whole_with_fields_that_this_version_does_not_know() {
     let students = json!([
         { "number": "1", "codes": ["raft1.a", "raft1.b"], "answers": "?!;B", "later": [1] },
         { "number": "2", "codes": [], "answers": "shown" },
     ]);
     let homework = json!({ "here": "2", "students": students }).to_string();
-    let file = file_of(&Stored::from([(HOMEWORK.to_owned(), homework.clone())]));
+    let lessons = &HOMEWORK["raft-playground homework ".len()..];
+    let file =
+        format!("raft-progress 1\nlines 3\nhomework {{\"lessons\":\"{lessons}\",\"stored\":{homework}}}\n");
     let mut stored = Stored::new();
     assert_eq!(
         load_with(usize::MAX, file.trim_end(), &mut stored).unwrap(),
@@ -257,5 +264,37 @@ fn a_file_continues_homework_but_never_replaces_a_first_answer() {
             let agrees = given(ours).iter().zip(given(theirs)).all(|(our, their)| *our == their);
             assert_eq!(news.contains("were kept"), !agrees, "{ours:?} loads {theirs:?}: {news}");
         }
+    }
+}
+
+#[test]
+fn a_file_has_only_the_homework_of_the_student_who_is_here_and_says_whose_it_is() {
+    let browser = |here: [Value; 2]| {
+        let work =
+            |number| json!({ "number": number, "codes": [format!("code-of-{number}")], "answers": "" });
+        let code = |number| json!({ "1": { "text": format!("code-of-{number}") } }).to_string();
+        let [first, second] =
+            here.map(|here| json!({ "here": here, "students": [work("ada"), work("bob")] }).to_string());
+        Stored::from([
+            (HOMEWORK.to_owned(), first),
+            (format!("{HOMEWORK} more"), second),
+            (format!("{CODE} ada"), code("ada")),
+            (format!("{CODE} bob"), code("bob")),
+        ])
+    };
+    let file = file_of(&browser([json!("ada"), Value::Null]));
+    assert_eq!((file.matches("code-of-ada").count(), file.contains("bob")), (3, false), "{file}");
+    assert!(load_with(usize::MAX, &file, &mut Stored::new()).unwrap().ends_with("is that of student ada."));
+    for here in [[Value::Null, Value::Null], [json!("ada"), json!("bob")]] {
+        assert_eq!(file_of(&browser(here)), "raft-progress 1\nlines 2\n");
+    }
+}
+
+#[test]
+fn a_chosen_path_wins_over_one_that_nobody_chose() {
+    let [chosen, unchosen] =
+        ["path 30\n", "done election-first\n"].map(|line| format!("raft-progress 1\n{line}"));
+    for (first, second) in [(&chosen, &unchosen), (&unchosen, &chosen)] {
+        assert!(loaded(second, loaded(first, Stored::new()))[LearningProgress::KEY].contains("\npath 30\n"));
     }
 }

@@ -9,6 +9,7 @@ use sim::{Action, Setting};
 
 use super::suite::initial_tests;
 use super::{Open, State};
+use crate::drafts::{Drafts, Editor};
 use crate::features::prelude::*;
 
 const TRY: &str = translatable("These servers are broken. Experiment to expose the flaw, then write a test.");
@@ -44,20 +45,45 @@ impl State {
         self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
     }
 
-    /// The text of the visitor's test, or the initial text if they haven't written one yet.
-    pub(super) fn test_text(&self, player: &Player) -> Rc<str> {
-        let first = || self.level().map_or_else(|| initial_tests(player), |level| level.start()).into();
-        player.progress.tests.text(self.test_name()).unwrap_or_else(first)
+    pub(super) fn editor(&self) -> Editor {
+        Editor::Test(self.test_name())
     }
 
-    pub(super) fn type_test(&mut self, text: &str, player: &mut Player) {
-        player.progress.tests.keep(self.test_name(), 0, text);
+    /// The text in the editor: the draft, or else the test in the visitor's progress, or else the initial text.
+    pub(super) fn test_text(&self, player: &Player, screen: &Screen) -> Rc<str> {
+        let first = || self.level().map_or_else(|| initial_tests(player), |level| level.start()).into();
+        let draft = screen.drafts.text(self.editor()).map(Rc::from);
+        draft.or_else(|| player.progress.tests.text(self.test_name())).unwrap_or_else(first)
+    }
+
+    /// Changes the draft, and lets the test in the visitor's progress follow it.
+    pub(super) fn edit(
+        &mut self,
+        player: &mut Player,
+        screen: &mut Screen,
+        change: impl FnOnce(&mut Drafts, Editor),
+    ) {
+        let editor = self.editor();
+        // A test from a progress file or an older version has no draft yet, but a button mustn't lose it either.
+        if let (None, Some(test)) = (screen.drafts.text(editor), player.progress.tests.text(self.test_name()))
+        {
+            screen.drafts.write(editor, &test);
+        }
+        change(&mut screen.drafts, editor);
+        let text = self.test_text(player, screen);
+        player.progress.tests.keep(self.test_name(), 0, &text);
         (self.last_attempt, self.checked) = (None, None);
+        // All playgrounds of a site share the progress, so an embedded playground adds a test only when the visitor plays or leaves it.
+        if screen.location.site.is_some() {
+            screen.save_progress();
+        }
     }
 
     pub(super) fn take_other_test(&mut self, player: &mut Player, screen: &mut Screen) {
+        // The current test stays among the other versions.
         player.progress.tests.take_other(self.test_name());
-        (self.last_attempt, self.checked) = (None, None);
+        let other = player.progress.tests.text(self.test_name()).unwrap_or_default();
+        self.edit(player, screen, |drafts, editor| drafts.write(editor, &other));
         screen.save_progress();
     }
 
@@ -78,17 +104,17 @@ impl State {
 
     /// Replaces the text in the editor with a scenario that replays the current run, so that the visitor can turn it into a test. The
     /// scenario leaves out the run's title and its flaws (deliberate bugs).
-    pub(super) fn take_actions(&mut self, player: &mut Player) {
+    pub(super) fn take_actions(&mut self, player: &mut Player, screen: &mut Screen) {
         if let Ok(mut scenario) = player.run.scenario_here() {
             (scenario.title, scenario.setup.config.flaws) = (None, Default::default());
-            self.type_test(&scenario.to_string(), player);
+            self.edit(player, screen, |drafts, editor| drafts.replace(editor, Some(&scenario.to_string())));
         }
     }
 
     /// Plays the visitor's test scenario on correct and on broken servers, and shows the two runs side by side.
     pub(super) fn play_on_both(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(level) = self.level() else { return };
-        let text = self.test_text(player);
+        let text = self.test_text(player, screen);
         let Attempt { verdict, runs } = attempt(&level, &text);
         let stars = if let Verdict::Caught(Catch { stars, .. }) = &verdict { *stars } else { 0 };
         player.progress.tests.keep(level.flaw.name(), stars, &text);
@@ -191,7 +217,7 @@ mod tests {
         update(&mut page, Command::Open(Flaw::VoteTwice));
         page.act(sim::Action::Server(ServerId::new(2), sim::ServerAction::Crash));
         update(&mut page, Command::TakeActions);
-        let text = page.state::<State>().test_text(&page.player);
+        let text = page.state::<State>().test_text(&page.player, &page.screen);
         assert!(text.contains("crash") && !text.contains("flaw"), "{text}");
     }
 }

@@ -3,6 +3,8 @@
 use raft::Flaw;
 
 use super::{Open, State};
+use crate::drafts::Drafts;
+use crate::effect::Download;
 use crate::features::prelude::*;
 use crate::features::scenarios;
 
@@ -22,6 +24,10 @@ commands! {
         TakeActions = button("catch-actions", "Use my actions", "Turn your actions in this run into a test");
         /// Show the version of the test scenario that the visitor wrote in another browser or tab.
         TakeOther = button("catch-other", "Other version", "Show another version of this test");
+        /// Bring back the test that *Use my actions* or another tab has replaced.
+        Restore = button("catch-restore", "Restore", "Restore your earlier test");
+        /// Save the test as a file.
+        Save = button("catch-save", "", "Save your test as a file").always();
         /// Show the next hint.
         Hint = button("catch-hint", "Hint", "Show the next hint");
         /// Hide (`true`) or reveal (`false`) what is wrong with the broken servers.
@@ -44,6 +50,11 @@ impl CommandHandler<State> for Command {
             Command::TakeOther => {
                 Availability::visible_if(cx.player.progress.tests.has_others(cx.state.test_name()))
             }
+            Command::TakeActions => Availability::disabled_if(
+                cx.player.run.chronicle().last_action().is_none(),
+                translatable("Act on the servers first, for example by crashing one"),
+            ),
+            Command::Restore => Availability::visible_if(cx.screen.drafts.can_restore(cx.state.editor())),
             Command::CopyCode => Availability::visible_if(cx.state.completion_code(cx.player).is_some()),
             _ => Availability::Enabled,
         }
@@ -61,12 +72,18 @@ impl CommandHandler<State> for Command {
             Command::OpenAll => state.show(Open::All, screen),
             Command::Play => state.play_on_both(player, screen),
             Command::Check => state.check_tests(player, screen),
-            Command::TakeActions => state.take_actions(player),
+            Command::TakeActions => state.take_actions(player, screen),
+            Command::Restore => state.edit(player, screen, Drafts::restore),
+            Command::Save => {
+                let name = format!("{}.raft", state.test_name());
+                let text = state.test_text(player, screen).to_string();
+                screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
+            }
             Command::TakeOther => state.take_other_test(player, screen),
             Command::Hint => state.hints += 1,
             Command::KeepSecret(is_secret) => state.is_secret = is_secret,
             Command::CopyCode => screen.effects.extend(state.completion_code(player).map(SideEffect::Copy)),
-            Command::Type(text) => state.type_test(&text, player),
+            Command::Type(text) => state.edit(player, screen, |drafts, editor| drafts.write(editor, &text)),
             Command::TypeNumber(number) => state.number = number,
         }
     }

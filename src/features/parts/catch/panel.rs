@@ -6,6 +6,7 @@ use super::suite::SuiteCheck;
 use super::{Command as CatchCommand, Open, State};
 use crate::features::branches;
 use crate::features::prelude::*;
+use crate::features::shared::draft_bar;
 use crate::features::shared::draw::{labeled_button, switch};
 use crate::features::shared::editor::{Editor, text_errors};
 use crate::ui::input_value;
@@ -96,7 +97,8 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
                 { translated("Describe what happens, and end with what you expect. The test must pass on correct Raft and fail on the broken servers. ") }
                 { translated("New leaders add an empty entry (§8) only if your test needs it.") }
             </p>
-            <Editor label={translated("Your test")} text={cx.state.test_text(cx.player)} {errors}
+            { draft_bars(cx, on) }
+            <Editor label={translated("Your test")} text={cx.state.test_text(cx.player, cx.screen)} {errors}
                 on_input={on.reform(|text| CatchCommand::Type(text).into())} />
             <div class="text-acts" role="group" aria-label={translated("Test")}>
                 { cx.view.buttons([CatchCommand::Play, CatchCommand::TakeActions], on) }
@@ -115,6 +117,18 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
                 </ol>
             }
         </div>
+    }
+}
+
+fn draft_bars(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let editor = cx.state.editor();
+    html! {
+        <>
+            { draft_bar::earlier(&cx.view, editor, CatchCommand::Restore, on) }
+            if cx.screen.drafts.text(editor).is_some() {
+                { draft_bar::warning(&cx.view, CatchCommand::Save, translatable("Save as a file"), on) }
+            }
+        </>
     }
 }
 
@@ -172,7 +186,8 @@ fn all(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         <div class="text catch">
             <div class="text-acts">{ cx.view.button(CatchCommand::Leave, on) }<h3>{ translated("One text for all") }</h3></div>
             <p>{ translated("Write several tests, each with a title. How many bugs do they catch?") }</p>
-            <Editor label={translated("Your test")} text={cx.state.test_text(cx.player)} errors={errors.flatten().collect::<Vec<_>>()}
+            { draft_bars(cx, on) }
+            <Editor label={translated("Your test")} text={cx.state.test_text(cx.player, cx.screen)} errors={errors.flatten().collect::<Vec<_>>()}
                 on_input={on.reform(|text| CatchCommand::Type(text).into())} />
             <div class="text-acts">{ cx.view.visible_buttons([CatchCommand::Check, CatchCommand::TakeOther], on) }</div>
             if let Some(checked) = checked {

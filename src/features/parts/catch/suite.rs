@@ -39,7 +39,8 @@ impl State {
 
     pub(super) fn check_tests(&mut self, player: &Player, screen: &mut Screen) {
         screen.save_progress();
-        self.checked = Some(SuiteCheck { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
+        self.checked =
+            Some(SuiteCheck { suite: Suite::read(&self.test_text(player, screen)), found: Vec::new() });
     }
 
     /// The completion code, a string that a student submits as proof of the homework. It is only available once the test suite has run

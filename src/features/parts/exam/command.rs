@@ -4,7 +4,7 @@ use ::exam::{Fate, GivenServer, Logs, NamedLogs, Puzzle, PuzzleKind, Verdict};
 use scenario::{Instruction, Scenario, Servers};
 use sim::ServerAction;
 
-use super::{Quiz, State, picture};
+use super::{EDITOR, Quiz, State, picture};
 use crate::effect::PictureFormat;
 use crate::features::prelude::*;
 use crate::features::{lesson, look};
@@ -26,6 +26,10 @@ commands! {
         /// Open the page with the value of a link's `logs` parameter. The value is either a set of logs, or a name such as
         /// `practice-commit` that selects a kind of practice question.
         Open(String);
+        /// Like `Open`, for the value that the page was loaded with. If the visitor has come back, their changes to those logs are shown.
+        Arrive(String);
+        /// Bring back the logs that a link, an example or another tab has replaced.
+        Restore = button("exam-restore", "Restore", "Restore your earlier logs").always();
         /// Change the contents of the text field.
         Type(String);
         /// Choose what tapping a cell does.
@@ -85,7 +89,11 @@ impl State {
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
-        Availability::visible_if(*self != Command::CopyLink || !cx.screen.location.address.is_empty())
+        Availability::visible_if(match self {
+            Command::CopyLink => !cx.screen.location.address.is_empty(),
+            Command::Restore => cx.screen.drafts.can_restore(EDITOR),
+            _ => true,
+        })
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
@@ -105,7 +113,19 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let mut servers = state.named.logs.servers().to_vec();
         match self {
+            Command::Arrive(line) => {
+                screen.drafts.open(EDITOR, &line);
+                let continues = screen.drafts.is_return() && screen.drafts.text(EDITOR).is_some();
+                Command::Open(if continues { String::new() } else { line }).run(state, player, screen);
+            }
+            Command::Restore => {
+                screen.drafts.restore(EDITOR);
+                state.show_draft(screen);
+            }
             Command::Open(line) => {
+                if !line.is_empty() {
+                    screen.drafts.cover(EDITOR);
+                }
                 if let Some((kind, ..)) = PuzzleKind::ALL.into_iter().find(|(_, name, _)| *name == line) {
                     state.asked += 1;
                     let puzzle = Puzzle::new(kind, player.seed().wrapping_add(state.asked));
@@ -120,8 +140,8 @@ impl CommandHandler<State> for Command {
                 screen.then(look::Command::Show(Scene::Exam));
             }
             Command::Type(text) => {
-                state.read(text.parse());
-                state.text = text;
+                screen.drafts.write(EDITOR, &text);
+                state.show_draft(screen);
             }
             Command::Pick(pen) => state.pen = pen,
             Command::Tap(server, entry) => {
@@ -133,13 +153,13 @@ impl CommandHandler<State> for Command {
                     Pen::Eraser | Pen::Unknown => terms.truncate(entry),
                 }
                 *log = (state.pen != Pen::Unknown).then_some(terms);
-                state.edit(servers);
+                state.edit(servers, screen);
                 state.cursor = (server, entry);
             }
             Command::MoveTo(server, entry) => state.cursor = (server, entry),
             Command::Resize(size) => {
                 servers.resize(size.min(Logs::SERVERS[1] + 1), GivenServer::default());
-                state.edit(servers);
+                state.edit(servers, screen);
             }
             Command::Answer(is_yes) => {
                 if let Some(quiz) = &mut state.quiz {
@@ -172,7 +192,9 @@ impl CommandHandler<State> for Command {
             Command::SavePng => screen.effects.push(picture::save(&state.named, PictureFormat::Png)),
             Command::SavePdf => screen.effects.push(picture::save(&state.named, PictureFormat::Pdf)),
             Command::CopyLink => {
-                let query = query([("logs", &*state.named.logs.to_string())].into_iter());
+                let logs =
+                    if state.error.is_some() { state.text.clone() } else { state.named.logs.to_string() };
+                let query = query([("logs", &*logs)].into_iter());
                 screen.effects.push(SideEffect::Copy(format!("{}?{query}", screen.location.address)));
             }
         }

@@ -2,10 +2,11 @@
 
 use ::exam::{Cell, EXAMPLES, Logs, Verdict};
 
-use super::{Pen, State, picture};
+use super::{EDITOR, Pen, State, picture};
 use crate::features::exam;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
+use crate::features::shared::draft_bar;
 use crate::features::shared::draw::menu;
 use crate::platform::find;
 use crate::ui::input_value;
@@ -43,6 +44,10 @@ pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                     for remark in &state.named.remarks { <p data-say="">{ remark.clone() }</p> }
                 }
                 <small>{ translated("Write “S2: ?” for an unknown log and “S2: -” for an empty log. You can also give a server's current term. For example, “S2 term 4: 1 1” means that S2 is in term 4 and has two entries from term 1.") }</small>
+                { draft_bar::earlier(&cx.view, EDITOR, exam::Command::Restore, on) }
+                if cx.screen.drafts.text(EDITOR).is_some() {
+                    { draft_bar::warning(&cx.view, exam::Command::CopyLink, translatable("Copy link"), on) }
+                }
                 <div class="exam-row">
                     { menu("exam-servers", translatable("Size of the cluster"), sizes.collect(), exam::Command::Resize(state.named.logs.servers().len()), on) }
                     { cx.view.visible_buttons([exam::Command::CopyLink], on) }

@@ -143,7 +143,7 @@ impl CommandHandler<State> for Command {
                 // The reopened session contains its own edits to the figure. Clearing the current edits (`draft`) loses nothing, because
                 // they are already stored.
                 state.draft.clear();
-                screen.then(sessions::Command::OpenText(SessionSource::Reload, Ok(session)));
+                screen.then(sessions::Command::OpenText(SessionSource::Figure, Ok(session)));
             }
             Command::Show(show) => state.outputs.show = Some(show),
             Command::Print(paper) => state.paper = paper,
@@ -283,13 +283,11 @@ impl Edit {
     }
 }
 
-/// Serializes the edits to a figure (a recorded run with captions) as lines for a saved session. On the playground's own site, also saves
-/// the figure and its run in the browser's storage, so that they aren't lost when the visitor starts another run.
+/// Serializes the edits to a figure (a recorded run with captions) as lines for a saved session. Also saves the figure and its run in the
+/// browser's storage, so that they aren't lost when the visitor starts another run.
 fn keep(editor: &mut Editor, player: &Player, screen: &mut Screen) -> Vec<String> {
     let mut lines = editor.draft.write(&editor.figure, &mut editor.recording);
-    if screen.location.site.is_some()
-        && let (Some(id), Ok(session)) = (editor.draft.id, screen.session_with_draft(&lines, player))
-    {
+    if let (Some(id), Ok(session)) = (editor.draft.id, screen.session_with_draft(&lines, player)) {
         screen.effects.push(figures::store(id, editor.figure.title(&editor.facts), &session));
     }
     lines.extend_from_slice(&editor.draft.others);

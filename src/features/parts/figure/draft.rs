@@ -8,6 +8,7 @@
 use super::model::{Figure, Step};
 use super::own_question::OWN;
 use super::recording::Recording;
+use crate::drafts::fingerprint;
 use crate::features::prelude::*;
 use crate::features::shared::screen::FIGURE_LINE;
 
@@ -47,7 +48,7 @@ impl Draft {
     /// Builds a figure from those stored `lines` that apply to the run in `recording`. The remaining lines are kept in `Draft::others`.
     pub(super) fn read(lines: &[String], recording: &mut Recording) -> (Draft, Figure) {
         let mut draft = Draft {
-            hash: hash(&recording.source.to_string()).to_string(),
+            hash: fingerprint(&recording.source.to_string()).to_string(),
             lesson: recording.lesson,
             others: Vec::new(),
             proposed: None,
@@ -156,7 +157,7 @@ impl Draft {
         }
         // Store the figure's ID at the moment of its last step. If a branch diverges before that moment, the `id` line doesn't apply to the
         // branch, so a figure that is made from the branch gets its own ID.
-        let id = self.id.get_or_insert_with(|| hash(&lines.concat())).to_string();
+        let id = self.id.get_or_insert_with(|| fingerprint(&lines.concat())).to_string();
         lines.extend(figure.steps.last().map(|last| print(Line { key: &id, ..bare(last.moment, "id") })));
         lines
     }
@@ -183,10 +184,6 @@ fn write_step(step: &Step, add: &mut dyn FnMut(&str, &str, &str)) {
         add("right", &step.own.right.map_or(NONE.to_owned(), |index| index.to_string()), "");
         add("why", NONE, &step.own.reason);
     }
-}
-
-fn hash(text: &str) -> u32 {
-    text.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }
 
 /// Converts `stop`, the index of a scenario step as stored in a draft, to an index into `recording.stops`. The index is unchanged if the

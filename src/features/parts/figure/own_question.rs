@@ -33,6 +33,16 @@ pub(super) fn answer_letter(index: usize) -> char {
     char::from(b'A' + index as u8)
 }
 
+/// The words of an answer to a scenario's multiple-choice or yes/no question, as [`OwnQuestion::of`] has them.
+pub(super) fn answer_words(asked: &QuizQuestion, answer: QuizAnswer) -> Option<String> {
+    match answer {
+        QuizAnswer::Choice(index) => Some(asked.choices.get(usize::from(index))?.1.as_str().to_owned()),
+        QuizAnswer::Yes => Some(tr!("Yes")),
+        QuizAnswer::No => Some(tr!("No")),
+        _ => None,
+    }
+}
+
 impl OwnQuestion {
     /// Converts a question from a scenario. Returns `None` unless it is a multiple-choice or yes/no question whose answer is known.
     pub(super) fn of(asked: &QuizQuestion) -> Option<OwnQuestion> {

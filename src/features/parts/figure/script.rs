@@ -2,11 +2,12 @@
 
 use experiment::{Landmark, Session, SessionError};
 use scenario::focus::{Placed, placed_in};
-use scenario::{Claim, Condition, Fact, QuizLine, Scenario, Statement, Text};
+use scenario::{Claim, Condition, Fact, QuizAnswer, QuizLine, QuizQuestion, Scenario, Statement, Text};
 
 use super::lesson_captions;
 use super::model::{Facts, Figure, Step};
-use super::own_question::{OWN, OwnQuestion};
+use super::own_question::{OWN, OwnQuestion, answer_words};
+use super::questions::Question;
 use super::recording::{Recording, Stop, names};
 use super::step_names::letter;
 use crate::features::prelude::*;
@@ -46,7 +47,8 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
                 question.key == OWN || recording.flawed_since.is_none_or(|flawed| flawed > decided);
             let reason =
                 if is_reason_true { Text::new(&question.reason).map(QuizLine::Reason) } else { None };
-            lines.extend(ask.into_iter().chain(choices).chain(reason).map(Statement::Quiz));
+            let replies = replies(&question, step.moment, recording);
+            lines.extend(ask.into_iter().chain(choices).chain(replies).chain(reason).map(Statement::Quiz));
             decision = Some(question.decision.clone());
         }
     }
@@ -62,6 +64,35 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
     }
     let scenario = Scenario::new(Text::new(figure.title(facts)), setup, lines);
     player::printed_with(&scenario, &comments, &lessons::translated_known(&recording.text))
+}
+
+/// The feedback that the author's scenario gives on wrong answers to the question at `moment`. In the author's own question, feedback
+/// follows the words of its answer, because the answers may have been reordered or changed.
+fn replies(question: &Question, moment: Moment, recording: &Recording) -> Vec<QuizLine> {
+    let is_here = |asked: &&QuizQuestion| {
+        recording.stops.iter().any(|stop| stop.moment == moment && stop.line.number == asked.line)
+    };
+    let is_same = |asked: &&QuizQuestion| {
+        if question.key == OWN { asked.text.as_str() == question.text.trim() } else { question.is(asked) }
+    };
+    let here = || recording.questions.iter().filter(is_here);
+    let reworded = || here().next().filter(|_| question.key == OWN && here().count() == 1);
+    let Some(asked) = here().find(is_same).or_else(reworded).filter(|_| recording.lesson.is_none()) else {
+        return Vec::new();
+    };
+    let in_figure = |answer: QuizAnswer| {
+        if question.key != OWN {
+            return Some(answer);
+        }
+        let words = answer_words(asked, answer).filter(|words| *words != question.answer)?;
+        let index = question.choices.iter().position(|(_, choice)| *choice == words)?;
+        Some(QuizAnswer::Choice(index as u8))
+    };
+    let replies = asked
+        .replies
+        .iter()
+        .filter_map(|(_, answer, text)| Some(QuizLine::Reply(in_figure(*answer)?, text.clone())));
+    replies.chain(asked.other_reply.clone().map(QuizLine::OtherReply)).collect()
 }
 
 /// The `# focus` comments of the scenario step that the figure's `step` was made from. Comments that refer to a sentence by its number are

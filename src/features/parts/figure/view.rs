@@ -14,6 +14,7 @@ use super::pictures;
 use super::recording::Outcome;
 use crate::control::icon;
 use crate::features::prelude::*;
+use crate::features::shared::draft_bar;
 use crate::features::shared::draw::icon;
 use crate::features::shared::earlier_figures::EarlierFigures;
 use crate::ui::{input_value, menu, style};
@@ -40,13 +41,13 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
                 if let Some(Ok(editor)) = &cx.state.editor {
                     <p>{ tr!("This figure shows your run in {}. Click a caption to edit it.", text::steps(editor.facts.len() as u64)) }</p>
                     { left_out(editor, on) }
-                    if cx.screen.location.site.is_some() {
-                        <EarlierFigures except={editor.draft.id} on_open={on.reform(|session| Do::Reopen(session).into())} />
-                    }
+                    <EarlierFigures except={editor.draft.id} suffix={cx.screen.drafts.suffix()}
+                        on_open={on.reform(|session| Do::Reopen(session).into())} />
                     { action(cx, Do::Undo, "figure-undo", icon::UNDO, translated("Undo removal"), on) }
                 }
                 { action(cx, Do::Close, "figure-close", icon::BACK, back, on) }
             </div>
+            if !cx.state.draft.is_empty() { { draft_bar::warning(&cx.view, Do::Link(true), translatable("Copy link"), on) } }
             { content }
         </div>
     }

@@ -7,24 +7,34 @@ use crate::features::prelude::*;
 use crate::features::shared::part::entry;
 use crate::platform::{self, preferences};
 
-type Transfer = fn(Option<String>) -> Result<String, String>;
+type Transfer = fn(Option<String>, Option<String>) -> Result<String, String>;
 
 entry! {
     /// Returns the function that implements the WebAssembly export `transfer_progress`. The export is documented in the `element` module.
     pub(crate) fn transfer() -> Transfer, in files { without_page }
 }
 
-fn without_page(file: Option<String>) -> Result<String, String> {
+fn without_page(file: Option<String>, student: Option<String>) -> Result<String, String> {
     let mut progress = LearningProgress::default();
     progress.reviews.today = platform::today();
     match file {
         Some(file) => progress.load(&file, &preferences::all(), &mut preferences::write),
-        None => Ok(progress.file(&preferences::all())),
+        None => {
+            let stored = preferences::all();
+            Ok(progress
+                .file(&stored, LearningProgress::student_of_file(student.as_deref(), &stored).as_deref()))
+        }
     }
 }
 
 pub(super) fn save(player: &mut Player, _: &str) -> Option<SideEffect> {
-    let text = player.progress.file(&preferences::all());
+    let stored = preferences::all();
+    let student =
+        LearningProgress::student_of_file(player.student().map(ToString::to_string).as_deref(), &stored);
+    let text = player.progress.file(&stored, student.as_deref());
+    if let Some(student) = student {
+        player.inform(&tr!("The file includes the homework of student {student}."));
+    }
     Some(SideEffect::Save(Download { name: "raft-progress.txt".to_owned(), kind: "text/plain", text }))
 }
 

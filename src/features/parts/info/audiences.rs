@@ -292,7 +292,9 @@ fn way_to(
             let on_open = on.reform(|session| figure::Command::Reopen(session).into());
             (
                 cx.link(Route::Playground, name, on),
-                Some(html! { <EarlierFigures except={None::<u32>} {on_open} /> }),
+                Some(
+                    html! { <EarlierFigures except={None::<u32>} suffix={cx.screen.drafts.suffix()} {on_open} /> },
+                ),
             )
         }
         Runs(command) => (labeled_button(command, name, on), None),

@@ -33,8 +33,8 @@ pub struct State {
     /// The text whose `# focus` comments were checked most recently. `warnings` holds the result of that check.
     checked: Option<Rc<str>>,
     warnings: Vec<Failure>,
-    /// A backup of the visitor's edited text, made when another text replaced it. The visitor can restore the backup.
-    pub(in crate::features) kept: Option<Rc<str>>,
+    /// The number of the run for which `edited` was chosen.
+    run: Option<u64>,
     /// The wall-clock time since the last edit. `None` once the errors have been announced to screen readers.
     typed_us: Option<u64>,
     /// The summary of the errors that screen readers announce.
@@ -49,13 +49,8 @@ impl Feature for State {
         }
     }
 
-    fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
-        if let PlayerEvent::Opened(before) = event {
-            self.keep_draft(before.as_deref(), player);
-        }
-    }
-
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
+        self.follow_run(player, screen);
         if screen.tab == Tab::Scenario {
             self.check_focus(player);
         }

@@ -3,7 +3,7 @@
 use planner::{Forecast, FormField, PlanForm};
 use player::Place;
 
-use super::State;
+use super::{EDITOR, State};
 use crate::effect::Download;
 use crate::features::look;
 use crate::features::prelude::*;
@@ -13,6 +13,10 @@ commands! {
     "plan", "Plan a cluster" {
         /// Show the planned cluster that this string encodes. The string comes from the `plan` parameter of a link.
         Open(String);
+        /// Like `Open`, for the plan that the page was loaded with. If the visitor has come back, their changes to that plan are shown.
+        Arrive(String);
+        /// Bring back the plan that a link, a button or another tab has replaced.
+        Restore = button("plan-restore", "Restore", "Restore your earlier plan").always();
         /// Set a field of the planning form to this text.
         Enter(FormField, String);
         /// Compare the planned cluster with the alternative at this index. If that alternative is already selected, stop comparing.
@@ -34,6 +38,7 @@ impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         let state = cx.state;
         match self {
+            Command::Restore => Availability::visible_if(cx.screen.drafts.can_restore(EDITOR)),
             Command::Adopt => Availability::visible_if(state.other.is_some()),
             Command::CopyLink if cx.screen.location.address.is_empty() => Availability::Hidden,
             Command::CopyLink | Command::Save => Availability::disabled_if(
@@ -56,28 +61,35 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let what_if = |state: &State, index: usize| state.what_ifs.get(index).cloned();
-        let mut change = |state: &mut State, form| {
-            state.set(form);
-            (state.is_set, screen.preferences.has_changed) = (true, true);
-        };
         match self {
+            Command::Arrive(line) => {
+                screen.drafts.open(EDITOR, &line);
+                if screen.drafts.is_return() && screen.drafts.text(EDITOR).is_some() {
+                    screen.then(look::Command::Show(Scene::Plan));
+                } else {
+                    Command::Open(line).run(state, player, screen);
+                }
+            }
             Command::Open(line) => match PlanForm::from_line(&line) {
                 Ok(form) => {
+                    screen.drafts.cover(EDITOR);
                     state.set(form);
-                    state.is_set = true;
                     screen.then(look::Command::Show(Scene::Plan));
                 }
                 Err(why) => player.warn(format!("plan={}: {why}", text::short(&line))),
             },
+            Command::Restore => {
+                screen.drafts.restore(EDITOR);
+                state.show_draft(screen);
+            }
             Command::Enter(field, text) => {
-                // Clear the configuration flags when the visitor chooses another Raft product, such as etcd, because each product has its
-                // own flags.
-                let form = if field == FormField::Product {
-                    state.form.clone().with(FormField::Flags, "")
+                let form = state.form.clone().with(field, text);
+                // Each product, such as etcd, has its own flags.
+                if field == FormField::Product && !form.entered(FormField::Flags).is_empty() {
+                    state.replace(form.with(FormField::Flags, ""), screen);
                 } else {
-                    state.form.clone()
-                };
-                change(state, form.with(field, text));
+                    state.edit(form, screen);
+                }
             }
             Command::WhatIf(index) => {
                 let chosen = what_if(state, index)
@@ -87,7 +99,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Adopt => {
                 if let Some((_, form)) = state.other.as_ref().and_then(|(index, ..)| what_if(state, *index)) {
-                    change(state, form);
+                    state.replace(form, screen);
                     screen.focus(Focus::Turn);
                 }
             }

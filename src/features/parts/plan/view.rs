@@ -2,10 +2,11 @@
 
 use planner::{Forecast, PlanReport, ReportSection, ReportTopic};
 
-use super::State;
 use super::form::form;
+use super::{EDITOR, State};
 use crate::features::plan;
 use crate::features::prelude::*;
+use crate::features::shared::draft_bar;
 use crate::features::shared::draw::{labeled_button, line_to_copy};
 use crate::ui::drawn;
 
@@ -30,6 +31,10 @@ pub(crate) fn plan(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             </div>
             { drawn("plan-form", (state.form.clone(), state.error.is_some()), form(state, on)) }
             <div class="plan-answer">
+                { draft_bar::earlier(&cx.view, EDITOR, plan::Command::Restore, on) }
+                if cx.screen.drafts.text(EDITOR).is_some() {
+                    { draft_bar::warning(&cx.view, plan::Command::CopyLink, "Copy link", on) }
+                }
                 { state.report.as_ref().map(|report| answer(cx, report, on)) }
             </div>
         </div>

@@ -56,7 +56,7 @@ fn hint(player: &Player) -> String {
     let target = player.choice_of_leader().map(|server| tr!("Your next request goes to {server}."));
     joined([
         target.unwrap_or_default(),
-        tr!("Type a value such as 42, y=5 or x+1. To choose a server, tap it."),
+        tr!("Type a value such as 42, y=5 or x+1. To choose a server, tap it, and then Send here."),
     ])
 }
 

@@ -109,3 +109,21 @@ fn no_reason_of_raft_is_given_while_one_server_lacks_a_rule() {
     let text = editor(&mut page).text();
     assert!(text.contains("What becomes of") && !text.contains("right:"), "{text}");
 }
+
+#[test]
+fn the_feedback_on_a_wrong_answer_stays_with_that_answer() {
+    let mut page = visit("");
+    let text = "servers 3\nelect S1\nsay S1 leads.\nask Does S2 lead?\nreply yes: It has only voted.\ndecide S2 leads\nsay No.\n";
+    page.change(|player| player.begin_text(text)).unwrap();
+    update(&mut page, Do::Open);
+    let reply_to = |page: &mut Page, choice| {
+        let question = Scenario::parse(&editor(page).text()).unwrap().questions().next().unwrap();
+        question.reply_to(QuizAnswer::Choice(choice)).map(|reply| reply.as_str().to_owned())
+    };
+    assert_eq!(reply_to(&mut page, 0).as_deref(), Some("It has only voted."));
+    for (index, words) in [(0, "Perhaps"), (2, "Yes")] {
+        update(&mut page, Do::Edit(0, Edit::Answer(index, words.to_owned())));
+    }
+    assert_eq!(reply_to(&mut page, 0), None);
+    assert_eq!(reply_to(&mut page, 2).as_deref(), Some("It has only voted."));
+}

@@ -3,7 +3,9 @@
 use lessons::Path;
 
 use super::State;
+use super::draft::EDITOR;
 use crate::control::{Control, button};
+use crate::effect::Download;
 use crate::features::prelude::*;
 use crate::features::{files, look, share};
 
@@ -15,6 +17,8 @@ commands! {
         Run = button("run-text", "Run from the top", "Run the text").help("Run this text from the beginning");
         /// Copy the text in the Scenario panel to the clipboard.
         Copy = button("copy-text", "Copy", "Copy the text");
+        /// Save the text in the Scenario panel as a file.
+        SaveText = one_of(&["copy-text"]);
         /// Undo all changes to the text in the Scenario panel.
         Revert = button("revert-text", "Revert", "Undo your changes")
             .help("Restore the original text. Your version is kept");
@@ -69,7 +73,7 @@ impl CommandHandler<State> for Command {
                 cx.state.edited.is_none(),
                 translatable("You have not changed the text"),
             ),
-            Command::BringBack => Availability::visible_if(cx.state.kept.is_some()),
+            Command::BringBack => Availability::visible_if(cx.screen.drafts.can_restore(EDITOR)),
             _ => Availability::Enabled,
         }
     }
@@ -91,7 +95,12 @@ impl CommandHandler<State> for Command {
             }
             Command::Run => state.run_text(player, screen),
             Command::Copy => screen.effects.push(SideEffect::Copy(state.text(player).to_string())),
-            Command::Revert => state.revert_text(player),
+            Command::SaveText => {
+                let text = state.text(player).to_string();
+                let name = "scenario.raft".to_owned();
+                screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
+            }
+            Command::Revert => state.revert_text(player, screen),
             Command::BringBack => state.bring_back_text(player, screen),
             Command::ToLine(line) => state.go_to_line(line, player, screen),
             Command::ToError(index) => state.go_to_error(index, player, screen),
@@ -112,11 +121,11 @@ impl CommandHandler<State> for Command {
             Command::Search(words) => {
                 (state.search, state.searched) = (words, Some(screen.location.library_page))
             }
-            Command::Type(text) => state.type_text(text, player),
-            Command::Write(text) => state.write(text, player, screen),
+            Command::Type(text) => state.type_text(&text, player, screen),
+            Command::Write(text) => state.write(&text, player, screen),
             Command::Correct(text) => {
                 (player.scene, player.shows.to_class) = (Scene::Frame, false);
-                state.write(text, player, screen);
+                state.write(&text, player, screen);
             }
             Command::SaveProgress => screen.then(files::Command::SaveProgress),
             Command::LoadProgress => screen.effects.push(SideEffect::PickProgress),

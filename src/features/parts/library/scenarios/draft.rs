@@ -1,11 +1,13 @@
-//! The editable text in the Scenario panel. When another text replaces the visitor's edits, the edits are kept so that they can be
-//! restored.
+//! The editable text in the Scenario panel. It is the visitor's draft, unless another scenario covers that draft.
 
 use scenario::{Scenario, ScenarioError};
 
 use super::State;
+use crate::drafts::Editor;
 use crate::features::prelude::*;
 use crate::features::shared::allowed::locked_content;
+
+pub(super) const EDITOR: Editor = Editor::Scenario;
 
 /// The text to start with when no scenario is open.
 const INITIAL_TEXT: &str = "\
@@ -62,25 +64,23 @@ impl State {
         }
     }
 
-    /// Sets the visitor's edited text aside when another scenario is opened, unless that scenario is the edited text itself.
-    pub(super) fn keep_draft(&mut self, before: Option<&str>, player: &mut Player) {
-        let played = player.reading().text().map(|text| &**text);
-        if played == self.edited.as_deref() {
-            (self.edited, self.errors) = (None, Vec::new());
-        } else if played.is_some() && played != Some(before.unwrap_or(INITIAL_TEXT)) && self.keep() {
-            self.errors.clear();
+    /// Chooses the text for a new run: the draft, unless the run is of a scenario that the draft has nothing to do with.
+    pub(super) fn follow_run(&mut self, player: &mut Player, screen: &mut Screen) {
+        if self.run.replace(player.runs()) == Some(player.runs()) {
+            return;
+        }
+        let drafts = &mut screen.drafts;
+        let was_shown = self.edited.is_some() && drafts.text(EDITOR).is_some();
+        drafts.open(EDITOR, &statements_of(player.run.scenario()));
+        // A session has the scenario without most comments, so after a reload, the draft is the better source of the same run.
+        if drafts.latest(EDITOR).is_some_and(|draft| player.adopt_source(draft)) {
+            drafts.uncover(EDITOR);
+        } else if was_shown && drafts.text(EDITOR).is_none() {
             player.inform(translated(
                 "Your text was saved. To get it back, choose Restore in the Scenario tool",
             ));
         }
-    }
-
-    /// Sets the edited text aside, so that it can be restored. Returns whether there was an edited text.
-    fn keep(&mut self) -> bool {
-        let edited = self.edited.take();
-        let is_edited = edited.is_some();
-        self.kept = edited.or(self.kept.take());
-        is_edited
+        self.show_draft(player, screen);
     }
 
     /// The text in the panel.
@@ -88,31 +88,31 @@ impl State {
         self.edited.clone().unwrap_or_else(|| original_text(player))
     }
 
-    fn set_text(&mut self, text: Option<Rc<str>>, player: &Player) {
-        let text = text.filter(|text| **text != *original_text(player));
-        self.errors = match text.as_deref().map(Scenario::parse) {
+    fn show_draft(&mut self, player: &Player, screen: &Screen) {
+        let text = screen.drafts.text(EDITOR).filter(|text| **text != *original_text(player));
+        self.errors = match text.map(Scenario::parse) {
             Some(Err(errors)) => errors.0,
             _ => Vec::new(),
         };
-        self.edited = text;
+        self.edited = text.map(Rc::from);
     }
 
-    pub(super) fn type_text(&mut self, text: String, player: &Player) {
-        self.set_text(Some(text.into()), player);
+    pub(super) fn type_text(&mut self, text: &str, player: &Player, screen: &mut Screen) {
+        screen.drafts.write(EDITOR, text);
+        self.show_draft(player, screen);
         self.typed_us = Some(0);
     }
 
-    pub(super) fn revert_text(&mut self, player: &Player) {
-        self.keep();
-        self.set_text(None, player);
+    pub(super) fn revert_text(&mut self, player: &Player, screen: &mut Screen) {
+        // The original of the visitor's own scenario is their work, too.
+        screen.drafts.replace(EDITOR, player.reading().own_text());
+        self.show_draft(player, screen);
     }
 
     pub(super) fn bring_back_text(&mut self, player: &Player, screen: &mut Screen) {
-        if let Some(text) = self.kept.take() {
-            self.keep();
-            self.set_text(Some(text), player);
-            screen.tool_view.scenario_tab = ScenarioTab::Text;
-        }
+        screen.drafts.restore(EDITOR);
+        self.show_draft(player, screen);
+        screen.tool_view.scenario_tab = ScenarioTab::Text;
     }
 
     fn show_text(&mut self, screen: &mut Screen) {
@@ -121,9 +121,9 @@ impl State {
     }
 
     /// Puts a text into the panel and shows it. The open scenario stays as it is.
-    pub(super) fn write(&mut self, text: String, player: &Player, screen: &mut Screen) {
-        self.keep();
-        self.set_text(Some(text.into()), player);
+    pub(super) fn write(&mut self, text: &str, player: &Player, screen: &mut Screen) {
+        screen.drafts.replace(EDITOR, Some(text));
+        self.show_draft(player, screen);
         self.show_text(screen);
     }
 
@@ -172,6 +172,11 @@ impl State {
 /// The text without the visitor's edits: the text of the open scenario, or `INITIAL_TEXT` if none is open.
 fn original_text(player: &Player) -> Rc<str> {
     player.reading().text().map_or_else(|| INITIAL_TEXT.into(), Rc::clone)
+}
+
+/// What identifies a scenario across a reload, another seed and *Show me how*. It is empty in free play.
+fn statements_of(scenario: &Scenario) -> String {
+    scenario.lines[..scenario.solution()].iter().map(|line| format!("{}\n", line.statement)).collect()
 }
 
 /// The length of a text in UTF-16 code units, which browsers use for positions.

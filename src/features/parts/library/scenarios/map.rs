@@ -7,6 +7,7 @@ use super::way;
 use crate::features::prelude::*;
 use crate::features::shared::art;
 use crate::features::shared::context::Slot;
+use crate::features::shared::draft_bar::risk_in_words;
 use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::{PAGES, page_href};
 use crate::features::{lesson, opening, practice, scenarios};
@@ -144,10 +145,10 @@ fn progress_controls(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Comman
     } else {
         translatable("Turn off questions from last time")
     };
-    let storage = if cx.screen.location.site.is_some() {
-        translated("Your progress stays in this browser.")
-    } else {
-        translated("This page doesn't store your progress. Save it to a file before you leave.")
+    let storage = match (&cx.screen.location.site, cx.screen.drafts.risk()) {
+        (None, _) => translated("This page doesn't store your progress. Save it to a file before you leave."),
+        (Some(_), Some(risk)) => risk_in_words(risk),
+        (Some(_), None) => translated("Your progress stays in this browser."),
     };
     html! {
         <div class="progress">

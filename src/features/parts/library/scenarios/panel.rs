@@ -1,8 +1,10 @@
 //! The Scenario panel. It shows either the scenario text with the console, or the *Catch the bug* exercise.
 
+use super::draft::EDITOR;
 use super::{State, text};
 use crate::features::prelude::*;
 use crate::features::shared::context::Slot;
+use crate::features::shared::draft_bar;
 use crate::features::shared::draw::overflow_menu;
 use crate::features::shared::pane::homework_first;
 use crate::features::{console, scenarios};
@@ -12,15 +14,17 @@ pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
     let chosen = cx.screen.tool_view.scenario_tab;
     html! {
         <div class="scenario">
-            if cx.state.kept.is_some() {
-                <p class="kept">
-                    { translated("Your earlier text is kept.") }
-                    { button(scenarios::Command::BringBack, None, on) }
-                </p>
-            }
             if chosen == ScenarioTab::Catch {
                 <div key="catch" class="scenario-page">{ cx.view.slot(Slot::Catch, on) }</div>
             } else {
+                if !cx.player.has_open_homework() {
+                    <div class="draft-bars">
+                        { draft_bar::earlier(&cx.view, EDITOR, scenarios::Command::BringBack, on) }
+                        if cx.screen.drafts.text(EDITOR).is_some() {
+                            { draft_bar::warning(&cx.view, scenarios::Command::SaveText, translatable("Save as a file"), on) }
+                        }
+                    </div>
+                }
                 <div key="text" class="scenario-page">
                     { if cx.player.has_open_homework() { homework_first() } else { text::text(cx, on) } }
                 </div>
