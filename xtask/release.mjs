@@ -8,7 +8,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { KIT } from "./kit.mjs";
-import { zip } from "./scorm.mjs";
+import { packages, zip } from "./scorm.mjs";
 import { writeAll } from "./site/html.mjs";
 
 const SINGLE_FILE = "raft-playground.html";
@@ -28,6 +28,7 @@ const files = {
   "raft-playground-site.zip": siteArchive(),
   [KIT]: readFileSync(join(site, KIT)),
   [SINGLE_FILE]: readFileSync(join(site, SINGLE_FILE)),
+  ...packages(site),
   [tarball]: readFileSync(join(npmPackage, tarball)),
 };
 const sums = Object.entries(files).map(([name, bytes]) => `${createHash("sha256").update(bytes).digest("hex")}  ${name}\n`);

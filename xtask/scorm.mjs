@@ -1,9 +1,10 @@
-// Creates a SCORM 1.2 package for learning platforms such as Moodle and Canvas, with all lessons or the chosen ones.
+// Creates SCORM 1.2 packages for learning platforms such as Moodle and Canvas: one for each learning path, or one with the chosen lessons.
 //
-//     node xtask/scorm.mjs DIRECTORY FILE [LESSON…]
+//     node xtask/scorm.mjs DIRECTORY [LESSON…]
 //
-// Reads the single-file version in DIRECTORY and writes the zip archive FILE. The platform opens `scorm.html` with the name
-// of a lesson, and that page reports the score and the completion code.
+// Reads the single-file version in DIRECTORY, and writes the packages beside it. A package is one learning object that holds a whole
+// homework, so that its grade is right with a platform's default settings.
+import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -33,58 +34,81 @@ class DeflatedFile extends ZipPassThrough {
 const repository = join(dirname(fileURLToPath(import.meta.url)), "..");
 const PAGE = "raft-playground.html";
 
+/** @param {string} path */
+const source = (path) => readFileSync(join(repository, path), "utf8");
+
 /**
- * The contents of the package's files, by their names.
+ * The packages as zip archives, by their file names.
  *
  * @param {string} dist the folder of the built page
- * @param {string[]} lessons their names, in order; without any, the package has all lessons
+ * @param {string[]} [lessons] their names, in order; without any, there is a package for each learning path
  */
-export function files(dist, lessons = []) {
-  return {
-    "imsmanifest.xml": Buffer.from(manifest(lessons.length ? lessons.map(lessonItem) : topics().map(topicItem))),
-    "scorm.html": readFileSync(join(repository, "www/homework/scorm.html")),
+export function packages(dist, lessons = []) {
+  const lists = lessons.length
+    ? [{ suffix: "", lessons }]
+    : paths().map(({ minutes, lessons }) => ({ suffix: `-${minutes}-minutes`, lessons }));
+  const deflated = { [PAGE]: deflateRawSync(readFileSync(join(dist, PAGE)), { level: 9 }) };
+  return Object.fromEntries(
+    lists.map(({ suffix, lessons }) => [`raft-playground-scorm${suffix}.zip`, zip(files(dist, lessons), deflated)]),
+  );
+}
+
+/**
+ * The contents of a package's files, by their names.
+ *
+ * @param {string} dist the folder of the built page
+ * @param {string[]} names those of the lessons, in order
+ */
+export function files(dist, names) {
+  const lessons = names.map(lessonOf);
+  const id = createHash("sha256").update(names.join()).digest("hex").slice(0, 8);
+  const homework = JSON.stringify({ id, lessons: lessons.map(({ name, points }) => ({ name, points })) });
+  const contents = {
+    "scorm.html": Buffer.from(source("www/homework/scorm.html").replace('id="homework">', `$&${homework}`)),
+    "scorm.js": Buffer.from(source("www/homework/scorm.js")),
+    "scorm-record.js": Buffer.from(source("www/homework/scorm-record.js")),
     [PAGE]: readFileSync(join(dist, PAGE)),
   };
+  // Moodle keeps the students' records across an update if the identifier stays. That of a single lesson has always been its name.
+  const item = lessons.length === 1 ? lessons[0] : { name: `homework-${id}`, title: `Raft in ${lessons.length} lessons` };
+  return { "imsmanifest.xml": Buffer.from(manifest(item, Object.keys(contents))), ...contents };
 }
 
-/** The topics with the names of their lessons, from the table that tests/app/reference.rs generates and keeps up to date. */
-function topics() {
-  const docs = readFileSync(join(repository, "docs/embedding.md"), "utf8");
-  const table = docs.match(/<!-- scenarios:.*<!-- \/scenarios -->/s);
-  if (!table) throw new Error("docs/embedding.md has no table of scenarios, which xtask/scorm.mjs looks for.");
-  const rows = [...table[0].matchAll(/^\| (.+) \| `(.+)` \|$/gm)];
-  return rows.map(([, title, names]) => ({ title, lessons: names.split("`, `") }));
+/** The learning paths with their lessons in the order of the course, from the table that tests/app/reference.rs keeps up to date. */
+export function paths() {
+  const table = source("docs/teaching.md").match(/<!-- paths:.*<!-- \/paths -->/s);
+  if (!table) throw new Error("docs/teaching.md has no table of paths, which xtask/scorm.mjs looks for.");
+  const course = source("www/site/routes.txt").match(/(?<=^learn\/)[\w-]+/gm) ?? [];
+  // Each row has only the lessons that its path adds to the shorter ones.
+  const rows = [...table[0].matchAll(/^\| (\d+) \|.*/gm)];
+  return rows.map(([, minutes], index) => {
+    const isOnPath = (/** @type {string} */ name) => rows.slice(0, index + 1).some(([row]) => row.includes(`\`${name}\``));
+    return { minutes, lessons: course.filter(isOnPath) };
+  });
 }
 
-/** @param {string} name a lesson */
-function titleOf(name) {
-  const title = readFileSync(join(repository, "scenarios", `${name}.raft`), "utf8").match(/^title +(.*)/m);
+/** A lesson has a point for each question, and one for its task. A test compares that with the program's count. @param {string} name */
+export function lessonOf(name) {
+  const text = source(`scenarios/${name}.raft`);
+  const title = text.match(/^title +(.*)/m);
   if (!title) throw new Error(`scenarios/${name}.raft has no title.`);
-  return title[1];
+  return { name, title: title[1], points: (text.match(/^ask /gm) ?? []).length + Number(/^goal /m.test(text)) };
 }
 
-/** @param {string} name */
-const lessonItem = (name) =>
-  `<item identifier="${name}" identifierref="page" parameters="?scenario=${name}"><title>${escaped(titleOf(name))}</title></item>`;
-
-/** @type {(topic: { title: string, lessons: string[] }, index: number) => string} */
-const topicItem = ({ title, lessons }, index) =>
-  `<item identifier="topic-${index + 1}"><title>${escaped(title)}</title>\n${lessons.map(lessonItem).join("\n")}\n</item>`;
-
-/** @param {string[]} items the table of contents, in XML */
-function manifest(items) {
+/** @param {{ name: string, title: string }} item the package's only learning object @param {string[]} paths those of its files */
+function manifest({ name, title }, paths) {
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="raft-playground" version="1.2" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
   xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
 <metadata><schema>ADL SCORM</schema><schemaversion>1.2</schemaversion></metadata>
 <organizations default="lessons">
 <organization identifier="lessons"><title>Raft Playground</title>
-${items.join("\n")}
+<item identifier="${name}" identifierref="page"><title>${escaped(title)}</title></item>
 </organization>
 </organizations>
 <resources>
 <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="scorm.html">
-<file href="scorm.html"/><file href="${PAGE}"/>
+${paths.map((path) => `<file href="${path}"/>`).join("")}
 </resource>
 </resources>
 </manifest>
@@ -114,13 +138,14 @@ export function zip(files, deflated = {}) {
   return Buffer.concat(pieces);
 }
 
-const [, script, dist, archive, ...lessons] = process.argv;
+const [, script, dist, ...lessons] = process.argv;
 // Tests import this file, too.
 if (script === fileURLToPath(import.meta.url)) {
   try {
-    const bytes = zip(files(dist, lessons));
-    writeFileSync(archive, bytes);
-    console.log(`${archive} is a SCORM 1.2 package: ${bytes.length.toLocaleString("en")} bytes`);
+    for (const [name, bytes] of Object.entries(packages(dist, lessons))) {
+      writeFileSync(join(dist, name), bytes);
+      console.log(`${dist}/${name} is a SCORM 1.2 package: ${bytes.length.toLocaleString("en")} bytes`);
+    }
   } catch (error) {
     console.error(`Can't create the SCORM package from ${dist}/: ${/** @type {Error} */ (error).message}`);
     process.exit(1);

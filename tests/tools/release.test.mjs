@@ -35,9 +35,9 @@ async function sendsRequest(address) {
   assert.deepEqual(errors, []);
 }
 
-test("each of the four files has its checksum", () => {
-  assert.equal(run("sha256sum", "--check", "SHA256SUMS").match(/: OK$/gm).length, 4);
-  assert.equal(released.length, 5);
+test("each of the seven files has its checksum", () => {
+  assert.equal(run("sha256sum", "--check", "SHA256SUMS").match(/: OK$/gm).length, 7);
+  assert.equal(released.length, 8);
 });
 
 test("the site answers a request, in a subfolder of a web server", () => {

@@ -38,9 +38,6 @@ pub const BUILT_PAGE: &str = "BUILT_PAGE";
 /// Where the npm package goes.
 const PACKAGE: &str = "dist/npm";
 
-/// The package for learning platforms.
-const SCORM: &str = "dist/raft-playground-scorm.zip";
-
 /// The options of `cargo xtask dist`.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Options {
@@ -104,7 +101,7 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
         )?;
     }
     if let Some(lessons) = &options.scorm {
-        run::pass_through(tools.command("node").args(["xtask/scorm.mjs", FOLDER, SCORM]).args(lessons))?;
+        run::pass_through(tools.command("node").args(["xtask/scorm.mjs", FOLDER]).args(lessons))?;
     }
     if options.compress {
         run::pass_through(tools.command("node").args(["xtask/compress.mjs", FOLDER]))?;

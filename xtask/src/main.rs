@@ -91,7 +91,7 @@ Serve, test, measure and release Raft Playground
                              --sizes  print the download of each part
                              --compress  also write a .gz and a .br file beside each file
                              --npm  also build an npm package in dist/npm/
-                             --scorm  also build a SCORM 1.2 package for Moodle and others, of all or these lessons
+                             --scorm  also build SCORM 1.2 packages for Moodle: one per learning path, or one of these lessons
   cargo xtask release      write the site, the kit, the single file and the npm package to target/release-files/
   cargo xtask record [REV] record the latest commit, or REV, as a release that the tests keep working
   cargo xtask measure [--brief] [PART…]

@@ -80,16 +80,22 @@ const installClockInFrame = `() => {
   window.parent = parent;
 }`;
 
-/** Opens the first lesson from the package, and goes on to the others in its playground. The window stands for the platform's frame. */
+/** Does a package with these lessons. The window stands for the platform's frame. */
 export async function* scorm({ browser, site }, screen, names) {
   for (const [name, content] of Object.entries(files(DIST, names))) site.pages.set(`/${name}`, content);
   const { viewport, hasTouch } = screen;
   const scripts = [installPlatform, installClockInFrame];
   const { page, errors, close } = await newPage(browser, { viewport, hasTouch, scripts, realFrames: true, firstVisit: true });
-  await page.goto(`${site.url}scorm.html?scenario=${names[0]}`);
-  await page.frameLocator("iframe").locator("raft-playground").waitFor();
+  await page.goto(`${site.url}scorm.html`);
   const [frame] = page.mainFrame().childFrames();
-  await prepare(frame, screen);
-  for (const name of names) yield* withPage(page, tour({ page: frame, errors }, "lesson", name, false));
+  for (const name of names) {
+    await frame.waitForURL(new RegExp(`scenario=${name}&`));
+    await until(frame, (name) => document.querySelector("raft-playground")?.state?.scenario?.name === name, name);
+    await prepare(frame, screen);
+    yield* withPage(page, tour({ page: frame, errors }, "steps", name, false));
+    await page.getByText("Your result is stored").waitFor();
+    yield* withPage(page, tour({ page: frame, errors }, "again", `${name} with its points`));
+    await frame.evaluate(() => void setTimeout(() => window.layoutCheck.press(".forward button")));
+  }
   await close();
 }
