@@ -14,7 +14,7 @@ const read = (file) => readFileSync(ROOT + file, "utf8");
 
 /** What the page uses although a promised browser lacks it, by the reason. A name also stands for its values. */
 const OPTIONAL = {
-  "the code asks first": "requestIdleCallback saveData Symbol.dispose",
+  "the code asks first": "ancestorOrigins requestIdleCallback saveData Symbol.dispose",
   "esbuild adds a prefix": "user-select print-color-adjust",
   "each browser has one of them": "-webkit-progress-bar -webkit-progress-value -moz-progress-bar",
   "a fallback comes before it": "content.alt_text ui-monospace",
