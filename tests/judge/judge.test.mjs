@@ -164,11 +164,12 @@ for (const [number, remark, ...changes] of [
   });
 }
 
-test("the adversary finds what random faults don't, and the legacy check still passes it", () => {
+test("the adversary and the newer rules find more, and the legacy check still passes it", () => {
   const firstOnly = `if (entries.length && log[prevLogIndex + 1]?.term !== entries[0].term) log.length = prevLogIndex + 1;
     log.push(...entries.slice(log.length - prevLogIndex - 1));`;
   for (const [name, text, expected] of [
     ["all", changed(RAFT, " || args.term !== currentTerm", ""), /request (of|from) an earlier.*\n.*an adversary/],
+    ["5", `state = "follower";\n${solution(5)}`, /for a request from term \d+\nYour code changes state even if/],
     ["7", solution(7, "===", ">="), /don't fit its log/],
     ["8", firstOnly, /conflicts with the leader's log/],
   ]) {

@@ -38,6 +38,56 @@ function* changesAt(node, textOf) {
   if (isValue || isShort || isFirst) yield* ["+", "-"].map((operator) => `${isShort ? `${text}: ` : ""}(${text} ${operator} 1)`);
 }
 
+const isStatement = (node) => Boolean(node && STATEMENTS.test(node.name));
+/** The statements that an `if` without `else` runs, or undefined for any other node. */
+function branchOf(node) {
+  if (node?.name !== "IfStatement" || node.getChild("else")) return undefined;
+  return node.lastChild.name === "Block" ? node.lastChild.getChildren("Statement") : [node.lastChild];
+}
+const isExit = (node) => /^(Return|Continue|Break)Statement$/.test(node?.name);
+/** Such as `if (term < currentTerm) return false;` */
+const isGuard = (node) => isExit(branchOf(node)?.at(-1));
+const isMovable = (node) => isStatement(node) && !isGuard(node) && !isExit(node);
+
+function neighbor(node, side) {
+  let other = node[side];
+  while (other?.name === "LineComment") other = other[side];
+  return other;
+}
+
+/** The ways to put a statement on the wrong side of this `if`: across it if it is a guard, and otherwise into or out of its branch. */
+function* movesAt(node, textOf) {
+  const branch = branchOf(node);
+  if (!branch || node.parent.name !== "Block") return;
+  const [before, after] = ["prevSibling", "nextSibling"].map((side) => neighbor(node, side));
+  const ifWith = (statements) => `if ${textOf(node.getChild("ParenthesizedExpression"))} { ${statements.map(textOf).join(" ")} }`;
+  const move = (statement, where, insert) => ({
+    from: Math.min(node.from, statement.from),
+    to: Math.max(node.to, statement.to),
+    insert,
+    change: `⟦${firstLine(textOf(statement))} → ${where} ${firstLine(textOf(node))}⟧`,
+  });
+  if (isGuard(node)) {
+    if (isMovable(after)) yield move(after, "above", `${textOf(after)} ${textOf(node)}`);
+    if (isMovable(before)) yield move(before, "below", `${textOf(node)} ${textOf(before)}`);
+    return;
+  }
+  if (isMovable(before)) yield move(before, "into", ifWith([before, ...branch]));
+  if (isMovable(after)) yield move(after, "into", ifWith([...branch, after]));
+  // Without its only statement, an `if` is the mutant that drops the condition.
+  for (const statement of branch.length > 1 ? branch.filter(isMovable) : []) {
+    yield move(statement, "out of", `${ifWith(branch.filter((other) => other !== statement))} ${textOf(statement)}`);
+  }
+}
+
+/** The statements of an exercise's starting code that a learner may leave above their solution. */
+export function leftoversOf(start, solution) {
+  const code = `function part() {${start}}`;
+  const statements = parser.parse(code).topNode.firstChild.getChild("Block").getChildren("Statement").filter(isMovable);
+  const texts = statements.map(({ from, to }) => code.slice(from, to));
+  return texts.filter((text) => !solution.trimStart().startsWith(text));
+}
+
 /**
  * The mutants of a text. Each has a `name` that stays the same if other lines change: its function, and its line with the
  * change. `from` and `to` are the place that `insert` replaces.
@@ -51,9 +101,11 @@ export function mutantsOf(text) {
       let outer = node;
       while (outer.parent?.parent) outer = outer.parent;
       const context = [text.slice(text.lastIndexOf("\n", from) + 1, from).trimStart(), firstLine(text.slice(to))];
+      const inFunction = (change) => `${textOf(outer.getChild("VariableDefinition"))}: ${change}`;
+      for (const { change, ...place } of movesAt(node, textOf)) mutants.push({ name: inFunction(change), ...place });
       for (const insert of changesAt(node, textOf)) {
         const change = context.join(`⟦${firstLine(textOf(node))} → ${firstLine(insert)}⟧`).replace(/\s*\/\/.*/, "");
-        mutants.push({ name: `${textOf(outer.getChild("VariableDefinition"))}: ${change}`, from, to, insert });
+        mutants.push({ name: inFunction(change), from, to, insert });
       }
     },
   });

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { joined } from "../../www/write/tasks/raft-file.js";
-import { checkOf, fileOf, taskOf } from "../../www/write/tasks/tasks.js";
+import { checkOf, exerciseOf, fileOf, NAMES, taskOf } from "../../www/write/tasks/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
-import { mutantsOf } from "./mutants.mjs";
+import { leftoversOf, mutantsOf } from "./mutants.mjs";
 import { BASE, DESIGNS } from "./stores.mjs";
 
 /** As many runs as check.html gives a whole-file task. */
@@ -37,6 +37,16 @@ function mutantsIn(exercise, wholeFileTask, known = "") {
   });
 }
 
+/** The solutions that keep a statement of their exercise's starting code, for Figure 2 or for the exercises beyond it. */
+const withLeftovers = (isBeyond) =>
+  NAMES.filter((name) => Number(name) && Boolean(taskOf(name).topic) === isBeyond).flatMap((name) => {
+    const { start, solution } = exerciseOf(name);
+    return leftoversOf(start, solution).map((kept) => ({
+      name: `exercise ${name} keeps: ${kept.split("\n", 1)[0]}`,
+      texts: [[name, `${kept}\n${solution}`]],
+    }));
+  });
+
 /** The mutants of a store of another design, in the lines that ours doesn't have. */
 function mutantsOfDesign([design, text]) {
   const knownLines = new Set(BASE.split("\n"));
@@ -61,9 +71,9 @@ const listIn = (file) =>
   );
 
 const RAFT = joined(fileOf("1", taskOf("1").solution));
-export const FIGURE_2 = { mutants: mutantsIn("1", "all"), correct: listIn("correct_mutants.txt") };
+export const FIGURE_2 = { mutants: [...mutantsIn("1", "all"), ...withLeftovers(false)], correct: listIn("correct_mutants.txt") };
 export const BEYOND = {
-  mutants: [...mutantsIn("13"), ...mutantsIn("19", "store", RAFT), ...mutantsIn("20")],
+  mutants: [...mutantsIn("13"), ...mutantsIn("19", "store", RAFT), ...mutantsIn("20"), ...withLeftovers(true)],
   correct: listIn("correct_mutants_beyond.txt"),
 };
 

@@ -92,7 +92,8 @@ type RuleKind =
   | "NotLeader"
   | "TimerForDeposed"
   | "TimerForRefused"
-  | "TimerNotRestarted";
+  | "TimerNotRestarted"
+  | "YieldedToOlderTerm";
 
 /** The cluster leaves work undone. */
 type SymptomKind =

@@ -40,7 +40,8 @@ export interface Check {
   hasUnlimitedLog?: boolean;
   /**
    * Whether to use the first released check of the task, so that the completion codes made with it stay valid. For Figure 2, that check has
-   * no adversary and no judge/rules.js. Beyond Figure 2, it ignores `peek` and the scenes marked `isNotInLegacyCheck`.
+   * no adversary and no judge/rules.js. Beyond Figure 2, it ignores `peek`, the scenes marked `isNotInLegacyCheck`,
+   * and a change of role for an older term.
    */
   usesLegacyCheck?: boolean;
 }
@@ -299,6 +300,8 @@ export interface Task {
   /** Makes an initial text from the learner's own Raft, instead of `start`. `has` says whether that Raft declares a name. */
   startWith?: (raft: string, has: (name: string) => boolean) => string;
   mistakes: Mistake[];
+  /** Slips in the code, which are looked for first. Unlike `mistakes`, they are not offered as choices. */
+  slips?: (Mistake & { change: [string, string] })[];
   /** Overrides the default check, which is that of an exercise. */
   check?: Partial<Check>;
   /** Beyond Figure 2: the task's key in `TOPICS` of judge/beyond/topics.js. */

@@ -23,6 +23,8 @@ export class Cluster {
   isReplaying = false;
   /** See `Check`. */
   usesLegacyCheck = false;
+  /** Replaces `usesLegacyCheck` beyond Figure 2, where the legacy check leaves out less. */
+  usesLegacyTopicCheck = false;
   hasUnlimitedLog = false;
   /** Whether the servers execute a repeated request only once. Then clients ask until they have an answer. */
   hasSessions = false;

@@ -18,6 +18,7 @@ export const LEEWAY_US = 2_000;
  */
 export function checkRules(server, call) {
   checkStepDown(call);
+  if (!server.cluster.usesLegacyTopicCheck) checkOlderTerm(call);
   checkTimer(server, call);
   checkCommit(call);
   remarkOnReply(server, call);
@@ -144,6 +145,21 @@ function checkStepDown({ server, peer, message, args, reply, before, after, sent
     const headline = tr(`S${server} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply.term}`);
     throw new Violation(headline, { kind: "IgnoredReply", variable: "currentTerm", detail, section: "§5.1" });
   }
+}
+
+/**
+ * "If a server receives a request with a stale term number, it rejects the request" (§5.1), and so it keeps its role (§5.2).
+ *
+ * @param {FinishedCall} call
+ */
+function checkOlderTerm({ server, args, result, before, after }) {
+  if (!before || !args || !result || before.currentTerm <= args.term || before.state === after.state) return;
+  const headline =
+    before.state === "leader"
+      ? tr(`S${server} leads term ${before.currentTerm}, but steps down for a request from term ${args.term}`)
+      : tr(`S${server} is in term ${before.currentTerm}, but changes its role for a request from term ${args.term}`);
+  const detail = tr("A request from an older term is out of date. The server refuses it, and changes nothing.");
+  throw new Violation(headline, { kind: "YieldedToOlderTerm", variable: "state", detail, section: "§5.1" });
 }
 
 /**

@@ -1,11 +1,15 @@
 // The exercises of Figure 2, in the order in which Raft can be built. raft-file.js has the given code, and tasks.js has the titles.
 import { quotation, tr } from "../../language/tr.js";
 import { NAME } from "./needed-names.js";
-import { comment } from "./raft-file.js";
-/** @import { Exercise } from "../types.js" */
+import { comment, withoutCommentText } from "./raft-file.js";
+/** @import { DescribedCall, Exercise } from "../types.js" */
 
 const NETWORK = "partitions messages";
 export const ALL_FAULTS = "crashes pauses partitions messages disks clocks";
+
+/** Whether a server has taken its vote into a new term. @param {DescribedCall} [call] */
+const keepsVote = (call) =>
+  Boolean(call?.before?.votedFor && call.after?.votedFor === call.before.votedFor && call.before.currentTerm < call.after.currentTerm);
 
 /** @type {Exercise[]} */
 export const EXERCISES = [
@@ -49,6 +53,21 @@ export const EXERCISES = [
         reply: tr("This request is from a term that is over. Compare `term` with `currentTerm` first."),
       },
     ],
+    slips: [
+      {
+        change: ["votedFor !== null", "votedFor = null"],
+        when: (_call, _failure, code) => /\bif\s*\([^)]*\bvotedFor\s*=[^=]/.test(withoutCommentText(code)),
+        reply: tr("In your condition, `=` changes `votedFor`. To compare it, write `===` or `!==`."),
+      },
+      {
+        change: ["&&", "||"],
+        kinds: ["RefusedVote"],
+        when: ({ args, after }) => args.term === after.currentTerm && after.votedFor === null,
+        reply: tr(
+          "`term` equals `currentTerm`, and `votedFor` is null, so the answer is yes. Go through your conditions with these values.",
+        ),
+      },
+    ],
   },
   {
     lesson: "election-higher-term",
@@ -75,7 +94,8 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["    votedFor = null;\n", ""],
-        kinds: ["KeptVote", "RefusedVote", "RecordedRefusedVote"],
+        kinds: ["KeptVote", "RefusedVote", "RecordedRefusedVote", "NoLeader"],
+        when: (_call, { kind, lead }) => kind !== "NoLeader" || keepsVote(lead?.call),
         reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
       },
       {
@@ -126,7 +146,9 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["  currentTerm += 1;\n", ""],
-        kinds: ["KeptTerm"],
+        kinds: ["KeptTerm", "ChangedVote"],
+        when: (call, { kind }) =>
+          kind === "KeptTerm" || (call.name === "onElectionTimeout" && call.before.currentTerm === call.after.currentTerm),
         reply: tr("The others may have used their vote in this term. A new election needs a new term: raise `currentTerm` before you ask."),
       },
       {
@@ -144,6 +166,14 @@ export const EXERCISES = [
         change: ["votes = new Set([me])", "votes.add(me)"],
         kinds: ["LedWithoutMajority"],
         reply: tr("Does `votes` still have the voters of an earlier election? Each election begins with a new set."),
+      },
+    ],
+    slips: [
+      {
+        change: ["new Set([me])", "1"],
+        kinds: ["Thrown"],
+        when: ({ name }, _failure, code) => name === "onVote" && /\bvotes\s*=\s*[\d[]/.test(withoutCommentText(code)),
+        reply: tr("`votes` must be a set, because `onVote` adds each voter to it. Begin with `new Set([me])`."),
       },
     ],
   },
@@ -190,6 +220,14 @@ export const EXERCISES = [
         reply: tr("A majority is more than half of all five servers: three, with the candidate itself."),
       },
     ],
+    slips: [
+      {
+        change: ["becomeLeader()", 'state = "leader"'],
+        kinds: ["Thrown"],
+        when: ({ name }, _failure, code) => name === "onHeartbeat" && !/\bbecomeLeader\s*\(/.test(withoutCommentText(code)),
+        reply: tr("Setting `state` isn't enough. Call `becomeLeader()`, which also prepares what a leader needs to send its messages."),
+      },
+    ],
   },
   {
     lesson: "election-two-candidates",
@@ -232,6 +270,20 @@ export const EXERCISES = [
         change: ["  restartElectionTimer();\n", ""],
         kinds: ["TimerNotRestarted", "Restless"],
         reply: tr("A heartbeat must postpone the next election. Call `restartElectionTimer()`."),
+      },
+    ],
+    slips: [
+      {
+        change: ["  if (term <", '  state = "follower";\n  if (term <'],
+        kinds: ["YieldedToOlderTerm"],
+        when: (_call, _failure, code) => /\bcurrentTerm\b/.test(withoutCommentText(code)),
+        reply: tr("Your code changes `state` even if the term is older. Compare the terms first, and set `state` only after that."),
+      },
+      {
+        change: ["term < currentTerm", "term <= currentTerm"],
+        kinds: ["RefusedEntries"],
+        when: ({ args, after }) => args.term === after.currentTerm,
+        reply: tr("`term` equals `currentTerm`, so this is the current leader. Refuse only a term that is lower."),
       },
     ],
   },

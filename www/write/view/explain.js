@@ -125,7 +125,9 @@ export function explain(failure, task, pieces) {
     const swallowed = swallowedIn(failure.call ?? failure.lead?.call, file);
     // These explain a failure better than its likeness to a typical mistake.
     const isExplained = isUnchanged || variable === "peers" || (swallowed && !failure.call);
-    const reply = isExplained ? "" : task.mistakes.find((mistake) => matches(mistake, failure, file.part))?.reply;
+    const reply = isExplained
+      ? ""
+      : [...(task.slips ?? []), ...task.mistakes].find((mistake) => matches(mistake, failure, file.part))?.reply;
     const pitfall = file.outline.findPitfall(failure, variable, file.ownLines);
     const observed = sentences([pitfall?.text ?? "", swallowed, ...(failure.observations ?? []).slice(0, 3).map((one) => text(one))]);
     const section = text(failure.section);

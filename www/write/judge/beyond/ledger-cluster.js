@@ -19,8 +19,6 @@ export class TopicCluster extends Cluster {
   valuePaths = [];
   /** @type {Note | undefined} The first call after which a state machine had wrong values. */
   firstWrongState;
-  /** Whether `peek` and the newer scenes are ignored: see `usesLegacyCheck` in `Check`. */
-  usesLegacyTopicCheck = false;
 
   /** @param {ServerFactory} create @param {Topic} topic */
   constructor(create, topic) {
