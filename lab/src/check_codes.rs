@@ -48,7 +48,7 @@ pub(crate) struct Options {
     /// Print a row for each student, with the points in each lesson, their total and a note.
     #[arg(long)]
     grades: bool,
-    /// Print a row for each student, with `right/questions` in each lesson, `missing` or `invalid`.
+    /// Print a row for each student, with a score such as `1 of 2` in each lesson, `missing` or `invalid`.
     #[arg(long)]
     table: bool,
     /// Name the lessons by their titles, for a table that people read.

@@ -107,5 +107,8 @@ fn a_class_hands_in_codes_and_gets_a_table_of_the_flaws() {
         assert!(summary.contains(line), "{summary}");
     }
     let points = lab(&["check-codes", "-", "--table"], &table).1;
-    assert_eq!(points, format!("student,catch\n4711,3/25\n4712,3/25\n4713,{0}/{0}\n", Flaw::ALL.len()));
+    assert_eq!(
+        points,
+        format!("student,catch\n4711,3 of 25\n4712,3 of 25\n4713,{0} of {0}\n", Flaw::ALL.len())
+    );
 }

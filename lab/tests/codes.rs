@@ -219,8 +219,8 @@ fn the_table_has_the_points_of_each_student_in_each_lesson() {
         (
             1,
             [
-                "42;missing;1/1;0/1",
-                "4711;1/1;missing;1/1",
+                "42;missing;1 of 1;0 of 1",
+                "4711;1 of 1;missing;1 of 1",
                 "4712;missing;missing;missing",
                 "4713;missing;missing;invalid"
             ]

@@ -173,3 +173,26 @@ test("a warning stands above the points if the codes are in the wrong rows", asy
   await page.getByRole("status").filter({ hasText: "2 codes, 0 valid, 2 made for another student" }).waitFor();
   assert.deepEqual([await axeFindings(page), errors], [[], []]);
 });
+
+test("the checker names several tables instead of dropping one, and checks what it was given last", async () => {
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${site.url}check.html`);
+  const row = "4711,raft1.basics-1-crash.4711.f8089013.yes.5fb69730\n";
+  const table = (name) => ({ name, mimeType: "text/csv", buffer: Buffer.from(row) });
+  const says = (text) => page.locator("#state", { hasText: text }).waitFor();
+  const checkAgain = async () => {
+    await page.locator("#state").evaluate((state) => state.replaceChildren());
+    await page.getByRole("button", { name: "Check", exact: true }).click();
+  };
+  await page.locator("#codes").fill(row.repeat(2));
+  await page.locator("#file").setInputFiles([table("a.csv"), table("b.csv")]);
+  await says("Can't check a.csv and b.csv together");
+  await page.locator("#file").setInputFiles(table("b.csv"));
+  await says("b.csv: 1 code");
+  await checkAgain();
+  await says("b.csv: 1 code");
+  await page.locator("#codes").fill(row.repeat(3));
+  await checkAgain();
+  await says(/^3 codes/);
+  assert.deepEqual(errors, []);
+});

@@ -210,6 +210,20 @@ test("homework that was begun with an earlier release keeps its variant and its 
 
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
+test("the same scenario file can be chosen again, and canceling the dialog keeps it", async () => {
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${site.url}homework.html`);
+  await page.getByLabel("Only one server").waitFor();
+  const input = page.locator("#own");
+  const chosen = () => input.evaluate(({ files }) => [...files].map(({ name }) => name));
+  await input.setInputFiles(file("mine.raft", OWN));
+  await Promise.all([page.waitForEvent("filechooser"), input.click()]);
+  assert.deepEqual(await chosen(), [], "so the browser reports any choice as a change");
+  await input.dispatchEvent("cancel");
+  assert.deepEqual(await chosen(), ["mine.raft"]);
+  assert.deepEqual(errors, []);
+});
+
 test("a lecturer's own scenario is checked when it is set, and opens as three students see it", async () => {
   const { page, errors } = await newPage(browser);
   await page.goto(`${site.url}homework.html`);

@@ -22,6 +22,8 @@ const BYTE_ORDER_MARK = "\ufeff";
 let ownScenarios = "";
 /** @type {Table | null} The table of the latest check. A check of an earlier one shows no results. */
 let latestTable = null;
+/** Whether a table was chosen after the last change to the pasted text. */
+let isFileNewer = false;
 
 /** Checks the codes in a table, and shows the results. @param {Table} table */
 async function check(table) {
@@ -112,21 +114,25 @@ function fillTable(id, rows) {
 document.querySelector("form")?.addEventListener("submit", (event) => {
   event.preventDefault();
   const text = byId("codes").value;
-  if (text.trim()) check({ bytes: new TextEncoder().encode(text) });
+  if (text.trim() && !isFileNewer) check({ bytes: new TextEncoder().encode(text) });
   else if (latestTable?.file) check(latestTable);
   else showError("Paste a table or choose a file.");
 });
 
+byId("codes").addEventListener("input", () => {
+  isFileNewer = false;
+});
 byId("link").addEventListener("change", () => latestTable && check({ ...latestTable }));
 
 const fileInput = byId("file");
 fileInput.addEventListener("change", async () => {
-  let table = latestTable;
+  /** @type {Table[]} */
+  const tables = [];
   try {
     for (const file of fileInput.files ?? []) {
       const bytes = new Uint8Array(await file.arrayBuffer());
-      if (file.name.endsWith(".raft")) ownScenarios += asPastLesson(new TextDecoder().decode(bytes));
-      else table = { bytes, file: file.name };
+      if (file.name.toLowerCase().endsWith(".raft")) ownScenarios += asPastLesson(new TextDecoder().decode(bytes));
+      else tables.push({ bytes, file: file.name });
     }
   } catch (error) {
     return showError(`Can't read this file: ${/** @type {Error} */ (error).message} Choose it again.`);
@@ -134,6 +140,15 @@ fileInput.addEventListener("change", async () => {
     // Otherwise choosing the same file again, after editing it, would fire no event.
     fileInput.value = "";
   }
+  if (1 < tables.length) {
+    latestTable = null;
+    isFileNewer = false;
+    byId("results").hidden = true;
+    const names = new Intl.ListFormat("en").format(tables.map(({ file }) => `${file}`));
+    return showError(`Can't check ${names} together. Choose one table at a time, or copy their rows into one table.`);
+  }
+  isFileNewer ||= tables.length === 1;
+  const table = tables[0] ?? latestTable;
   if (table) check(table);
   else showStatus("Your scenario is ready. Now choose the table with the codes.");
 });

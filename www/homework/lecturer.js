@@ -48,6 +48,7 @@ export async function showLecturerForm() {
     ownScenarios.then((all) => byId("reviews").replaceChildren(...all.flatMap(renderReview)));
     showWorkload();
   });
+  allowSameFilesIn(byId("own"));
   // The browser keeps the files after a reload.
   byId("own").dispatchEvent(new Event("change"));
   byId("lessons").addEventListener("change", showWorkload);
@@ -78,6 +79,23 @@ export async function showLecturerForm() {
   });
   // A link that is shown must fit what is chosen.
   for (const id of ["lessons", "like"]) byId(id).addEventListener("input", () => byId("made").hasChildNodes() && updateLinks());
+}
+
+/**
+ * A browser fires no `change` if the same files are chosen again, even if they were edited. So the input is empty while its dialog is open.
+ *
+ * @param {HTMLInputElement} input
+ */
+function allowSameFilesIn(input) {
+  let earlier = new DataTransfer();
+  input.addEventListener("click", () => {
+    earlier = new DataTransfer();
+    for (const file of input.files ?? []) earlier.items.add(file);
+    input.value = "";
+  });
+  input.addEventListener("cancel", () => {
+    input.files = earlier.files;
+  });
 }
 
 /**

@@ -143,7 +143,7 @@ impl Class {
             && (self.rows.is_empty() || !self.rows.iter().all(ClassRow::is_missing))
     }
 
-    /// The points of each student in each lesson as `right/questions`, with the names of the lessons first. If a student
+    /// The points of each student in each lesson, such as `1 of 2`, with the names of the lessons first. If a student
     /// has several codes for a lesson, the first valid one counts.
     #[must_use]
     pub fn points(&self) -> Vec<Vec<String>> {

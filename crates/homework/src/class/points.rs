@@ -8,7 +8,7 @@ use super::verdict::Verdict;
 use super::{Class, ClassRow};
 use crate::Checked;
 
-/// A table with a row for each student, and `right/questions` for each lesson.
+/// A table with a row for each student, and a score such as `1 of 2` for each lesson. A spreadsheet would read `1/2` as a date.
 pub(super) fn of(class: &Class) -> Vec<Vec<String>> {
     let students = students(&class.rows);
     let lessons: Vec<&str> = counted(class).into_iter().map(|(name, _)| name).collect();
@@ -17,7 +17,7 @@ pub(super) fn of(class: &Class) -> Vec<Vec<String>> {
     let row = |student: &Vec<&ClassRow>| {
         let points = lessons.iter().map(|name| {
             result(student, name)
-                .map_or_else(str::to_owned, |done| format!("{}/{}", done.right(), done.questions()))
+                .map_or_else(str::to_owned, |done| format!("{} of {}", done.right(), done.questions()))
         });
         [student[0].label()].into_iter().chain(points).collect()
     };

@@ -1,28 +1,26 @@
 //! The summary of a class: which codes need attention, and the misconceptions of the students.
 
 use std::cmp::Reverse;
+use std::ptr;
 
 use catch::Level;
 use lessons::{LESSONS, Lesson};
 use raft::Flaw;
 use scenario::{QuizAnswer, QuizQuestion, Scenario, flaw_does};
 
+use super::notes::counted_row;
 use super::students::students;
 use super::verdict::Verdict;
-use super::{Class, NOT_SET, REPEATED, count_verdicts, quoted_choice};
+use super::{Class, ClassRow, NOT_SET, REPEATED, count_verdicts, quoted_choice};
 use crate::{Checked, Reply, Task, counted, identity, own_name};
 
 /// The [`overview`], and how many students chose each wrong answer.
 pub(super) fn of(class: &Class) -> String {
-    let rows = &class.rows;
     let mut lines = vec![overview(class)];
     lines.extend(class.warning().map(|warning| format!("Warning: {warning}")));
-    // What students have written has no questions.
-    let asked =
-        rows.iter().filter(|row| row.is_valid() && row.code.as_ref().is_ok_and(|code| code.task().is_none()));
-    let valid: Vec<&Checked> = asked.filter_map(|row| row.checked.as_ref().ok()).collect();
+    let codes = answered(class);
     for lesson in LESSONS.iter().chain([&Lesson::OWN]) {
-        let mut left: Vec<&Checked> = valid
+        let mut left: Vec<&Checked> = codes
             .iter()
             .copied()
             .filter(|checked| checked.lesson == lesson && checked.caught.is_none())
@@ -35,24 +33,35 @@ pub(super) fn of(class: &Class) -> String {
                 Lesson::OWN => (lessons::title(text).unwrap_or("Untitled"), own_name(text)),
                 _ => (lesson.title(), lesson.name.to_owned()),
             };
-            lines.push(format!("\n{title} ({name}): {} valid", same.len()));
+            let valid = same.iter().filter(|checked| checked.is_finished).count();
+            let unfinished = match same.len() - valid {
+                0 => String::new(),
+                count => format!(", {count} {}", Verdict::Unfinished.label()),
+            };
+            lines.push(format!("\n{title} ({name}): {valid} valid{unfinished}"));
             let written: Vec<QuizQuestion> =
                 Scenario::parse(text).iter().flat_map(Scenario::questions).collect();
             for (index, Reply { question, .. }) in same[0].replies.iter().enumerate() {
                 // The servers have other names in each variant, but the lines are the same.
                 let question = written.iter().find(|other| other.line == question.line).unwrap_or(question);
-                let replies: Vec<&Reply> = same.iter().map(|checked| &checked.replies[index]).collect();
-                lines.extend(answers(question, &replies));
+                // An unfinished code doesn't tell a shown answer from a question that the student hasn't reached.
+                let reached = same
+                    .iter()
+                    .filter(|checked| checked.is_finished || checked.replies[index].given.is_some());
+                let replies: Vec<&Reply> = reached.map(|checked| &checked.replies[index]).collect();
+                if !replies.is_empty() {
+                    lines.extend(answers(question, &replies));
+                }
             }
-            let shown = same.iter().filter(|checked| checked.task == Some(Task::Shown)).count();
             if same[0].task.is_some() {
-                let solved = same.len() - shown;
+                let [solved, shown] = [Task::Solved, Task::Shown]
+                    .map(|task| same.iter().filter(|checked| checked.task == Some(task)).count());
                 lines.push(format!("  The task\n  {solved:>5} solved\n  {shown:>5} chose Show me how"));
             }
             left = others;
         }
     }
-    let caught: Vec<&[Flaw]> = valid.iter().filter_map(|checked| checked.caught.as_deref()).collect();
+    let caught: Vec<&[Flaw]> = codes.iter().filter_map(|checked| checked.caught.as_deref()).collect();
     if !caught.is_empty() {
         lines.push(format!("\nCatch the bug (catch): {} valid", caught.len()));
         lines.extend(Level::all().map(|Level { flaw, .. }| {
@@ -61,6 +70,22 @@ pub(super) fn of(class: &Class) -> String {
         }));
     }
     lines.join("\n")
+}
+
+/// The codes whose answers the summary counts: the valid ones, and each unfinished one that earns its student's points.
+fn answered(class: &Class) -> Vec<&Checked> {
+    let mut rows = Vec::new();
+    for student in students(&class.rows) {
+        let is_counted = |row: &ClassRow| {
+            row.lesson()
+                .and_then(|lesson| counted_row(&student, lesson))
+                .is_some_and(|other| ptr::eq(other, row))
+        };
+        rows.extend(student.iter().copied().filter(|row| row.is_valid() || is_counted(row)));
+    }
+    // What students have written has no questions.
+    rows.retain(|row| row.code.as_ref().is_ok_and(|code| code.task().is_none()));
+    rows.into_iter().filter_map(|row| row.checked.as_ref().ok()).collect()
 }
 
 /// One line that accounts for every code, such as "4 codes, 1 valid, 2 made for another student, 1 damaged, 1 missing".

@@ -246,6 +246,13 @@ fn the_names_of_the_students_follow_the_other_columns() {
     for table in [
         format!("Name,Number,Code\nAda Lovelace,1001,{ada}\n李明,1002,{eve}\nZoë O'Neil,1003,"),
         format!("1001;{ada};Ada Lovelace\n1002;{eve};李明\n1003;;Zoë O'Neil"),
+        format!(
+            "Group name,Full name,Course name,Number,Code\nRed,Ada Lovelace,Raft,1001,{ada}\nBlue,李明,Raft,1002,{eve}\n\
+             Green,Zoë O'Neil,Raft,1003,"
+        ),
+        format!(
+            "Your name as in the class list,Number,Economics\nAda Lovelace,1001,{ada}\n李明,1002,{eve}\nZoë O'Neil,1003,"
+        ),
         format!("done,Ada,Lovelace,1001,{ada}\ndone,李明,,1002,{eve}\ndone,Zoë,O'Neil,1003,"),
         format!(
             "Remark,Vorname,Gruppe,Nachname,Benutzername,Code\nEasy,Ada,A,Lovelace,1001@uni.example,{ada}\n\
@@ -277,4 +284,21 @@ fn with_titles_no_table_or_note_shows_the_name_of_a_lesson() {
     assert_eq!(class.grades()[0][2], "A (of 1)");
     assert_eq!(notes(&class)[1], titles.map(|title| format!("{title}: missing")).join("; "));
     assert_eq!(class.results().nth(1).unwrap()[3], "A");
+}
+
+#[test]
+fn a_name_under_its_heading_may_have_brackets_and_digits() {
+    let code = finished(QUESTION, "1001");
+    for name in ["Mara Lind (she/her)", "Teo Brandt 2nd", "Ana María de la Cruz y López Ortega"] {
+        let grades = check(&format!("Name,Student number,Code\n{name},1001,{code}")).grades();
+        assert_eq!(grades[1].last().unwrap(), name);
+    }
+}
+
+#[test]
+fn the_summary_counts_the_answers_of_an_unfinished_code_once() {
+    let (early, whole) = (unfinished(QUESTION, "1001"), finished(QUESTION, "1001"));
+    let summary =
+        check(&format!("1001,{early}\n1001,{whole}\n1002,{}", unfinished(QUESTION, "1002"))).summary();
+    assert!(summary.ends_with("): 1 valid, 1 unfinished\n  Does S1 lead?\n      2 right"), "{summary}");
 }
