@@ -136,12 +136,13 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     };
     let foot = steps::marks(&table.argument, grid)
         .or_else(|| table.matches.as_ref().map(|matches| matches.draw(layout)));
+    // The widths also hold for the logs as one server sees them, so that opening its card moves no cell.
     let state =
-        reserved.map_or(layout.state, |reserved| if reserved.hides_state { 0 } else { reserved.state });
+        table.reserved.map_or(layout.state, |reserved| if reserved.hides_state { 0 } else { reserved.state });
     let class = classes!(
         foot.is_some().then_some("with-foot"),
         reserved.is_some_and(|reserved| reserved.has_values).then_some("with-values"),
-        reserved.is_some_and(|reserved| reserved.has_ghost).then_some("with-ghost"),
+        table.reserved.is_some_and(|reserved| reserved.has_ghost).then_some("with-ghost"),
         table.argument.values.is_some().then_some("about-values"),
         (state == 0).then_some("stateless")
     );
@@ -157,7 +158,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let size = format!(
         "{};--rows:{rows};--state-width:{}",
         layout.style(),
-        reserved.map_or(state, |reserved| reserved.state)
+        table.reserved.map_or(state, |reserved| reserved.state)
     );
     let header = Header {
         emphasized: &table.emphasized,
