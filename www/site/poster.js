@@ -157,6 +157,8 @@
     const fits = (needed, pixels) => Number(needed) * unit.clientWidth <= 10_000 * pixels;
     const forms = /** @type {string} */ (table.dataset.forms).split(";").map((form) => form.split(","));
     table.dataset.form = forms.find(([, width, row]) => fits(width, cells.clientWidth) && fits(row, cells.clientHeight))?.[0];
+    if (table.dataset.form === "narrow")
+      for (const command of table.querySelectorAll("td:not(.snapshot) > i[aria-hidden]")) command.remove();
   };
 
   /**

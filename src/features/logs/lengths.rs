@@ -21,16 +21,17 @@ impl Room {
         Room { width: if has_values { 2_000 } else { 2_400 }, row: 0, target: 0 }
     }
 
-    /// The room before the browser has measured it. A prerendered picture uses it, and so shortens no command that a phone shows whole.
-    pub(super) fn unmeasured(has_values: bool) -> Room {
-        Room { row: 240, ..Room::of_phone(has_values) }
+    /// The room before the browser has measured it. A prerendered picture uses it, and so shortens the same commands as a phone does.
+    /// `values` is the width that a lesson reserves for the values of a key, from which `planned.css` makes their column.
+    pub(super) fn unmeasured(values: Option<Length>) -> Room {
+        let beside = |values: Length| 2_425_u32.saturating_sub((67 + values * 135 / 100).max(333));
+        Room { width: values.map_or(Room::of_phone(false).width, beside), row: 240, target: 0 }
     }
 
     /// The room beside the cluster in a lesson's text, where nothing can be measured.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn of_text(has_values: bool) -> Room {
-        let room = Room::unmeasured(has_values);
-        Room { width: room.width - 200, ..room }
+        Room { width: Room::of_phone(has_values).width - 200, ..Room::unmeasured(None) }
     }
 }
 

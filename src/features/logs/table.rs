@@ -131,8 +131,8 @@ impl Table {
         let last = outline.last.max(MIN_COLUMNS);
 
         let planned = plan.filter(|_| sight.is_none()).map(|plan| &plan.logs);
-        let room =
-            cx.state.room.unwrap_or_else(|| Room::unmeasured(planned.is_some_and(|plan| plan.has_values)));
+        let values = planned.filter(|plan| plan.has_values).map(|plan| plan.state + STATE_PADDING);
+        let room = cx.state.room.unwrap_or_else(|| Room::unmeasured(values));
         let machine = |host: &Host| {
             // For beginners, the state machine is shown next to each server in the cluster instead.
             let text =
