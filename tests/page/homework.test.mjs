@@ -5,7 +5,7 @@ import { after } from "node:test";
 import { zip } from "../../xtask/scorm.mjs";
 import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, look, newPage, shows, start } from "./visit.mjs";
+import { axeFindings, look, newPage, ready, shows, start } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
 after(stop);
@@ -194,5 +194,22 @@ test("the checker names several tables instead of dropping one, and checks what 
   await page.locator("#codes").fill(row.repeat(3));
   await checkAgain();
   await says(/^3 codes/);
+  assert.deepEqual(errors, []);
+});
+
+test("in the site's own tab, a reload gives no second try, and another student begins anew", async () => {
+  const { page, errors } = await open("?scenario=log-three-of-five&for=4711&speed=1");
+  await readOn(page);
+  await page.locator(".quiz input").fill("77");
+  await page.keyboard.press("Enter");
+  await page.waitForFunction(() => localStorage["raft-playground answers log-three-of-five 4711"]);
+  await page.reload();
+  await ready(page);
+  await readOn(page);
+  assert.equal(await page.locator(".quiz input").count(), 0);
+  await page.goto(`${site.url}?scenario=log-three-of-five&for=4712&speed=1`);
+  await ready(page);
+  await readOn(page);
+  assert.equal(await page.locator(".quiz input").count(), 1);
   assert.deepEqual(errors, []);
 });

@@ -235,15 +235,26 @@ test("a lecturer's own scenario is checked when it is set, and opens as three st
   assert.equal(await page.locator("#made a").count(), 0);
 
   await page.locator("#own").setInputFiles(file("luck.raft", "servers 5\nseed 12\nstart\nuntil a leader within 1s\nsay S3 leads.\n"));
+  /** The different seeds in the previews, and the marks of the scenario in the link. */
+  const variants = async () => {
+    const seeds = new Set();
+    for (const number of ["4711", "4712", "4713"]) {
+      await page.getByRole("button", { name: `Student ${number}` }).click();
+      await holds(page, (state) => state.scenario);
+      seeds.add((await state(page)).seed);
+      await page.locator("#close").click();
+    }
+    await page.getByRole("button", { name: "Make the link" }).click();
+    const link = await page.getByRole("link", { name: "1 lesson" }).getAttribute("href");
+    return [seeds.size, decodeURIComponent(link).match(/do=(~+)/)[1]];
+  };
+  await page.getByText("luck.raft works.").waitFor();
+  assert.deepEqual(await variants(), [1, "~~"]);
+
+  await page.getByLabel("other server names").check();
   await page.getByText(/line 5: S3 leads here.*add “expect S3 leads” above it/).waitFor();
-  const seeds = new Set();
-  for (const number of ["4711", "4712", "4713"]) {
-    await page.getByRole("button", { name: `Student ${number}` }).click();
-    await holds(page, (state) => state.scenario);
-    seeds.add((await state(page)).seed);
-    await page.locator("#close").click();
-  }
-  assert.equal(seeds.size, 3);
+  assert.deepEqual(await page.locator("#reviews mark").allTextContents(), ["S3"]);
+  assert.deepEqual(await variants(), [3, "~"]);
   assert.deepEqual([await axeFindings(page), errors], [[], []]);
 });
 

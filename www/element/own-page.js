@@ -1,6 +1,7 @@
 // What a playground does only on its own page: it survives a reload, follows the site's addresses, and downloads in advance.
 import { downloadFonts, useStoredFonts } from "../site/fonts.js";
 import { followRoutes } from "../site/navigation.js";
+import { keepFirstAnswers } from "./first-answers.js";
 import { inAdvance } from "./in-advance.js";
 /** @import { PlaygroundRun } from "./playground-run.js" */
 /** @import { Run } from "./run.js" */
@@ -12,7 +13,7 @@ import { inAdvance } from "./in-advance.js";
  * @param {HTMLElement} app the root element of its view
  */
 export function actAsOwnPage(run, playground, app) {
-  const { sessions, settings } = run.context;
+  const { host, sessions, settings } = run.context;
   const { signal } = run;
 
   // A hidden page may never be shown again, without any further event.
@@ -24,6 +25,8 @@ export function actAsOwnPage(run, playground, app) {
   document.addEventListener("visibilitychange", () => document.hidden && save(), { signal });
 
   if (settings.site) {
+    const title = run.state?.scenario;
+    keepFirstAnswers(host, settings, () => (run.state?.scenario === title ? settings.lesson : undefined), signal);
     const stop = followRoutes(app, {
       root: settings.folder,
       now: () => playground.session(),

@@ -1,5 +1,6 @@
 // A run that shows a playground: it loads the program, mounts it, and passes on its events.
 import { panicScreen } from "./failure-screens.js";
+import { withFirstAnswers } from "./first-answers.js";
 import { holdEvents } from "./held-events.js";
 import { instanceNumber } from "./loader.js";
 import { outliveTranslation } from "./machine-translation.js";
@@ -151,7 +152,7 @@ export class PlaygroundRun extends Run {
     outliveTranslation(container, signal);
     settings.observe(program.settings(), (attributes, hasNewScenario) => this.#onChange(program, attributes, hasNewScenario), signal);
     program.set_worker(createWorker);
-    const query = settings.query(program.settings(), this.#options.seed);
+    const query = withFirstAnswers(settings.query(program.settings(), this.#options.seed), settings);
     this.#hideLocked(program, query);
     const { scenarioText, page, ownsAddress, site, welcomes } = settings;
     const home = draftHome(host, settings);

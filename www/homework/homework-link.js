@@ -4,6 +4,8 @@ import { pack, unpack } from "../write/storage/packed.js";
 
 /** Marks a lecturer's own scenario. No name of a lesson begins with it. */
 export const OWN_PREFIX = "~";
+/** With a second mark, all students get the scenario's own names and run. */
+const UNCHANGED_PREFIX = "~~";
 /** Marks a task of Write Raft, as in its completion code. */
 export const WRITE_PREFIX = "write-";
 /** The most characters that a compressed text in the link may expand to. It equals `Scenario::MAX_BYTES`. */
@@ -21,8 +23,11 @@ export function isLocal(link) {
   return protocol === "file:" || /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/.test(hostname);
 }
 
-/** @param {string} text */
-export const packScenario = async (text) => OWN_PREFIX + (await pack(text));
+/** @param {string} text @param {boolean} isRenamed whether each student gets other names and another seed */
+export const packScenario = async (text, isRenamed) => (isRenamed ? OWN_PREFIX : UNCHANGED_PREFIX) + (await pack(text));
+
+/** @param {string} packed */
+export const isRenamed = (packed) => !packed.startsWith(UNCHANGED_PREFIX);
 
 /** Rejects if the text is damaged, and with a RangeError if it is too long. @param {string} packed */
-export const unpackScenario = (packed) => unpack(packed.slice(OWN_PREFIX.length), MAX_TEXT_LENGTH);
+export const unpackScenario = (packed) => unpack(packed.replace(/^~+/, ""), MAX_TEXT_LENGTH);

@@ -15,6 +15,7 @@ import { isStudentNumber, NUMBER_RULE, numberIn } from "./student-number.js";
  * @property {string} file its name
  * @property {string} text
  * @property {string[]} mistakes why students couldn't do it
+ * @property {string[]} names those of the servers, if variants can replace them
  * @property {string[]} doubts what may not be true in every student's variant
  */
 
@@ -37,26 +38,32 @@ export async function showLecturerForm() {
   /** @type {(file: File) => Promise<OwnScenario>} */
   const reviewFile = async (file) => {
     const text = await file.text();
-    const [mistakes, doubts] = JSON.parse(await review(text));
-    return { file: file.name, text, mistakes, doubts };
+    const [mistakes, doubts, names] = JSON.parse(await review(text));
+    return { file: file.name, text, mistakes, doubts, names };
   };
   /** @type {Promise<OwnScenario[]>} */
   let ownScenarios = Promise.resolve([]);
   byId("own").addEventListener("change", () => {
     byId("made").replaceChildren();
     ownScenarios = Promise.all([...(byId("own").files ?? [])].map(reviewFile));
-    ownScenarios.then((all) => byId("reviews").replaceChildren(...all.flatMap(renderReview)));
+    showReviews();
     showWorkload();
   });
+  byId("rename").addEventListener("change", showReviews);
   allowSameFilesIn(byId("own"));
   // The browser keeps the files after a reload.
   byId("own").dispatchEvent(new Event("change"));
   byId("lessons").addEventListener("change", showWorkload);
 
+  async function showReviews() {
+    const all = await ownScenarios;
+    show("naming", 0 < all.length);
+    byId("reviews").replaceChildren(...all.flatMap(renderReview));
+  }
   /** The values of the link's settings `do`, for the chosen lessons and the scenarios that students can do. */
   async function chosenLessons() {
     const usable = (await ownScenarios).filter(({ mistakes }) => mistakes.length === 0);
-    const packed = await Promise.all(usable.map(({ text }) => packScenario(text)));
+    const packed = await Promise.all(usable.map(({ text }) => packScenario(text, byId("rename").checked)));
     return [.../** @type {string[]} */ (new FormData(form).getAll("do")), ...packed];
   }
   async function showWorkload() {
@@ -78,7 +85,7 @@ export async function showLecturerForm() {
     makeLinks();
   });
   // A link that is shown must fit what is chosen.
-  for (const id of ["lessons", "like"]) byId(id).addEventListener("input", () => byId("made").hasChildNodes() && updateLinks());
+  for (const id of ["lessons", "like", "rename"]) byId(id).addEventListener("input", () => byId("made").hasChildNodes() && updateLinks());
 }
 
 /**
@@ -102,7 +109,7 @@ function allowSameFilesIn(input) {
  * Shows a lesson as one student gets it.
  *
  * @param {string} number the student's
- * @param {{ name?: string, text?: string }} lesson
+ * @param {import("./types.js").SetLesson} lesson
  */
 function preview(number, lesson) {
   byId("preview-title").textContent = `The variant of student ${number}`;
@@ -145,7 +152,8 @@ function localLinkWarning() {
 }
 
 /** Lists the problems of a scenario. If students can do it, buttons show it as they will see it. @param {OwnScenario} scenario */
-function renderReview({ file, text, mistakes, doubts }) {
+function renderReview({ file, text, mistakes, doubts, names }) {
+  const isRenamed = byId("rename").checked;
   /** @param {string[]} lines */
   const list = (lines) =>
     element(
@@ -156,14 +164,24 @@ function renderReview({ file, text, mistakes, doubts }) {
   if (mistakes.length)
     return [element("p", { className: "error" }, [element("b", {}, [`Students won't be able to complete ${file}:`])]), list(mistakes)];
   const buttons = SAMPLE_NUMBERS.map((number) =>
-    element("button", { type: "button", onclick: () => preview(number, { text }) }, [`Student ${number}`]),
+    element("button", { type: "button", onclick: () => preview(number, { text, isRenamed }) }, [`Student ${number}`]),
   );
-  const warning = doubts.length
-    ? [element("p", {}, [element("b", {}, [`${file} may not be correct for every student's variant:`])]), list(doubts)]
-    : [];
+  const hasDoubts = isRenamed && 0 < doubts.length;
+  const warning = [element("p", {}, [element("b", {}, [`${file} may not be correct for every student's variant:`])]), list(doubts)];
   return [
-    ...warning,
-    element("p", {}, [doubts.length ? "Preview as" : `${file} works. Preview as`]),
+    ...(isRenamed ? renderNames(file, text, names) : []),
+    ...(hasDoubts ? warning : []),
+    element("p", {}, [isRenamed ? "Preview as" : `${file} works. Preview as`]),
     element("p", { className: "row" }, buttons),
   ];
+}
+
+/** Shows a scenario with marks on the names that variants replace. @param {string} file @param {string} text @param {string[]} names */
+function renderNames(file, text, names) {
+  if (!names.length)
+    return [element("p", {}, [`${file} keeps its names, because it has a range such as “S2 to S4”. Only its timing changes.`])];
+  const pieces = text.trim().split(/(S\d)/);
+  const marked = pieces.map((piece) => (names.includes(piece) ? element("mark", {}, [piece]) : piece));
+  const advice = `In ${file}, only the marked names change. If you name a server in another way, such as “Server 1”, write S1 instead.`;
+  return [element("p", {}, [advice]), element("pre", { tabIndex: 0, role: "group", ariaLabel: file }, marked)];
 }

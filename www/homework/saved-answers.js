@@ -2,9 +2,11 @@
 // in crates/homework/src/saved.rs.
 
 const SEPARATOR = ";";
-/** Answers without this mark belong to the variant that earlier versions gave the student. */
-const VARIANT_MARK = "v2";
-const MARKS = [VARIANT_MARK, "solution"];
+/** Marks a variant in which the servers have other names. Without any answers, it asks for such a variant of an own scenario. */
+export const RENAMED_MARK = "v2";
+/** Answers without one of these belong to the variant that earlier versions gave the student. */
+const VARIANT_MARKS = [RENAMED_MARK, "v3"];
+const MARKS = [...VARIANT_MARKS, "solution"];
 
 /** @param {string} text */
 function read(text) {
@@ -23,7 +25,7 @@ export function mergeAnswers(first, second) {
   const one = read(first);
   const other = read(second);
   // An answer such as “S2” means something else in another variant.
-  if (one.marks.includes(VARIANT_MARK) !== other.marks.includes(VARIANT_MARK)) return first;
+  if (VARIANT_MARKS.some((mark) => one.marks.includes(mark) !== other.marks.includes(mark))) return first;
   const length = Math.max(one.given.length, other.given.length);
   const given = Array.from({ length }, (_, index) => one.given[index] || other.given[index] || "");
   const marks = MARKS.filter((mark) => one.marks.includes(mark) || other.marks.includes(mark));

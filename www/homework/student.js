@@ -6,11 +6,12 @@ import { copy } from "../site/copy.js";
 import { unpack } from "../write/storage/packed.js";
 import { storeOf } from "../write/storage/saved-code.js";
 import { byId } from "./by-id.js";
-import { linkTo, MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
-import { counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { isRenamed, linkTo, MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
+import { answersIn, counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
 import { mergeAnswers } from "./saved-answers.js";
 import { isStudentNumber, NUMBER_RULE, numberIn, patternOf } from "./student-number.js";
 import { pointsOf } from "./student-points.js";
+/** @import { SetLesson } from "./types.js" */
 /** @import { Homework } from "./student-work.js" */
 
 /**
@@ -129,12 +130,12 @@ function submitNumber(homework) {
  * Reads a lesson of the link. The result has its name, the text of a lecturer's own scenario, or what is wrong with that text.
  *
  * @param {string} setting the value of a setting `do`
- * @returns {Promise<{ name?: string, text?: string, problem?: string }>}
+ * @returns {Promise<SetLesson & { problem?: string }>}
  */
 async function readLesson(setting) {
   if (!setting.startsWith(OWN_PREFIX)) return { name: setting };
   try {
-    return { text: await unpackScenario(setting) };
+    return { text: await unpackScenario(setting), isRenamed: isRenamed(setting) };
   } catch (error) {
     const isTooLong = error instanceof RangeError;
     return { problem: isTooLong ? "one of its scenarios is larger than 1 MB" : "a part is missing" };
@@ -225,11 +226,11 @@ async function codeOfUnfinishedLesson({ lessons, number, work: { codes, answers 
   const isOpenHere = currentLesson?.index === codes.length && Boolean(document.querySelector("raft-playground")?.state?.scenario);
   // Answers also come from other tabs.
   if (!isOpenHere && !answers) return undefined;
-  const [{ unfinished_code }, { name, text }] = await Promise.all([loadProgram(), readLesson(lessons[codes.length])]);
-  const lesson = name ?? text;
+  const [{ unfinished_code }, lesson] = await Promise.all([loadProgram(), readLesson(lessons[codes.length])]);
+  const nameOrText = lesson.name ?? lesson.text;
   // A task of Write Raft has no code until it is solved.
-  if (!lesson || name?.startsWith(WRITE_PREFIX)) return undefined;
-  return unfinished_code(lesson, number ?? "", answers);
+  if (!nameOrText || lesson.name?.startsWith(WRITE_PREFIX)) return undefined;
+  return unfinished_code(nameOrText, number ?? "", answersIn(lesson, answers));
 }
 
 /** Fills in what to hand in, and its points. @param {Homework} homework @param {string[]} codes */

@@ -2,6 +2,7 @@
 interface SpecialElements {
   own: HTMLInputElement;
   like: HTMLInputElement;
+  rename: HTMLInputElement;
   number: HTMLInputElement;
   code: HTMLTextAreaElement;
   codes: HTMLTextAreaElement;
@@ -43,3 +44,11 @@ export type CheckedCodes = [
 
 /** What `course` in src/element.rs returns, as JSON. `path` has the minutes of the shortest path with the lesson. */
 export type Course = [topic: string, name: string, title: string, points: number, minutes: number, path: number | null][];
+
+/** The name of a lesson or a task, or else the text of a lecturer's own scenario. */
+export interface SetLesson {
+  name?: string;
+  text?: string;
+  /** Whether each student gets other names and another seed in the own scenario. */
+  isRenamed?: boolean;
+}

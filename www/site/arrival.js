@@ -11,7 +11,7 @@ const MAX_LENGTH = 2e7;
 const BROUGHT = `${OURS}brought`;
 const WORK = /^raft-playground (progress|write|homework)(?: (.+))?$/;
 /** These are only added under keys that are free. */
-const DRAFT = /^raft-playground (draft|figure) /;
+const DRAFT = /^raft-playground (draft|figure|answers) /;
 const PREFERENCES = [`${OURS}language`, `${OURS}habits`];
 
 const by = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));

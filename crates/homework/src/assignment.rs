@@ -55,7 +55,7 @@ impl Assignment {
         for name in settings.filter_map(|setting| setting.strip_prefix("do=")) {
             let lesson = match (name.strip_prefix('~'), Lesson::named(name)) {
                 (Some(packed), _) => assignment
-                    .add_own(packed)
+                    .add_own(packed.trim_start_matches('~'))
                     .ok_or("a scenario in the homework's link is damaged. Copy the whole link again")?,
                 (None, Some(lesson)) => SetLesson::of(lesson),
                 (None, None) if name.starts_with(WRITE) => {
@@ -166,6 +166,7 @@ mod tests {
         let assignment = Assignment::of_link(&link).unwrap();
         assert_eq!((&assignment.lessons[0].name, assignment.lessons[0].points), (&own_name(text), 2));
         assert!(assignment.own_texts().contains(text));
+        assert_eq!(Assignment::of_link(&link.replace("%7E", "%7E%7E")).unwrap(), assignment);
         assert!(Assignment::of_link(&link[..link.len() - 8]).unwrap_err().contains("damaged"));
     }
 

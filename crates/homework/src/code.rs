@@ -10,7 +10,7 @@ use scenario::{Instruction, QuizAnswer, QuizLine, Statement};
 use sim::Moment;
 
 use crate::hash::short_hash;
-use crate::saved::SHOWN;
+use crate::saved::{DRAWN_MARK, SHOWN};
 use crate::{Number, SavedAnswers, Task, Variant, digest, own_name};
 
 /// A completion code.
@@ -121,16 +121,15 @@ impl Code {
         number: &Number,
         answers: impl IntoIterator<Item = &'a str>,
     ) -> Code {
-        let fields = answers.into_iter().map(str::to_owned).collect();
-        Code::of_saved(lesson, number, &SavedAnswers { fields, ..SavedAnswers::default() })
+        Code::of_saved(lesson, number, &answers.into_iter().chain([DRAWN_MARK]).collect::<Vec<_>>().join(";"))
     }
 
-    /// Like [`Code::of_unfinished`], in the variant that the saved answers belong to.
+    /// Like [`Code::of_unfinished`], in the variant that the text of the [`SavedAnswers`] belongs to.
     #[must_use]
-    pub fn of_saved(lesson: &str, number: &Number, saved: &SavedAnswers) -> Code {
-        let (name, text) = match Lesson::named(lesson).or_else(|| Lesson::with_text(lesson)) {
-            Some(lesson) => (lesson.name.to_owned(), lesson.text()),
-            None => (own_name(lesson), lesson),
+    pub fn of_saved(lesson: &str, number: &Number, saved: &str) -> Code {
+        let (name, text, saved) = match Lesson::named(lesson).or_else(|| Lesson::with_text(lesson)) {
+            Some(lesson) => (lesson.name.to_owned(), lesson.text(), SavedAnswers::read(saved)),
+            None => (own_name(lesson), lesson, SavedAnswers::of_own(saved)),
         };
         let variant = Variant::with_naming(text, &name, number, saved.naming);
         let mut given = saved.fields.iter();

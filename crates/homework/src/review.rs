@@ -6,6 +6,7 @@ use scenario::{QuizLine, Scenario, Statement};
 use sim::{Host, Status};
 
 use crate::own::normalized;
+use crate::variant::keeps_names;
 use crate::{Number, Variant};
 
 /// The numbers whose variants are compared. A sentence that holds by chance in one of five runs is noticed almost always,
@@ -17,8 +18,10 @@ const NUMBERS: std::ops::Range<u32> = 4711..4731;
 pub struct Review {
     /// Errors: why students couldn't do it.
     pub mistakes: Vec<String>,
-    /// Warnings: what may be false for some students, and how to prevent that.
+    /// Warnings: what may be false for some students if the lecturer asks for other names, and how to prevent that.
     pub doubts: Vec<String>,
+    /// The names that can be replaced then. There are none if a sentence has a range of servers.
+    pub names: Vec<String>,
 }
 
 /// Runs a scenario as it is written, and as several students get it.
@@ -26,7 +29,15 @@ pub struct Review {
 pub fn review(text: &str) -> Review {
     let mistakes = mistakes(text);
     let doubts = if mistakes.is_empty() { doubts(text) } else { Vec::new() };
-    Review { mistakes, doubts }
+    let servers = Scenario::parse(text)
+        .ok()
+        .filter(|_| !keeps_names(text, ""))
+        .map_or(0, |scenario| scenario.setup.servers);
+    Review {
+        mistakes,
+        doubts,
+        names: (1..=servers).map(|number| ServerId::new(number).to_string()).collect(),
+    }
 }
 
 fn mistakes(text: &str) -> Vec<String> {
@@ -110,7 +121,8 @@ mod tests {
 
     #[test]
     fn a_sentence_that_is_true_by_chance_is_named_with_the_line_that_makes_it_true() {
-        let Review { mistakes, doubts } = review(CRASH);
+        let Review { mistakes, doubts, names } = review(CRASH);
+        assert_eq!(names, ["S1", "S2", "S3", "S4", "S5"]);
         assert_eq!((mistakes.len(), doubts.len()), (0, 1), "{doubts:?}");
         assert!(
             doubts[0].starts_with("line 6: S3 leads here") && doubts[0].contains("“expect S3 leads”"),
@@ -118,7 +130,7 @@ mod tests {
         );
         assert_eq!(
             review(&CRASH.replace("say S3 leads", "expect S3 leads\nsay S3 leads")),
-            Review::default()
+            Review { names, ..Review::default() }
         );
     }
 

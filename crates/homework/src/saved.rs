@@ -10,14 +10,16 @@ const SEPARATOR: &str = ";";
 /// Stands for the answer after *Show answer*, here and in codes.
 pub(crate) const SHOWN: &str = "shown";
 /// Marks answers to a variant with [`Naming::Drawn`].
-const DRAWN_MARK: &str = "v2";
+pub(crate) const DRAWN_MARK: &str = "v2";
+/// Marks answers to a variant with [`Naming::Original`].
+const ORIGINAL_MARK: &str = "v3";
 /// Marks that the student has chosen *Show me how*.
 const SOLUTION_MARK: &str = "solution";
 
 /// A student's first answers in one lesson, and what else decides their points.
 ///
 /// As text, it has a field for each question, and then marks. A field is empty until its question is answered, and says `shown`
-/// after *Show answer*. The mark `v2` names the variant, and `solution` says that the student has seen how to solve the task.
+/// after *Show answer*. The mark `v2` or `v3` names the variant, and `solution` says that the student has seen how to solve the task.
 /// `www/homework/saved-answers.js` merges such texts.
 ///
 /// ```
@@ -42,18 +44,27 @@ impl SavedAnswers {
     /// Reads the text. Answers without a mark come from an earlier release, so they belong to its variant.
     #[must_use]
     pub fn read(text: &str) -> SavedAnswers {
+        SavedAnswers::with_default(text, Naming::Drawn)
+    }
+
+    /// Reads the text for a lecturer's own scenario. That keeps its names, unless the text asks for others with the mark `v2`.
+    #[must_use]
+    pub fn of_own(text: &str) -> SavedAnswers {
+        SavedAnswers::with_default(text, Naming::Original)
+    }
+
+    fn with_default(text: &str, default: Naming) -> SavedAnswers {
         let mut saved = SavedAnswers::default();
-        let mut is_marked = false;
+        let mut marked = None;
         for field in text.split(SEPARATOR) {
             match field {
-                DRAWN_MARK => is_marked = true,
+                DRAWN_MARK => marked = Some(Naming::Drawn),
+                ORIGINAL_MARK => marked = Some(Naming::Original),
                 SOLUTION_MARK => saved.has_seen_solution = true,
                 answer => saved.fields.push(answer.to_owned()),
             }
         }
-        if !is_marked && !saved.is_empty() {
-            saved.naming = Naming::BySeed;
-        }
+        saved.naming = marked.unwrap_or(if saved.is_empty() { default } else { Naming::BySeed });
         saved
     }
 
@@ -105,7 +116,11 @@ impl Display for SavedAnswers {
             return Ok(());
         }
         let mut fields: Vec<&str> = self.fields.iter().map(String::as_str).collect();
-        fields.extend((self.naming == Naming::Drawn).then_some(DRAWN_MARK));
+        fields.extend(match self.naming {
+            Naming::BySeed => None,
+            Naming::Drawn => Some(DRAWN_MARK),
+            Naming::Original => Some(ORIGINAL_MARK),
+        });
         fields.extend(self.has_seen_solution.then_some(SOLUTION_MARK));
         f.write_str(&fields.join(SEPARATOR))
     }
@@ -117,7 +132,8 @@ mod tests {
 
     #[test]
     fn saved_answers_are_written_as_they_were_read() {
-        for text in ["", "5", "B;;shown", "S1 S4;v2", ";no;v2;solution", "3;solution", "v2;solution"] {
+        for text in ["", "5", "B;;shown", "S1 S4;v2", "B;v3", ";no;v2;solution", "3;solution", "v2;solution"]
+        {
             assert_eq!(SavedAnswers::read(text).to_string(), text);
         }
     }
@@ -136,5 +152,11 @@ mod tests {
     #[test]
     fn a_student_without_answers_gets_todays_variant() {
         assert_eq!(SavedAnswers::read(";;").naming, Naming::Drawn);
+    }
+
+    #[test]
+    fn an_own_scenario_keeps_its_names_unless_the_answers_belong_to_another_variant() {
+        let namings = ["", "v2", "B;v2", "B"].map(|text| SavedAnswers::of_own(text).naming);
+        assert_eq!(namings, [Naming::Original, Naming::Drawn, Naming::Drawn, Naming::BySeed]);
     }
 }

@@ -28,6 +28,9 @@ pub enum Naming {
     /// The names are drawn for each student.
     #[default]
     Drawn,
+    /// A lecturer's own scenario keeps its names and its seed, because its sentences may refer to the run in any words. Only the order
+    /// of the choices differs.
+    Original,
 }
 
 /// A variant of a lesson, in which everything happens as the text says.
@@ -46,7 +49,7 @@ impl Variant {
         Variant::of_text(lesson.text(), lesson.name, number)
     }
 
-    /// The variant of a lecturer's own scenario for a student.
+    /// The variant of a lecturer's own scenario for a student, if the lecturer has asked for other names.
     #[must_use]
     pub fn of_own(text: &str, number: &Number) -> Variant {
         Variant::of_text(text, &own_name(text), number)
@@ -61,6 +64,14 @@ impl Variant {
     /// Like [`Variant::of_text`], but also for homework that was begun with an earlier release.
     #[must_use]
     pub fn with_naming(text: &str, name: &str, number: &Number, naming: Naming) -> Variant {
+        if naming == Naming::Original && is_own(name) {
+            // The order of the choices and the digest in the code depend on the whole text.
+            let text = format!("{}# For {number}\n", normalized(text));
+            return Variant {
+                questions: outcome(&text).map_or_else(Vec::new, |outcome| outcome.questions),
+                text,
+            };
+        }
         Variant::for_student(text, name, number, Some(naming).filter(|_| !keeps_names(text, name)))
     }
 
@@ -80,7 +91,10 @@ impl Variant {
         if kept_names.contains(&true) {
             namings.push(None);
         }
-        namings.into_iter().map(|naming| Variant::for_student(text, name, number, naming))
+        let original = is_own(name).then(|| Variant::with_naming(text, name, number, Naming::Original));
+        original
+            .into_iter()
+            .chain(namings.into_iter().map(|naming| Variant::for_student(text, name, number, naming)))
     }
 
     /// Without a naming, the servers keep their names.
@@ -122,7 +136,7 @@ impl Variant {
 }
 
 /// Whether the servers have the same names in all variants. Only in an own scenario do the sentences decide that.
-fn keeps_names(text: &str, name: &str) -> bool {
+pub(crate) fn keeps_names(text: &str, name: &str) -> bool {
     if Lesson::named(name).is_some() { IN_ORDER.contains(&name) } else { has_range(text, &RANGES) }
 }
 
@@ -137,7 +151,7 @@ fn nth(lesson: &str, round: u64, naming: Option<Naming>, works: fn(&Outcome) -> 
     let ways: [&dyn Fn(u64) -> String; 4] =
         [&|_| drawn(lesson), &|_| drawn(&mirrored(lesson, servers)), &by_seed, &|_| lesson.to_owned()];
     let ways = match naming {
-        Some(Naming::Drawn) => &ways[..],
+        Some(Naming::Drawn | Naming::Original) => &ways[..],
         Some(Naming::BySeed) => &ways[2..],
         None => &ways[3..],
     };

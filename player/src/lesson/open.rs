@@ -72,7 +72,8 @@ impl Player {
         let lesson = name.map_or_else(|| own_name(text), str::to_owned);
         let begun = self.lesson.attempts.iter().find(|attempt| attempt.lesson == lesson).cloned();
         let attempt = begun.unwrap_or_else(|| {
-            let saved = SavedAnswers::read(&self.lesson.earlier.take().unwrap_or_default());
+            let read = if name.is_some() { SavedAnswers::read } else { SavedAnswers::of_own };
+            let saved = read(&self.lesson.earlier.take().unwrap_or_default());
             let attempt = Rc::new(Attempt::new(student.clone(), lesson, saved));
             self.lesson.attempts.push(attempt.clone());
             attempt

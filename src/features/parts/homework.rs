@@ -1,7 +1,7 @@
 //! Functions that look up lessons, and that create and check the completion codes that students hand in. They are called by `homework.js`,
 //! `check.js` and *Write Raft*.
 
-use homework::{Assignment, Class, Code, Number, Past, Review, RunVerdict, SavedAnswers};
+use homework::{Assignment, Class, Code, Number, Past, Review, RunVerdict};
 use lessons::{LESSONS, Lesson, Path, Stop};
 
 use crate::features::shared::part::entry;
@@ -75,12 +75,12 @@ fn workload(link: &str) -> Result<String, String> {
 }
 
 fn review(text: &str) -> String {
-    let Review { mistakes, doubts } = homework::review(text);
-    serde_json::to_string(&vec![mistakes, doubts]).unwrap_or_default()
+    let Review { mistakes, doubts, names } = homework::review(text);
+    serde_json::to_string(&vec![mistakes, doubts, names]).unwrap_or_default()
 }
 
 fn unfinished_code(lesson: &str, number: &str, answers: &str) -> Option<String> {
-    Some(Code::of_saved(lesson, &Number::typed(number)?, &SavedAnswers::read(answers)).to_string())
+    Some(Code::of_saved(lesson, &Number::typed(number)?, answers).to_string())
 }
 
 fn written_code(task: &str, number: &str, text: &str) -> Option<String> {

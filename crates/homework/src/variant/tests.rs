@@ -60,8 +60,8 @@ fn a_chinese_range_stays_in_order_and_codes_of_its_renamed_variant_still_count()
     let text = "title 选举\nservers 4\nelect S1\nsay S2 到 S4 是跟随者。\nask 谁是领导者？\nchoice S1 leads：S1\n\
         choice not S1 leads： 别人\nreply B：不对。\ndecide\n";
     let number = Number::read("4711").unwrap();
-    let [earlier, now] = &Variant::accepted(text, &own_name(text), &number).collect::<Vec<_>>()[..] else {
-        panic!("there are two");
+    let [_, earlier, now] = &Variant::accepted(text, &own_name(text), &number).collect::<Vec<_>>()[..] else {
+        panic!("there are the original and two others");
     };
     assert_eq!(now.text, Variant::of_own(text, &number).text);
     assert_eq!([now, earlier].map(|variant| variant.text.contains("S2 到 S4")), [true, false]);
@@ -208,4 +208,26 @@ fn the_checker_accepts_the_variant_of_either_naming() {
         changed += usize::from(variants[0].text != variants[1].text);
     }
     assert!(changed > 0);
+}
+
+#[test]
+fn by_default_every_student_sees_the_lecturers_own_run_and_gets_its_answers() {
+    for seed in 1..=5 {
+        let text = format!(
+            "title A\nservers 3\nseed {seed}\nstart\nuntil a leader within 2s\nask Which server leads?\n\
+             choice S1 leads: Server 1\nchoice S2 leads: Server 2\nchoice S3 leads: Server 3\ndecide\n"
+        );
+        let written = outcome(&text).unwrap();
+        let naming = crate::SavedAnswers::of_own("").naming;
+        let mut orders = std::collections::BTreeSet::new();
+        for number in class_of(20) {
+            let variant = Variant::with_naming(&text, &own_name(&text), &number, naming);
+            assert_eq!(outcome(&variant.text).unwrap().digest, written.digest);
+            orders.insert(variant.choice_order(&variant.questions[0]));
+            let answer = written.questions[0].answer.unwrap();
+            let code = crate::Code::of_saved(&text, &number, &format!("{answer};v3"));
+            assert_eq!(crate::check_own(&code, &text).unwrap().points(), 1);
+        }
+        assert!(1 < orders.len());
+    }
 }
