@@ -200,10 +200,11 @@ fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
         let (outcome, gaps) = plan(flaw, seed).run_with_gaps();
         partly_checked += u64::from(!gaps.is_empty());
         events += outcome.events;
-        if let Some(failure) = &outcome.failure {
+        if outcome.failure.is_some() {
             let replays = MAX_REPLAYED_EVENTS / outcome.events.max(1);
             let shrunk = outcome.shrink_within(u32::try_from(replays).unwrap_or(u32::MAX).max(50));
-            let title = language::in_english(|| failure.told());
+            let title =
+                language::in_english(|| shrunk.failure.as_ref().map(TrialFailure::told).unwrap_or_default());
             let scenario = shrunk.scenario(&title).map_or(String::new(), |scenario| scenario.to_string());
             return format!("found {} {}\n{scenario}", seed - from + 1, outcome.deeds.len());
         }
@@ -218,10 +219,16 @@ fn plan(flaw: Option<Flaw>, seed: u64) -> Plan {
     flaw.map_or_else(|| Plan::new(seed), |flaw| Hunt { flaw }.plan_until_harm(seed))
 }
 
-/// Replays the run with this seed to get its failure, so that the page can describe the failure in the visitor's language. Returns `None`
-/// for English, because the scenario's title already describes the failure in English.
-pub(super) fn failure_to_translate(flaw: Option<Flaw>, seed: u64) -> Option<TrialFailure> {
-    if language::tag() == "en" { None } else { plan(flaw, seed).run().failure }
+/// Finds the failure that the title of a shortened run describes in English, so that the page can describe it in the visitor's language.
+/// A scenario shows only violations, so any other failure comes from the original run with this seed.
+pub(super) fn failure_to_translate(found: &Scenario, flaw: Option<Flaw>, seed: u64) -> Option<TrialFailure> {
+    let title = found.title.as_ref().filter(|_| language::tag() != "en")?;
+    let is_described = |failure: &TrialFailure| {
+        scenario::Text::new(&language::in_english(|| failure.told())).as_ref() == Some(title)
+    };
+    let violations = experiment::run(found, &mut |_, _| {}).ok()?.violations;
+    let violation = violations.into_iter().map(TrialFailure::Violation).find(is_described);
+    violation.or_else(|| plan(flaw, seed).run().failure.filter(is_described))
 }
 
 /// Parses the whitespace-separated numbers at the start of a worker's answer.

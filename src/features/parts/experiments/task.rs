@@ -238,10 +238,11 @@ impl State {
                     self.search.partly_checked += numbers.next()?;
                     return Some(Job::Search);
                 }
-                let scenario = Scenario::parse(scenario).ok();
-                // The search tries the seeds 1, 2, 3 and so on, so the number of runs so far is also the seed of the failing run.
-                let failure = job::failure_to_translate(self.flaw, self.search.runs);
-                self.search.found = scenario.map(|scenario| FoundRun { scenario, actions: number, failure });
+                self.search.found = Scenario::parse(scenario).ok().map(|scenario| {
+                    // The search tries the seeds 1, 2, 3 and so on, so the number of runs so far is also the seed of the failing run.
+                    let failure = job::failure_to_translate(&scenario, self.flaw, self.search.runs);
+                    FoundRun { scenario, actions: number, failure }
+                });
                 None
             }
         }

@@ -75,6 +75,20 @@ fn a_search_finds_a_violation_and_opens_its_evidence() {
 }
 
 #[test]
+fn a_search_describes_the_violation_of_the_shortened_run() {
+    for flaw in [Flaw::VoteTwice, Flaw::SkipElectionRestriction] {
+        let mut page = Page::new(&Options::default(), 1, Vec::new());
+        act(&mut page, experiments::Command::ChooseFlaw(Some(flaw)));
+        act(&mut page, experiments::Command::Search);
+        let found = page.state::<experiments::State>().search.found.as_ref().expect("it was found");
+        let violations = experiment::run(&found.scenario, &mut |_, _| {}).expect("it runs").violations;
+        let summary = search_summary(&page.view_context().for_feature());
+        let is_described = |verdict| summary.contains(&scenario::narrate_verdict(verdict).detail);
+        assert!(violations.iter().any(is_described), "{summary}");
+    }
+}
+
+#[test]
 fn the_chance_that_the_leader_leads_rises_at_one_event() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     while page.player.world().leader().is_none() {
