@@ -43,6 +43,8 @@ impl Feature for State {
     }
 }
 
+const ON_DISK: &str = translatable("On disk");
+
 /// The rules under one heading of Figure 2 in the Raft paper.
 struct Section {
     name: &'static str,
@@ -225,7 +227,7 @@ impl<'a> FigureView<'a> {
             }
         }
         sections.push(Section {
-            name: translatable("On disk"),
+            name: ON_DISK,
             source: "",
             lines: vec![self.line(&rules::ON_DISK, String::new())],
         });
@@ -233,15 +235,26 @@ impl<'a> FigureView<'a> {
         sections
     }
 
+    /// Says when the server last used a section's rules. A write to disk is no decision, so that section describes the disk instead.
+    fn status(&self, section: &Section, server: ServerId) -> String {
+        let world = self.cx.player.world();
+        match (section.fired(), world.host(server).filter(|_| section.name == ON_DISK)) {
+            (Some(Fired::Lately(_) | Fired::InStep(_)), _) => tr!("{server} uses it now"),
+            // A log of another Raft doesn't show the disk.
+            (_, Some(_)) if world.is_replaying() => String::new(),
+            (_, Some(host)) if 0 < host.disk().writing() => tr!("{server} uses it now"),
+            (_, Some(host)) => {
+                let held = host.disk().held();
+                tr!("term {}, {}", held.current_term, text::entries(held.entries.len() as u64))
+            }
+            (Some(Fired::Before(at)), None) => tr!("used {} ago", text::duration(world.now().since(at))),
+            (None, None) => tr!("not used yet"),
+        }
+    }
+
     fn section(&self, section: &Section, is_open: bool, on: &Callback<crate::features::Command>) -> Html {
         let is_broken = section.lines.iter().any(|line| !line.flaws.is_empty());
-        let status = self.server.map(|server| match section.fired() {
-            None => tr!("not used yet"),
-            Some(Fired::Before(at)) => {
-                tr!("used {} ago", text::duration(self.cx.player.world().now().since(at)))
-            }
-            Some(Fired::Lately(_) | Fired::InStep(_)) => tr!("{server} uses it now"),
-        });
+        let status = self.server.map(|server| self.status(section, server));
         let has_names = section.lines.iter().any(|line| line.label.parse::<u8>().is_err());
         html! {
             <section key={section.name} class={is_open.then_some("unfolded")}>

@@ -208,3 +208,19 @@ fn nothing_is_given_away_while_a_question_waits() {
     assert_eq!(value(&page, "commitIndex").0, "1");
     assert!(lines(&page).iter().any(|line| line.fired.is_some()));
 }
+
+#[test]
+fn the_section_on_disk_says_what_the_server_has_stored() {
+    let mut page = page();
+    let (voter, _) = vote(&mut page);
+    let status = |page: &Page| {
+        let cx = page.view_context();
+        let figure = FigureView::new(&cx);
+        figure.status(figure.sections().last().unwrap(), voter)
+    };
+    while 0 < page.player.world().host(voter).unwrap().disk().writing() {
+        assert_eq!(status(&page), format!("{voter} uses it now"));
+        update(&mut page, Command::Time(time::Command::NextEvent));
+    }
+    assert_eq!(status(&page), "term 1, 0 entries");
+}
