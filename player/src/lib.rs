@@ -112,7 +112,9 @@ pub use named::pointers::Pointer;
 pub use named::step::link_steps;
 pub use named::{Callout, Named, Target, argument};
 pub use notices::{Notice, Notices};
-pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+pub use opening::{
+    FileChunk, IncomingLog, LogSources, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over,
+};
 pub use origin::Origin;
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};

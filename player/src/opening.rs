@@ -9,6 +9,7 @@ mod log;
 use std::rc::Rc;
 
 use experiment::{Experiment, Opening, Session};
+use language::{tr, translatable, translated};
 use raft::Time;
 use scenario::Instruction;
 
@@ -20,7 +21,9 @@ use crate::session::lesson_of;
 use crate::text::seconds;
 use crate::{Player, editions};
 
-pub use log::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+pub use log::{
+    FileChunk, IncomingLog, LogSources, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over,
+};
 
 /// The session or log file that is being opened, and the log file that is already open.
 #[derive(Default)]
@@ -36,6 +39,7 @@ pub(crate) struct LoadState {
     percent_of_cluster_log: Option<u64>,
     /// The open log file from another Raft implementation, and the index of the run in it that is shown.
     log: Option<(Rc<OpenLog>, usize)>,
+    pub(crate) sources: LogSources,
     /// The time or scenario line to go to after the next session has opened.
     start: Option<StartPosition>,
 }
@@ -178,8 +182,8 @@ impl Player {
             self.forget_replaced_run();
         }
         let notices = self.notices.count();
-        self.restore_view(view, source);
         self.opening.sync(self.runs);
+        self.restore_view(view, source);
         // Older snippets store whatever their author had selected, but have never opened its card.
         let keeps_card = source != SessionSource::HostPage || self.shows_decision();
         self.opening.run_with_card = keeps_card.then_some(self.runs);
@@ -193,7 +197,7 @@ impl Player {
             // The `OPENED` notice assumes that the reader has arrived in the middle of a run. That would be misleading for a session from
             // the host page, or at the first step of a figure (a recorded run with captions).
             None if source == SessionSource::HostPage || self.is_at_opening_step() => {}
-            None => self.inform(OPENED),
+            None => self.inform(translated(OPENED)),
         }
         if source == SessionSource::HostPage && !self.has_scenario() {
             self.playback.recording_end = Some(self.run.end().at);
@@ -207,33 +211,39 @@ impl Player {
 
     /// Reports why a session can't be opened.
     pub fn refuse_to_open(&mut self, source: SessionSource, error: &str) {
-        let what = match source {
-            SessionSource::Link | SessionSource::HostPage => "this link",
-            SessionSource::File => "this file",
-            SessionSource::Reload => "your session from before the reload",
-            SessionSource::Figure => "this figure",
-            SessionSource::Return => "your earlier session",
-        };
-        self.notify(format!("Can't open {what}: {error}"));
+        self.notify(match source {
+            SessionSource::Link | SessionSource::HostPage => tr!("Can't open this link: {error}"),
+            SessionSource::File => tr!("Can't open this file: {error}"),
+            SessionSource::Reload => tr!("Can't open your session from before the reload: {error}"),
+            SessionSource::Figure => tr!("Can't open this figure: {error}"),
+            SessionSource::Return => tr!("Can't open your earlier session: {error}"),
+        });
     }
 }
 
 /// A warning that the run may differ from the original, and which actions were skipped.
 fn version_warning(source: SessionSource, skipped: &[(Time, Instruction)]) -> String {
-    let since = match source {
-        SessionSource::Link | SessionSource::HostPage => "this link was made",
-        SessionSource::File => "this file was saved",
-        SessionSource::Figure => "this figure was edited",
-        SessionSource::Reload | SessionSource::Return => "this page was last loaded",
+    let mut text = match source {
+        SessionSource::Link | SessionSource::HostPage => {
+            tr!("Raft Playground has changed since this link was made, so this run may differ")
+        }
+        SessionSource::File => {
+            tr!("Raft Playground has changed since this file was saved, so this run may differ")
+        }
+        SessionSource::Figure => {
+            tr!("Raft Playground has changed since this figure was edited, so this run may differ")
+        }
+        SessionSource::Reload | SessionSource::Return => {
+            tr!("Raft Playground has changed since this page was last loaded, so this run may differ")
+        }
     };
-    let mut text = format!("Raft Playground has changed since {since}, so this run may differ");
     if let Some(more) = skipped.len().checked_sub(1) {
         let listed =
             skipped.iter().take(MAX_LISTED).map(|(at, what)| format!("{what} at {} s", seconds(*at)));
-        text +=
-            &format!(". Skipped, because it no longer applies: {}", listed.collect::<Vec<_>>().join("; "));
+        text =
+            tr!("{text}. Skipped, because it no longer applies: {}", listed.collect::<Vec<_>>().join("; "));
         if MAX_LISTED <= more {
-            text += &format!("; and {} more", more + 1 - MAX_LISTED);
+            text = tr!("{text}; and {} more", more + 1 - MAX_LISTED);
         }
     }
     text
@@ -242,4 +252,4 @@ fn version_warning(source: SessionSource, skipped: &[(Time, Instruction)]) -> St
 /// The most skipped actions that the warning lists. A longer list would fill the screen.
 const MAX_LISTED: usize = 3;
 
-const OPENED: &str = "You opened a shared moment";
+const OPENED: &str = translatable("You opened a shared moment");

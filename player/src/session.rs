@@ -49,6 +49,13 @@ impl Player {
         view.extend((has_selection && self.inspection.opened != Opened::Card).then(|| "no-card".to_owned()));
         view.extend(self.inspection.asked.map(line_of));
         view.extend(self.lines_of_explanations());
+        view.extend(
+            self.opening
+                .sources
+                .0
+                .iter()
+                .map(|(before, name)| format!("file {before} {}", name.replace(char::is_control, " "))),
+        );
         view.extend(self.shows.moment.then(|| "watches".to_owned()));
         view.extend(self.is_playing().then(|| "plays".to_owned()));
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
@@ -178,6 +185,7 @@ impl Player {
         self.shows.to_class &= !source.is_restore();
         self.shows.moment &= !source.is_restore() || lines.iter().any(|line| line == "watches");
         self.restore_comments(&lines);
+        self.opening.sources.0.clear();
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("speed", speed) => self.set_speed(Speed::parse(speed).unwrap_or(self.speed())),
@@ -196,6 +204,13 @@ impl Player {
                         .map(|index: u32| LogIndex(index.into()));
                     self.inspection.cell =
                         self.server_numbered(number).map(|server| LogCell { server, index });
+                }
+                ("file", source) => {
+                    let (before, name) = source.split_once(' ').unwrap_or_default();
+                    self.opening
+                        .sources
+                        .0
+                        .extend(before.parse().ok().map(|before| (before, name.to_owned())));
                 }
                 ("no-card", _) => self.inspection.opened = Opened::Nothing,
                 ("why-not", words) => self.inspection.asked = question_in(words, self),

@@ -54,4 +54,7 @@ fn a_scenario_with_errors_is_told_from_other_texts() {
     {
         assert!(!Scenario::is_meant(text), "{text}");
     }
+    for line in ["server 1 votes for 2 in term 3\n", "TRACE n1 became leader\n", "start election, term=4\n"] {
+        assert!(!Scenario::is_meant(&line.repeat(8)), "{line}");
+    }
 }

@@ -50,6 +50,20 @@ impl OpenLog {
     }
 }
 
+/// The files that a log consists of, if there are several: the number of lines before each one, and its name. A session keeps them.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct LogSources(pub(crate) Vec<(u32, String)>);
+
+impl LogSources {
+    /// Names a line of the log, such as “line 4” or “line 4 of bravo.log”.
+    pub fn name_line(&self, line: u32) -> String {
+        match self.0.iter().rfind(|(before, _)| *before < line) {
+            Some((before, name)) => format!("line {} of {name}", line - before),
+            None => format!("line {line}"),
+        }
+    }
+}
+
 /// A log file that is being opened.
 pub struct IncomingLog {
     name: String,
@@ -268,6 +282,11 @@ impl Player {
         self.opening.log.as_ref().map(|(log, shown)| (&**log, *shown))
     }
 
+    /// The files that the shown log consists of.
+    pub fn sources_of_log(&self) -> &LogSources {
+        &self.opening.sources
+    }
+
     /// Shows another run of the open log file.
     pub fn choose_run(&mut self, index: usize) {
         let Some((log, _)) = self.opening.log.clone() else {
@@ -287,8 +306,14 @@ impl Player {
         let wrong = first_failure(&experiment).or(suspicion.map(|one| one.moment()));
         self.reopen(experiment);
         self.scene = Scene::Frame;
-        self.opening =
-            LoadState { log: Some((log, index)), run_number: self.runs, ..std::mem::take(&mut self.opening) };
+        let sources = log.file_of(index).into_iter().flat_map(|file| &file.sources);
+        let sources = LogSources(sources.map(|source| (source.lines_before, source.name.clone())).collect());
+        self.opening = LoadState {
+            log: Some((log, index)),
+            sources,
+            run_number: self.runs,
+            ..std::mem::take(&mut self.opening)
+        };
         self.go(wrong.map_or(Destination::Beginning, Destination::Moment));
     }
 }

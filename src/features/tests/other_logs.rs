@@ -2,7 +2,7 @@ use player::{FileChunk, mistakes};
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::{look, time};
+use crate::features::{look, sessions, time};
 
 const RIGHT: &str = include_str!("../../../tests/trace/correct-1.jsonl");
 const WRONG: &str = include_str!("../../../tests/trace/commit-earlier-term.jsonl");
@@ -125,4 +125,26 @@ fn the_faults_of_a_log_can_be_tried_on_correct_raft() {
     assert!(!page.player.world().is_replaying());
     assert_eq!(page.player.run.branch().name(), "correct Raft");
     assert_eq!(notices(&page), ["On correct Raft, no guarantee is broken."]);
+}
+
+#[test]
+fn a_line_of_several_files_has_the_same_name_after_a_reload() {
+    let file = |server: u8| {
+        let own = WRONG.lines().filter(|line| line.contains(&format!("\"server\":{server},")));
+        let bytes: Vec<u8> = own.flat_map(|line| [line, "\n"]).collect::<String>().into();
+        FileChunk { name: format!("node {server}.log"), size: bytes.len() as u64, from: 0, bytes }
+    };
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    update(&mut page, files::Command::OpenFiles((1..=5).map(file).filter(|file| 0 < file.size).collect()));
+    arrive(&mut page);
+    let name = |page: &Page| {
+        let line = mistakes(&page.player.run).next().expect("it has a mistake").line;
+        page.player.sources_of_log().name_line(line)
+    };
+    let mut reloaded = Page::new(&Options::default(), 1, Vec::new());
+    let session = page.session().expect("it is short");
+    update(&mut reloaded, sessions::Command::OpenText(player::SessionSource::Reload, Ok(session)));
+    arrive(&mut reloaded);
+    assert!(name(&page).contains(" of node "), "{}", name(&page));
+    assert_eq!(name(&reloaded), name(&page));
 }

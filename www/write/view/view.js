@@ -202,6 +202,22 @@ export async function mount(
   const { signal } = listening;
   // A phone freezes hidden tabs, so they miss `storage` events.
   for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => workspace?.syncWithStorage(), { signal });
+  /** The editor takes a program's text. Any other file is most likely a log, for which there is another page. @param {DragEvent} event */
+  const onFile = (event) => {
+    if (!event.dataTransfer?.types.includes("Files")) return;
+    const name = event.dataTransfer.files[0]?.name;
+    if (/\.(js|py)$/i.test(name ?? "") && /** @type {Element} */ (event.target).closest(".cm-editor")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (!name) return;
+    const message = tr(`Write Raft doesn't open ${name}. To check a log, drop it on this page:`);
+    fill(
+      notice,
+      make("p", {}, message, " ", ownRaftLink.cloneNode(true)),
+      button("✕", () => fill(notice), { "aria-label": tr("Dismiss") }),
+    );
+  };
+  for (const type of /** @type {const} */ (["dragover", "drop"])) container.addEventListener(type, onFile, { capture: true, signal });
   if (ownsAddress) {
     addEventListener("popstate", () => openRequested(new URLSearchParams(location.search).get("write")), { signal });
     markSection("write");

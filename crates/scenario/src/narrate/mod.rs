@@ -109,10 +109,8 @@ pub fn narrate(event: &Event) -> Option<Sentence> {
             tr!("{} asks to {}", client_subject(*client), operation_phrase(*operation)),
             tr!("This is request {serial}."),
         ),
-        EventKind::Mistook { server, line, mistake } => {
-            let sentence = narrate_mistake(*server, *mistake);
-            Sentence { detail: tr!("{} This is line {line} of the trace.", sentence.detail), ..sentence }
-        }
+        // Only the verdict names the line, because a log can consist of several files.
+        EventKind::Mistook { server, mistake, .. } => narrate_mistake(*server, *mistake),
         EventKind::GaveUp { client, serial, operation } => narrate_giving_up(*client, *serial, *operation),
         EventKind::Returned { client, answer: Answer::NoSession, .. } => plain(
             tr!("{} is told that it has no session", client_subject(*client)),

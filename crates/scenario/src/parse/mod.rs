@@ -79,16 +79,18 @@ impl Scenario {
     }
 
     /// Whether `text` looks like a scenario, even if it has errors. At least half of its first 50 lines, not counting comments
-    /// and empty lines, must begin with a statement's keyword or a near miss of one.
+    /// and empty lines, must begin with a statement's keyword or a near miss of one. A log's lines can begin with “server”, too, so
+    /// every fifth line must also be valid.
     #[must_use]
     pub fn is_meant(text: &str) -> bool {
-        let verbs = text.lines().filter_map(|line| line.split_whitespace().next());
-        let (statements, mut all, mut known) = (statements(), 0, 0);
-        for verb in verbs.filter(|verb| !verb.starts_with('#')).take(50) {
+        let lines = text.lines().filter_map(|line| Some((line, line.split_whitespace().next()?)));
+        let (statements, mut all, mut known, mut valid) = (statements(), 0, 0, 0);
+        for (line, verb) in lines.filter(|(_, verb)| !verb.starts_with('#')).take(50) {
             all += 1;
             known += usize::from(nearest(verb, &statements).is_some());
+            valid += usize::from(Scenario::parse(line).is_ok());
         }
-        0 < known && all <= 2 * known
+        0 < known && all <= 2 * known && all / 5 <= valid
     }
 }
 

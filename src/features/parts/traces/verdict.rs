@@ -3,7 +3,7 @@
 
 use ::trace::{Remark, Run};
 use experiment::Timeline;
-use player::{OpenLog, WrongDecision};
+use player::{LogSources, OpenLog, WrongDecision};
 use scenario::{Sentence, TraceCoverage, narrate_mistake, narrate_suspicion};
 use sim::{HarmlessMistake, Suspicion};
 
@@ -15,10 +15,12 @@ use crate::ui::memo;
 /// Draws the bar above the cluster. The bar shows the result of checking the logged run against Raft's rules.
 pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let in_file = cx.player.log().and_then(|(log, shown)| *log.suspicions.get(shown)?);
-    let suspicious = || Some(suspicious(&in_file?, |line| line_of(cx.player, line), Some((cx.player, on))));
+    let suspicious = || {
+        Some(suspicious(&in_file?, |line| cx.player.sources_of_log().name_line(line), Some((cx.player, on))))
+    };
     let harmless = || {
         let (log, shown) = cx.player.log()?;
-        Some(harmless(&(*log.harmless.get(shown)?)?, |line| line_of(cx.player, line)))
+        Some(harmless(&(*log.harmless.get(shown)?)?, |line| cx.player.sources_of_log().name_line(line)))
     };
     let verdict =
         first_mistake(cx.player, on).or_else(suspicious).or_else(harmless).ok_or_else(|| until(cx.player));
@@ -28,11 +30,11 @@ pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { file(log, shown, on) }
                 { assumptions(log, shown) }
                 if let Some((run, _)) = log.runs.get(shown) {
-                    { remarks(run, |line| line_of(cx.player, line)) }
+                    { remarks(run, |line| cx.player.sources_of_log().name_line(line)) }
                     { memo(coverage, Checked { run: run.clone(), until: verdict.as_ref().err().cloned() }) }
                 }
             } else if let Some(trace) = &cx.player.world().setup().trace {
-                { memo(reopened, Reopened { trace: trace.clone(), until: verdict.as_ref().err().cloned() }) }
+                { memo(reopened, Reopened { trace: trace.clone(), sources: cx.player.sources_of_log().clone(), until: verdict.as_ref().err().cloned() }) }
             }
             { verdict.ok() }
             if cx.player.world().is_replaying() && cx.player.run.has_surroundings() {
@@ -96,15 +98,6 @@ fn assumptions(log: &OpenLog, shown: usize) -> Html {
     }
 }
 
-/// Names a line of the log, such as “line 4”. Adds the file name if the log consists of several files.
-fn line_of(player: &Player, line: u32) -> String {
-    let file = player.log().and_then(|(log, shown)| log.file_of(shown));
-    match file.map(|file| file.place(line)) {
-        Some((Some(name), line)) => format!("line {line} of {name}"),
-        _ => format!("line {line}"),
-    }
-}
-
 /// Lists the names that the log uses for S1, S2 and so on. Empty if the mapping is obvious.
 fn own_names(run: &Run) -> String {
     let name = |(number, name)| format!("S{number} is {name}");
@@ -145,13 +138,14 @@ fn coverage(Checked { run, until }: &Checked) -> Html {
 #[derive(PartialEq)]
 struct Reopened {
     trace: sim::Trace,
+    sources: LogSources,
     until: Option<String>,
 }
 
-fn reopened(Reopened { trace, until }: &Reopened) -> Html {
+fn reopened(Reopened { trace, sources, until }: &Reopened) -> Html {
     let run = ::trace::reread(trace);
     let names = run.as_ref().map(own_names).filter(|names| !names.is_empty());
-    let line = |line| format!("line {line}");
+    let line = |line| sources.name_line(line);
     // The simulation on the page has only replayed the log up to the current moment. Replay the whole log in a new `World` to get later
     // findings too.
     let world =
@@ -199,7 +193,7 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let lesson = mistake.flaw().and_then(lessons::with_flaw);
     Some(html! {
         <p class="mistake">
-            <span><b>{ format!("{}: {headline}.", text::capitalize(&line_of(player, line))) }</b>{ more }</span>
+            <span><b>{ format!("{}: {headline}.", text::capitalize(&player.sources_of_log().name_line(line))) }</b>{ more }</span>
             { go_there(player, moment, on) }
             if let Some(lesson) = lesson {
                 { labeled_button(lesson::Command::Open(lesson.name), "Lesson", on) }
@@ -273,7 +267,14 @@ mod tests {
     #[track_caller]
     fn check(log: &str, expected: &[&str]) {
         let trace = ::trace::read(log.as_bytes()).expect("it has events").runs[0].trace.clone();
-        let html = format!("{:?}", reopened(&Reopened { trace, until: Some("Up to 1 s, ".to_owned()) }));
+        let html = format!(
+            "{:?}",
+            reopened(&Reopened {
+                trace,
+                sources: LogSources::default(),
+                until: Some("Up to 1 s, ".to_owned())
+            })
+        );
         for text in expected {
             assert!(html.contains(text), "{text}: {html}");
         }
