@@ -116,7 +116,7 @@ pub fn entry_name(entry: &Entry) -> String {
 pub fn is_refused(operation: Operation, answer: Answer) -> bool {
     match (operation, answer) {
         (Operation::Swap { expected, .. }, Answer::Done { value }) => value != Some(expected),
-        _ => !matches!(answer, Answer::Done { .. }),
+        _ => !answer.took_effect(),
     }
 }
 

@@ -1,10 +1,8 @@
 //! Formats short texts such as numbers, names and labels. The sentences that narrate a run are in `crates/scenario`.
 
-use experiment::{Item, Landmark, News};
+use experiment::{Item, Landmark, News, What};
 use language::{gap, tr, translatable, translated};
-use raft::{
-    AppendOutcome, Body, Command, InstallOutcome, Membership, ServerId, ServerSet, Time, VotePurpose,
-};
+use raft::{Body, Command, InstallOutcome, Membership, ServerId, ServerSet, Time};
 use scenario::{ScenarioErrors, Sentence};
 use sim::{
     Action, Answer, Ask, ClusterAction, Endpoint, EventKind, LinkAction, Links, Operation, Packet,
@@ -155,47 +153,39 @@ pub fn endpoint(endpoint: Endpoint) -> String {
 /// Describes a message briefly, as in *AppendEntries from S3 to S2, term 3, 1 entry*.
 pub fn packet(packet: &Packet) -> String {
     let (from, to) = (endpoint(packet.from()), endpoint(packet.to()));
-    let what = match packet {
-        Packet::Raft(message) => tr!("term {}, {}", message.term, summary(&message.body)),
-        Packet::Request { ask, .. } => asked(*ask),
-        Packet::Answer { answer: Answer::Done { .. } | Answer::Accepted, .. } => tr!("done"),
-        Packet::Answer { answer: Answer::Refused, .. } => tr!("no effect"),
-        Packet::Answer { answer: Answer::SessionOpened { .. }, .. } => tr!("session opened"),
-        Packet::Answer { answer: Answer::NoSession, .. } => tr!("no session"),
-        Packet::Answer { answer: Answer::NotLeader { leader: Some(leader) }, .. } => {
-            tr!("not the leader, ask {leader}")
-        }
-        Packet::Answer { answer: Answer::NotLeader { leader: None }, .. } => tr!("not the leader"),
-    };
+    let mut what = message(What::of(packet));
+    if let Packet::Raft(message) = packet {
+        what = tr!("term {}, {}", message.term, what);
+    }
     tr!("{} from {from} to {to}, {what}", translated(kind(packet)))
 }
 
-fn summary(body: &Body) -> String {
-    match body {
-        Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => {
-            tr!("asks for a pre-vote")
+/// What a message says, for lists, cards and diagrams: *1 entry*, *vote granted*.
+pub fn message(what: What) -> String {
+    match what {
+        What::AsksForVote { is_pre: true } => tr!("asks for a pre-vote"),
+        What::AsksForVote { is_pre: false } => tr!("asks for a vote"),
+        What::Votes(true) => tr!("vote granted"),
+        What::Votes(false) => tr!("vote refused"),
+        What::Entries(0) => tr!("heartbeat"),
+        What::Entries(number) => entries(number as u64),
+        What::Stored(Some(match_index)) | What::Restored(InstallOutcome::Covers { match_index }) => {
+            tr!("success up to entry {match_index}")
         }
-        Body::RequestVote(_) => tr!("asks for a vote"),
-        Body::RequestVoteReply(reply) if reply.vote_granted => tr!("vote granted"),
-        Body::RequestVoteReply(_) => tr!("vote refused"),
-        Body::AppendEntries(request) => match request.entries.len() {
-            0 => tr!("heartbeat"),
-            n => entries(n as u64),
-        },
-        Body::AppendEntriesReply(reply) => match reply.outcome {
-            AppendOutcome::Matches { match_index } => tr!("success up to entry {match_index}"),
-            AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => tr!("rejected"),
-        },
-        Body::InstallSnapshot(request) => {
-            tr!("snapshot up to entry {}", request.meta.last_included_index)
+        What::Stored(None) | What::Restored(InstallOutcome::StaleTerm) => tr!("rejected"),
+        What::Snapshot(last) => tr!("snapshot up to entry {}", last),
+        What::Restored(InstallOutcome::Wants { next_offset: 1, .. }) => tr!("has 1 byte"),
+        What::Restored(InstallOutcome::Wants { next_offset, .. }) => {
+            tr!("has {} bytes", thousands(next_offset))
         }
-        Body::InstallSnapshotReply(reply) => match reply.outcome {
-            InstallOutcome::Wants { next_offset: 1, .. } => tr!("has 1 byte"),
-            InstallOutcome::Wants { next_offset, .. } => tr!("has {} bytes", thousands(next_offset)),
-            InstallOutcome::Covers { match_index } => tr!("success up to entry {match_index}"),
-            InstallOutcome::StaleTerm => tr!("rejected"),
-        },
-        Body::TimeoutNow => tr!("take over now"),
+        What::TakeOver => tr!("take over now"),
+        What::Request(ask) => asked(ask),
+        What::Answer(Answer::Done { .. } | Answer::Accepted) => tr!("done"),
+        What::Answer(Answer::Refused) => tr!("no effect"),
+        What::Answer(Answer::SessionOpened { .. }) => tr!("session opened"),
+        What::Answer(Answer::NoSession) => tr!("no session"),
+        What::Answer(Answer::NotLeader { leader: Some(leader) }) => tr!("not the leader, ask {leader}"),
+        What::Answer(Answer::NotLeader { leader: None }) => tr!("not the leader"),
     }
 }
 

@@ -9,8 +9,8 @@ use raft::{
 };
 use scenario::Instruction;
 use sim::{
-    Action, Answer, BranchId, Endpoint, Event, EventKind, Host, LossCause, MessageId, Moment, Packet, Status,
-    World,
+    Action, Answer, Ask, BranchId, Endpoint, Event, EventKind, Host, LossCause, MessageId, Moment, Packet,
+    Status, World,
 };
 
 use crate::destination::Destination;
@@ -101,16 +101,16 @@ pub enum What {
     /// The answer to AppendEntries: the index up to which the logs match. None if the entries were
     /// rejected.
     Stored(Option<LogIndex>),
-    /// One chunk of a snapshot.
-    Snapshot,
-    /// The reply to a snapshot chunk, with the last index that the snapshot covers. `None` if the snapshot is still incomplete.
-    Restored(Option<LogIndex>),
+    /// One chunk of a snapshot, with the last index that the snapshot covers.
+    Snapshot(LogIndex),
+    /// The reply to a snapshot chunk.
+    Restored(InstallOutcome),
     /// A request to take over leadership.
     TakeOver,
     /// A client request.
-    Request,
-    /// An answer to a client: whether the request took effect.
-    Answer(bool),
+    Request(Ask),
+    /// An answer to a client.
+    Answer(Answer),
 }
 
 /// A marker for an event in the diagram.
@@ -492,10 +492,8 @@ impl What {
     pub fn of(packet: &Packet) -> What {
         match packet {
             Packet::Raft(message) => What::of_message(message),
-            Packet::Request { .. } => What::Request,
-            Packet::Answer { answer, .. } => {
-                What::Answer(matches!(answer, Answer::Done { .. } | Answer::SessionOpened { .. }))
-            }
+            Packet::Request { ask, .. } => What::Request(*ask),
+            Packet::Answer { answer, .. } => What::Answer(*answer),
         }
     }
 
@@ -510,11 +508,8 @@ impl What {
                 AppendOutcome::Matches { match_index } => Some(match_index),
                 AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => None,
             }),
-            Body::InstallSnapshot(_) => What::Snapshot,
-            Body::InstallSnapshotReply(reply) => What::Restored(match reply.outcome {
-                InstallOutcome::Covers { match_index } => Some(match_index),
-                InstallOutcome::Wants { .. } | InstallOutcome::StaleTerm => None,
-            }),
+            Body::InstallSnapshot(request) => What::Snapshot(request.meta.last_included_index),
+            Body::InstallSnapshotReply(reply) => What::Restored(reply.outcome),
             Body::TimeoutNow => What::TakeOver,
         }
     }

@@ -104,3 +104,11 @@ fn a_server_never_changes_its_configuration_without_a_sentence() {
     }
     assert!(remarks.iter().all(|count| 0 < *count), "snapshots and restarts both occur: {remarks:?}");
 }
+
+#[test]
+fn a_server_without_a_configuration_is_not_said_to_have_one_of_no_server() {
+    let said = sentences(
+        "servers 3\noption no-op on\nelect S1\nuntil all commit 1\nadd S4 learner\nuntil S4 log 2\ncrash S4\nrestart S4\nexpect S4 log 0",
+    );
+    assert!(said.contains("S4 has no configuration on its disk") && !said.contains("no server"), "{said}");
+}

@@ -212,7 +212,7 @@ impl Flaw {
     pub const fn matters(self, config: &Config) -> bool {
         match self {
             Flaw::NoSessions | Flaw::SnapshotForgetsSessions | Flaw::ReuseSessionId => config.sessions,
-            Flaw::NoLeaderStickiness => config.leader_stickiness,
+            Flaw::NoLeaderStickiness => config.leader_stickiness || config.sticky_until_timeout,
             Flaw::NoPreVoteReply => config.pre_vote,
             _ => true,
         }
@@ -266,6 +266,14 @@ impl core::error::Error for ConfigError {}
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn ignoring_the_leader_matters_with_either_kind_of_stickiness() {
+        let off = Config { leader_stickiness: false, sticky_until_timeout: false, ..Config::default() };
+        let configs =
+            [off, Config { leader_stickiness: true, ..off }, Config { sticky_until_timeout: true, ..off }];
+        assert_eq!(configs.map(|config| Flaw::NoLeaderStickiness.matters(&config)), [false, true, true]);
+    }
 
     #[test]
     fn invalid_settings_are_rejected_with_the_reason() {

@@ -94,6 +94,14 @@ pub enum Answer {
     },
 }
 
+impl Answer {
+    /// Whether the server says that it has carried out the request.
+    #[must_use]
+    pub fn took_effect(self) -> bool {
+        matches!(self, Answer::Done { .. } | Answer::Accepted | Answer::SessionOpened { .. })
+    }
+}
+
 /// A sender or receiver of messages.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Endpoint {

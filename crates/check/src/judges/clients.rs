@@ -101,7 +101,7 @@ impl Clients {
             Answer::Done { value } => self.history.returned(client, serial, operation, value, event),
             Answer::Accepted => self.history.accepted(client, serial, operation, event),
             Answer::NoSession | Answer::Refused if attempts <= 1 => {
-                self.history.withdraw(client, serial, operation, event)
+                self.history.withdraw(client, serial, operation, answer, event)
             }
             // The server rejected this attempt, but the client sent the same call more than once, and another attempt may have taken
             // effect. If the client's session has ended, the call may even have taken effect more than once. So stop checking the key.

@@ -88,14 +88,20 @@ impl KeyHistory {
         self.complete(slot, call, left, answer, event)
     }
 
-    pub(super) fn withdraw(&mut self, client: ClientId, serial: u64, event: u64) -> Option<Misplaced> {
+    pub(super) fn withdraw(
+        &mut self,
+        client: ClientId,
+        serial: u64,
+        answer: Answer,
+        event: u64,
+    ) -> Option<Misplaced> {
         let (slot, call) = self.find(client, serial)?;
         let left = if call.operation.is_read() {
             self.possibilities.without_read(slot)
         } else {
             self.possibilities.without_command(slot)
         };
-        self.complete(slot, call, left, Answer::NoSession, event)
+        self.complete(slot, call, left, answer, event)
     }
 
     pub(super) fn abandon(&mut self, client: ClientId, serial: u64) {

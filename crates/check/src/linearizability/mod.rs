@@ -120,9 +120,10 @@ impl Linearizability {
         client: ClientId,
         serial: u64,
         operation: Operation,
+        answer: sim::Answer,
         event: u64,
     ) -> Option<Misplaced> {
-        self.history(operation.key()).withdraw(client, serial, event)
+        self.history(operation.key()).withdraw(client, serial, answer, event)
     }
 
     /// Forgets a read whose answer the client will never receive. This is only for reads: an unanswered command must stay open,

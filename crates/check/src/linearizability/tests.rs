@@ -122,7 +122,7 @@ fn a_command_reported_to_have_no_effect_must_have_none() {
     let withdraw = |story: &[&str]| {
         let mut clients = Clients::from_lines(story);
         let operation = Operation::parse("add x 1").expect("an operation");
-        let misplaced = clients.judge.withdraw(ClientId(1), 1, operation, 9);
+        let misplaced = clients.judge.withdraw(ClientId(1), 1, operation, sim::Answer::NoSession, 9);
         (misplaced.map(|m| (m.called, m.answered, m.against, m.answer)), clients)
     };
     let (misplaced, _) = withdraw(&["C1 add x 1", "C2 get x", "C2 = 1"]);
@@ -140,7 +140,7 @@ fn a_command_reported_to_have_no_effect_must_have_none() {
 fn a_withdrawn_read_rules_out_no_state() {
     let mut clients = Clients::from_lines(&["C1 get x", "C2 set x 1", "C2 = none", "C3 set x 2", "C3 = 1"]);
     let read = Operation::parse("get x").expect("an operation");
-    assert_eq!(clients.judge.withdraw(ClientId(1), 1, read, 6), None);
+    assert_eq!(clients.judge.withdraw(ClientId(1), 1, read, sim::Answer::NoSession, 6), None);
     clients.line("C3 get x");
     clients.line("C3 = 2");
     assert_eq!((clients.broken.len(), clients.judge.unjudged().count()), (0, 0));

@@ -380,6 +380,12 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
                 "A server uses the latest configuration in its log, committed or not. Here, that is entry {index}."
             ),
         ),
+        Reason::RolledBackMembership { index, membership } if membership.all().is_empty() => without_term(
+            tr!("{s} now knows no configuration"),
+            tr!(
+                "Its configuration was in entry {index}, which is gone. It waits for another one from a leader."
+            ),
+        ),
         Reason::RolledBackMembership { index, membership } => without_term(
             tr!("{s} now uses the configuration {}", configuration(membership)),
             tr!(

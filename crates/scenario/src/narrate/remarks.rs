@@ -34,6 +34,9 @@ impl Remark {
                     configuration(membership)
                 )
             }
+            Remark::ConfigurationOnDisk(s, membership) if membership.all().is_empty() => {
+                tr!("{s} has no configuration on its disk, so it waits for one from a leader.")
+            }
             Remark::ConfigurationOnDisk(s, membership) => {
                 tr!(
                     "{s} switches to the configuration {}, which is the latest one on its disk.",

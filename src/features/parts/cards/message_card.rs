@@ -190,13 +190,8 @@ fn entries(request: &AppendEntries) -> String {
 
 fn describe_answer(answer: &Answer) -> String {
     match answer {
-        Answer::Accepted => tr!("done"),
-        Answer::Refused => tr!("no effect"),
         Answer::Done { value: None } => tr!("done, no value"),
         Answer::Done { value: Some(value) } => tr!("done, value {value}"),
-        Answer::SessionOpened { .. } => tr!("session opened"),
-        Answer::NoSession => tr!("no session, so this has no effect"),
-        Answer::NotLeader { leader: None } => tr!("not the leader, and no leader known"),
-        Answer::NotLeader { leader: Some(leader) } => tr!("not the leader, ask {leader}"),
+        _ => text::message(experiment::What::Answer(*answer)),
     }
 }

@@ -127,13 +127,9 @@ pub(crate) fn of_answer(answer: Answer, operation: Option<Operation>, run: &Expe
             answers(true, format!("{key} = {value}"))
         }
         (Answer::Done { value: None }, Some(Operation::Get { .. })) => answers(true, tr!("no value")),
-        (Answer::Done { .. } | Answer::Accepted | Answer::SessionOpened { .. }, _) => {
-            answers(true, tr!("Done"))
-        }
-        (Answer::Refused, _) => answers(false, tr!("No effect")),
-        (Answer::NoSession, _) => answers(false, tr!("No session")),
+        _ if answer.took_effect() => answers(true, tr!("Done")),
         (Answer::NotLeader { leader: Some(leader) }, _) => answers(false, tr!("Ask {leader}")),
-        (Answer::NotLeader { leader: None }, _) => answers(false, tr!("Not the leader")),
+        _ => answers(false, text::capitalize(&text::message(experiment::What::Answer(answer)))),
     }
 }
 

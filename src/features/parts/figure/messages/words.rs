@@ -113,11 +113,8 @@ fn to_client(answer: Answer, operation: Option<Operation>, names: Names<'_>) -> 
         (Answer::Done { .. } | Answer::Accepted, Some(operation)) if !names.are_given() => {
             tr!("{} is done", text::operation(operation))
         }
-        (Answer::Done { .. } | Answer::Accepted | Answer::SessionOpened { .. }, _) => tr!("Done"),
-        (Answer::Refused, _) => tr!("No effect"),
-        (Answer::NoSession, _) => tr!("No session"),
-        (Answer::NotLeader { leader: Some(leader) }, _) => tr!("not the leader: ask {leader}"),
-        (Answer::NotLeader { leader: None }, _) => tr!("not the leader"),
+        _ if answer.took_effect() => tr!("Done"),
+        _ => text::message(experiment::What::Answer(answer)),
     }
 }
 

@@ -2,6 +2,7 @@
 //! unless that caption would overlap another.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMarkKind, What};
+use raft::InstallOutcome;
 use sim::Endpoint;
 
 use super::state::Layout;
@@ -78,14 +79,18 @@ fn kind_of(message: &Passage) -> Kind {
         What::Votes(true) => reply(true, translatable("Granted")),
         What::Votes(false) => reply(false, translatable("Refused")),
         What::Entries(_) => request("AppendEntries"),
-        What::Stored(Some(_)) | What::Restored(Some(_)) => reply(true, translatable("Stored")),
-        What::Stored(None) => reply(false, translatable("Refused")),
-        What::Snapshot => request("InstallSnapshot"),
-        What::Restored(None) => reply(true, translatable("Send more")),
+        What::Stored(Some(_)) | What::Restored(InstallOutcome::Covers { .. }) => {
+            reply(true, translatable("Stored"))
+        }
+        What::Stored(None) | What::Restored(InstallOutcome::StaleTerm) => {
+            reply(false, translatable("Refused"))
+        }
+        What::Snapshot(_) => request("InstallSnapshot"),
+        What::Restored(InstallOutcome::Wants { .. }) => reply(true, translatable("Send more")),
         What::TakeOver => request(translatable("Take over")),
-        What::Request => request(translatable("Request")),
-        What::Answer(true) => reply(true, translatable("Done")),
-        What::Answer(false) => reply(false, translatable("Refused")),
+        What::Request(_) => request(translatable("Request")),
+        What::Answer(answer) if answer.took_effect() => reply(true, translatable("Done")),
+        What::Answer(_) => reply(false, translatable("Refused")),
     }
 }
 

@@ -268,10 +268,10 @@ fn class_index(message: &Passage) -> usize {
     match message.what {
         _ if message.end.is_some_and(|end| end.lost.is_some()) => LOST,
         _ if message.is_routine => 0,
-        What::Entries(_) | What::Snapshot => 1,
+        What::Entries(_) | What::Snapshot(_) => 1,
         What::Stored(_) | What::Restored(_) => 2,
         What::AsksForVote { .. } | What::Votes(_) | What::TakeOver => 3,
-        What::Request | What::Answer(_) => 4,
+        What::Request(_) | What::Answer(_) => 4,
     }
 }
 

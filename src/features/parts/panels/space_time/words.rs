@@ -1,6 +1,6 @@
 //! Describes the contents of the space–time diagram as text.
 
-use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
+use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch};
 use language::translated_with;
 use player::account::words::of_action;
 use raft::Time;
@@ -121,7 +121,7 @@ fn describe_mark(mark: &SpaceTimeMark, run: &Experiment) -> String {
 /// Describes a message, for example *12.400 s, S3 → S2: 1 entry, term 3; it arrives at 12.412 s*.
 pub(super) fn describe_message(message: &Passage) -> String {
     let (from, to) = (text::endpoint(message.from), text::endpoint(message.to));
-    let what = what(message);
+    let what = text::message(message.what);
     let what = if message.term == raft::Term::ZERO { what } else { tr!("{what}, term {}", message.term) };
     let end = match message.end.map(|end| (text::seconds(end.moment.at), end.lost)) {
         None => tr!("it is in flight"),
@@ -129,25 +129,6 @@ pub(super) fn describe_message(message: &Passage) -> String {
         Some((at, Some(cause))) => tr!("it is lost at {at} s: {}", why(cause)),
     };
     tr!("{} s, {from} → {to}: {what}; {end}", text::seconds(message.sent))
-}
-
-fn what(message: &Passage) -> String {
-    match message.what {
-        What::AsksForVote { is_pre: false } => tr!("asks for a vote"),
-        What::AsksForVote { is_pre: true } => tr!("asks for a pre-vote"),
-        What::Votes(true) => tr!("vote granted"),
-        What::Votes(false) => tr!("vote refused"),
-        What::Entries(0) => tr!("heartbeat"),
-        What::Entries(number) => text::entries(number as u64),
-        What::Stored(Some(index)) | What::Restored(Some(index)) => tr!("success up to entry {index}"),
-        What::Stored(None) => tr!("rejected"),
-        What::Snapshot => tr!("part of a snapshot"),
-        What::Restored(None) => tr!("more of the snapshot needed"),
-        What::TakeOver => tr!("take over now"),
-        What::Request => tr!("request"),
-        What::Answer(true) => tr!("done"),
-        What::Answer(false) => tr!("not the leader"),
-    }
 }
 
 fn why(cause: LossCause) -> &'static str {
