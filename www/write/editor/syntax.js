@@ -19,6 +19,7 @@ import { parser } from "./libraries.js";
 export const FUNCTIONS = ["FunctionDeclaration", "FunctionExpression", "ArrowFunction", "MethodDeclaration"];
 const BLOCKS = ["Block", "ForStatement", "SwitchBody", "CatchClause"];
 export const LOOPS = ["ForStatement", "WhileStatement", "DoStatement"];
+const OPERATORS = ["BinaryExpression", "UnaryExpression", "ParenthesizedExpression", "ExpressionStatement"];
 const CHANGING_METHODS = /^\.(push|pop|splice|shift|unshift|add|set|delete|clear)$/;
 
 const NO_TIMERS = tr(
@@ -62,6 +63,10 @@ export class Outline extends Source {
   loops = [];
   /** @type {{ word: string, line: number, from: number, to: number, advice: string }[]} */
   unsupported = [];
+  /** @type {{ word: string, line: number, isShorthand: boolean }[]} The uses of names that the file doesn't declare there. */
+  unknownNames = [];
+  /** @type {{ word: string, line: number }[]} The functions that an operator or a condition gets without a call. */
+  uncalled = [];
   /** @type {SyntaxNode[]} */
   #brackets = [];
 
@@ -145,6 +150,19 @@ export class Outline extends Source {
       : undefined;
   }
 
+  /**
+   * The learner's lines that change a server's variable. If some of them change a variable of the lines that have failed, only those.
+   *
+   * @param {number[]} failedLines
+   * @param {number[]} ownLines
+   */
+  changesBehind(failedLines, ownLines) {
+    const words = failedLines.flatMap((line) => this.text.split("\n")[line - 1]?.match(/\w+/g) ?? []);
+    const changesOf = (/** @type {Declaration[]} */ some) => ownLines.filter((line) => some.some(({ changedIn }) => changedIn.includes(line)));
+    const direct = changesOf(this.top.filter(({ name }) => words.includes(name)));
+    return direct.length ? direct : changesOf(this.top);
+  }
+
   /** A bracket without its partner, if there is one. */
   get unmatchedBracket() {
     /** @type {SyntaxNode[]} */
@@ -192,8 +210,12 @@ export class Outline extends Source {
     const word = this.textOf(node);
     const declaration = this.visibleAt(node.from).find(({ name }) => name === word);
     const advice = UNSUPPORTED.get(word);
-    if (!declaration)
-      return void (advice && this.unsupported.push({ word, line: this.lineAt(node.from), from: node.from, to: node.to, advice }));
+    if (!declaration) {
+      const line = this.lineAt(node.from);
+      this.unknownNames.push({ word, line, isShorthand: node.name === "PropertyDefinition" });
+      return void (advice && this.unsupported.push({ word, line, from: node.from, to: node.to, advice }));
+    }
+    if (declaration.body && OPERATORS.includes(node.parent?.name ?? "")) this.uncalled.push({ word, line: this.lineAt(node.from) });
     let target = node;
     while (target.parent?.name === "MemberExpression" && target.parent.from === node.from) target = target.parent;
     const parent = target.parent;

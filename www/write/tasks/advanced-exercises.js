@@ -239,6 +239,14 @@ function onInstalled(peer, args, reply) {
         reply: tr("`data` and `lastIncludedIndex` must match. The state machine has changed since the snapshot, so send `snapshot`."),
       },
     ],
+    slips: [
+      {
+        change: ["  if (args.term !== currentTerm) return;", "  if (args.term !== currentTerm || !reply.success) return;"],
+        kinds: ["SentAgain"],
+        when: (_call, _failure, code) => code.includes("reply.success"),
+        reply: tr("This reply has only a `term`, and no `success`. If that term isn't higher, the follower has the snapshot."),
+      },
+    ],
   },
   16: {
     ...STORE,
@@ -418,6 +426,14 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
         reply: tr(
           "This command was executed before, in an earlier entry. Remember each client's latest serial number, and look at it first.",
         ),
+      },
+    ],
+    slips: [
+      {
+        change: ["const session = sessions[command.client];", "const session = Object.values(sessions)[0];"],
+        kinds: ["Skipped"],
+        when: (_call, _failure, code) => !/(\w\[|get\()(command\.)?client[\])][^]*operate/.test(code),
+        reply: tr("Each client numbers its own requests, so two clients use the same serial numbers. Look up the session by `command.client`."),
       },
     ],
   },

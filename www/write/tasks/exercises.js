@@ -340,6 +340,14 @@ export const EXERCISES = [
         reply: tr("Send the message even if it has no entries. It tells the follower that its leader is alive."),
       },
     ],
+    slips: [
+      {
+        change: ["log.slice(prevLogIndex + 1)", "[log[prevLogIndex + 1]]"],
+        kinds: ["Misuse"],
+        when: (_call, _failure, code) => /\bentries\s*[:=]\s*\[\s*log\[/.test(code),
+        reply: tr("If the follower lacks nothing, there is no entry at that index. `log.slice` returns an empty list then."),
+      },
+    ],
   },
   {
     lesson: "log-heartbeat-check",

@@ -2,6 +2,7 @@
 import { sentences } from "./dom.js";
 import { tr } from "../../language/tr.js";
 import { isSameCode, joined } from "../tasks/raft-file.js";
+import { findLanguageMistake } from "../editor/language-mistakes.js";
 import { Outline } from "../editor/syntax.js";
 /** @import { FailureKind } from "../kinds.js" */
 /** @import { DescribedCall, Fact, FileOutline, Piece, ServerState, Task, Failure } from "../types.js" */
@@ -117,18 +118,19 @@ export function explain(failure, task, pieces) {
     const explanation = { headline: text(failure.headline), detail: text(failure.detail), facts: [], lines: [] };
     if (failure.kind === "Broken") return { ...explanation, headline: tr("Your code can't run here"), detail: explanation.headline };
     if (failure.kind === "Unsupported") return { ...explanation, ...atLine(Number(failure.lines?.[0]), explanation.headline) };
-    if (failure.kind === "Syntax") return { ...explanation, ...syntaxError(failure, file) };
+    const slip = file.outline instanceof Outline ? findLanguageMistake(file.outline, failure, file.ownLines) : undefined;
+    if (failure.kind === "Syntax") return { ...explanation, ...syntaxError(failure, file), pitfall: slip?.text, pitfallLine: slip?.line };
     if (failure.kind === "Silent") return explanation;
     if (failure.kind === "Endless") return { ...explanation, ...endlessLoop(failure, file) };
     const isUnchanged = isSameCode(file.part, task.start);
     const variable = text(failure.variable) || undefined;
     const swallowed = swallowedIn(failure.call ?? failure.lead?.call, file);
     // These explain a failure better than its likeness to a typical mistake.
-    const isExplained = isUnchanged || variable === "peers" || (swallowed && !failure.call);
+    const isExplained = isUnchanged || slip || variable === "peers" || (swallowed && !failure.call);
     const reply = isExplained
       ? ""
       : [...(task.slips ?? []), ...task.mistakes].find((mistake) => matches(mistake, failure, file.part))?.reply;
-    const pitfall = file.outline.findPitfall(failure, variable, file.ownLines);
+    const pitfall = file.outline.findPitfall(failure, variable, file.ownLines) ?? slip;
     const observed = sentences([pitfall?.text ?? "", swallowed, ...(failure.observations ?? []).slice(0, 3).map((one) => text(one))]);
     const section = text(failure.section);
     // Some decisions have a headline that says all, and a result needs a reason.
@@ -263,8 +265,10 @@ function withCallAndLines(explanation, { kind, lines: stack = [] }, call, file, 
   const callChain = isWholeFile && callers.length ? tr(`The call comes from ${lineLinks(callers.slice(0, 5))}.`) : "";
   if (line) return { ...explanation, ...atLine(line, explanation.headline), where: callChain, callLabel, facts };
   if (stack.length && !isWholeFile) {
-    const where = tr(`The given code fails because of a value that comes from your part, which begins in ⟦line ${editableLines[0]}⟧.`);
-    return { ...explanation, where, callLabel, facts };
+    const changes = outline instanceof Outline ? outline.changesBehind(stack, editableLines) : [];
+    const lines = changes.length ? changes : editableLines.slice(0, 1);
+    const where = tr(`The given code fails because of a value that comes from your part. Look at ${lineLinks(lines)}.`);
+    return { ...explanation, where, callLabel, facts, lines };
   }
   const returnedNothing = !isWholeFile && call.isUndecided;
   const pitfall = explanation.pitfall ?? (returnedNothing ? tr("Your function returned nothing here, which counts as no.") : undefined);
