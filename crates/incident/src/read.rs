@@ -3,6 +3,7 @@
 mod alarm;
 mod aliases;
 mod archive;
+mod calendar;
 mod complaint;
 mod etcd;
 mod exits;
@@ -32,7 +33,7 @@ use std::fmt;
 
 use crate::clue::{Clue, ClueKind};
 use crate::model::{Quote, Severity};
-use crate::time::{Millis, Timestamp};
+use crate::time::Timestamp;
 pub use archive::other_packing;
 pub(crate) use exits::LAST_MOMENTS;
 use file::FileState;
@@ -164,18 +165,6 @@ impl UsefulLine {
                 products::product(&self.text, self.group.library).is_some() || self.text.contains("etcd")
             }
             _ => !matches!(kind, Leaves | Adds | Knows | Uses(_) | InCluster(_) | Serves | IsRestarted),
-        }
-    }
-}
-
-/// The programs on one host have the same time zone, but not all of them print it: k3s has both kinds in one file.
-fn share_zones(lines: &mut [UsefulLine]) {
-    let zones =
-        lines.iter().filter_map(|line| Some((line.source, line.time.zone.filter(|zone| *zone != 0)?)));
-    let zones: BTreeMap<usize, Millis> = zones.collect();
-    for line in lines.iter_mut().filter(|line| line.time.zone.is_none() && line.time != Timestamp::NONE) {
-        if let Some(zone) = zones.get(&line.source) {
-            (line.time.at, line.time.zone) = (line.time.at - zone, Some(*zone));
         }
     }
 }
@@ -325,7 +314,7 @@ impl ClusterLogs {
     pub fn advice(&self) -> Option<&'static str> {
         if self.has_untimed_lines {
             Some(
-                "its lines have no timestamps. Copy them with their timestamps, or use kubectl logs --timestamps",
+                "its lines have no timestamps in a format that we know, such as 2026-02-17 08:10:02. Copy them with their dates and times, or use kubectl logs --timestamps",
             )
         } else if let Some((_, advice)) = self.other_system {
             Some(advice)

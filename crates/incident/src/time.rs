@@ -10,8 +10,32 @@ pub(crate) const MINUTE: Millis = 60 * SECOND;
 pub(crate) const HOUR: Millis = 60 * MINUTE;
 pub(crate) const DAY: Millis = 24 * HOUR;
 
-const MONTHS: [&str; 12] =
-    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+#[rustfmt::skip]
+const MONTHS: [&str; 12] = [
+    "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December",
+];
+/// How a date may be written before a time of day. The first format that fits counts.
+///
+/// | letter | meaning |
+/// | --- | --- |
+/// | `Y`, `y` | the year, with four or two digits |
+/// | `M`, `D` | the month and the day, with one or two digits |
+/// | `m`, `d` | the same, with exactly two |
+/// | `N` | the name of the month, or its first three letters |
+/// | `A`, `B` | the day and the month, in either order |
+/// | `L` | the letter of a log level |
+/// | `/` | a slash or a dash |
+/// | `_` | a comma, an `@` or `at`, if there is one, and spaces |
+#[rustfmt::skip]
+const DATE_FORMATS: [&str; 17] = [
+    "Y/M/DT", "Y/M/D_", "Y.M.DT", "Y.M.D_",
+    // glog, CockroachDB and Kubernetes: I20261223, I261223 and I1223.
+    "LYmd ", "Lymd ", "Lmd ",
+    // Spreadsheets, Kibana and web servers.
+    "D.M.Y_", "D.M.y_", "A/B/Y_", "D/N/Y_", "D/N/Y:", "D/N/y_", "D_N_Y_", "D. N_Y_", "N_D_Y_",
+    // Syslog and journald.
+    "N_D_",
+];
 /// The year of times that have none. It has a 29th of February.
 const NO_YEAR: i64 = 2000;
 
@@ -25,11 +49,36 @@ pub(crate) struct Timestamp {
     /// How far its zone is ahead of UTC.
     pub(crate) zone: Option<Millis>,
     pub(crate) has_year: bool,
+    pub(crate) order: DateOrder,
+}
+
+/// What a date shows about the order of days and months in its file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum DateOrder {
+    /// The order doesn't matter, or the format has only one.
+    Fixed,
+    /// `17/02/2026`
+    DayFirst,
+    /// `02/17/2026`
+    MonthFirst,
+    /// `03/04/2026`, which is read with the day first until [`Timestamp::in_order`] knows better.
+    Either,
+}
+
+/// A date as a line has it.
+struct Date {
+    /// Where it begins in its line.
+    begin: usize,
+    year: Option<i64>,
+    month: i64,
+    day: i64,
+    order: DateOrder,
 }
 
 impl Timestamp {
     /// For a line without a time.
-    pub(crate) const NONE: Timestamp = Timestamp { at: 0, slack: 0, zone: None, has_year: false };
+    pub(crate) const NONE: Timestamp =
+        Timestamp { at: 0, slack: 0, zone: None, has_year: false, order: DateOrder::Fixed };
 
     /// All times in a line, each with where it begins and ends.
     pub(crate) fn all_in(line: &str) -> impl Iterator<Item = (usize, usize, Timestamp)> {
@@ -37,6 +86,16 @@ impl Timestamp {
         memchr::memchr_iter(b':', bytes).filter_map(move |colon| {
             if bytes[..colon].ends_with(b"\"ts\"") { epoch(bytes, colon + 1) } else { calendar(bytes, colon) }
         })
+    }
+
+    /// The time in a file that has this order of days and months.
+    pub(crate) fn in_order(self, month_first: bool) -> Timestamp {
+        if !month_first || self.order != DateOrder::Either {
+            return self;
+        }
+        let (year, month, day) = date_of(self.at + self.zone.unwrap_or(0));
+        let days = days_since_epoch(year, day, month) - days_since_epoch(year, month, day);
+        Timestamp { at: self.at + days * DAY, order: DateOrder::MonthFirst, ..self }
     }
 
     /// The time itself, or without a year, that day in the year that is closest to `other`.
@@ -73,24 +132,41 @@ fn epoch(bytes: &[u8], at: usize) -> Option<(usize, usize, Timestamp)> {
     let (seconds, (Some(ms), end)) = (digits(bytes.get(at..at + 10)?)?, fraction(bytes, at + 10)) else {
         return None;
     };
-    Some((at, end, Timestamp { at: seconds * SECOND + ms, slack: 0, zone: Some(0), has_year: true }))
+    Some((
+        at,
+        end,
+        Timestamp { at: seconds * SECOND + ms, slack: 0, zone: Some(0), has_year: true, ..Timestamp::NONE },
+    ))
 }
 
 /// A date and a time of day, around the colon after the hour.
 fn calendar(bytes: &[u8], colon: usize) -> Option<(usize, usize, Timestamp)> {
     let two = |at: usize| digits(bytes.get(at..at + 2)?);
-    let space = colon.checked_sub(3).filter(|_| bytes.get(colon + 3) == Some(&b':'))?;
-    let time = two(colon - 2)? * HOUR + two(colon + 1)? * MINUTE + two(colon + 4)? * SECOND;
-    let (begin, year, month, day) =
-        date_before(&bytes[..space]).filter(|_| matches!(bytes[space], b' ' | b'T'))?;
+    bytes.get(colon + 3).filter(|byte| **byte == b':')?;
+    let (minute, second) = (two(colon + 1)?, two(colon + 4)?);
+    let (before, mut hour) = number_at_end(&bytes[..colon], 1, 2)?;
+    let Date { begin, year, month, day, order } =
+        DATE_FORMATS.iter().find_map(|format| date_at_end(before, format))?;
     let year_or_any = year.unwrap_or(NO_YEAR);
     let exists = (1..=12).contains(&month)
         && date(days_since_epoch(year_or_any, month, day)) == (year_or_any, month, day);
     // Go writes a time that was never set as the year 1.
-    if !exists || year_or_any < 1970 || DAY <= time || 59 < two(colon + 1)? || 60 < two(colon + 4)? {
+    if !exists || year_or_any < 1970 || hour > 23 || minute > 59 || second > 60 {
         return None;
     }
     let (ms, mut end) = fraction(bytes, colon + 6);
+    // Browsers put a narrow space before AM and PM.
+    let gap = [" ", "\u{202f}"]
+        .iter()
+        .find(|gap| bytes[end..].starts_with(gap.as_bytes()))
+        .map_or(0, |gap| gap.len());
+    if let [half @ (b'A' | b'P' | b'a' | b'p'), b'M' | b'm', after @ ..] = &bytes[end + gap..]
+        && matches!(after, [] | [b' ' | b'\t' | b'"' | b',' | b']', ..])
+    {
+        hour = hour % 12 + if half.eq_ignore_ascii_case(&b'P') { 12 } else { 0 };
+        end += gap + 2;
+    }
+    let time = hour * HOUR + minute * MINUTE + second * SECOND;
     let sign = end + usize::from(bytes.get(end) == Some(&b' '));
     let minutes = sign + 3 + usize::from(bytes.get(sign + 3) == Some(&b':'));
     let zone = match (bytes.get(sign), two(sign + 1), two(minutes)) {
@@ -106,47 +182,84 @@ fn calendar(bytes: &[u8], colon: usize) -> Option<(usize, usize, Timestamp)> {
     };
     let at = days_since_epoch(year_or_any, month, day) * DAY + time + ms.unwrap_or(0) - zone.unwrap_or(0);
     let slack = if ms.is_some() { 0 } else { SECOND - 1 };
-    Some((begin, end, Timestamp { at, slack, zone, has_year: year.is_some() }))
+    Some((begin, end, Timestamp { at, slack, zone, has_year: year.is_some(), order }))
 }
 
-/// Where the date at the end of a text begins, and its year, month and day.
-fn date_before(text: &[u8]) -> Option<(usize, Option<i64>, i64, i64)> {
-    let last = |length: usize| Some((text.len().checked_sub(length)?, &text[text.len() - length..]));
-    if let Some((begin, date @ [_, _, _, _, b'-' | b'/' | b'.', _, _, b'-' | b'/' | b'.', _, _])) = last(10) {
-        return Some((begin, Some(digits(&date[..4])?), digits(&date[5..7])?, digits(&date[8..])?));
-    }
-    // glog: I20261223.
-    if let Some((begin, [b'I' | b'W' | b'E' | b'F', date @ ..])) = last(9)
-        && let Some(date) = digits(date)
-    {
-        return Some((begin, Some(date / 10_000), date / 100 % 100, date % 100));
-    }
-    // CockroachDB: I261223.
-    if let Some((begin, [b'I' | b'W' | b'E' | b'F', date @ ..])) = last(7)
-        && let Some(date) = digits(date)
-    {
-        return Some((begin, Some(2000 + date / 10_000), date / 100 % 100, date % 100));
-    }
-    // Kubernetes: I1223.
-    if let Some((begin, [b'I' | b'W' | b'E' | b'F', date @ ..])) = last(5)
-        && let Some(date) = digits(date)
-    {
-        return Some((begin, None, date / 100, date % 100));
-    }
-    // Syslog and journald: Dec 23. Web pages drop the second space before a short day.
-    [6, 5].into_iter().filter_map(last).find_map(|(begin, date)| {
-        let month = MONTHS.iter().position(|month| date[..3].eq_ignore_ascii_case(month.as_bytes()))?;
-        Some((begin, None, month as i64 + 1, digits(date[3..].trim_ascii())?))
+/// The number with `min` to `max` digits at the end of a text, and the text before it.
+fn number_at_end(text: &[u8], min: usize, max: usize) -> Option<(&[u8], i64)> {
+    let length = text.iter().rev().take(max).take_while(|byte| byte.is_ascii_digit()).count();
+    let (before, number) = text.split_at(text.len() - length);
+    (length >= min).then_some((before, digits(number)?))
+}
+
+/// The month whose name is at the end of a text, and the text before it.
+fn month_at_end(text: &[u8]) -> Option<(&[u8], i64)> {
+    (1..).zip(MONTHS).find_map(|(month, name)| {
+        [name.len(), 4, 3].into_iter().find_map(|length| {
+            let (before, word) = text.split_at(text.len().checked_sub(length)?);
+            word.eq_ignore_ascii_case(name.as_bytes().get(..length)?).then_some((before, month))
+        })
     })
+}
+
+/// The date at the end of a text, if it has this one of the `DATE_FORMATS`.
+fn date_at_end(mut text: &[u8], format: &str) -> Option<Date> {
+    let mut date = Date { begin: 0, year: None, month: 0, day: 0, order: DateOrder::Fixed };
+    for letter in format.bytes().rev() {
+        let sign = |signs: &[u8]| {
+            text.split_last().filter(|(last, _)| signs.contains(last)).map(|(_, before)| (before, 0))
+        };
+        let value;
+        (text, value) = match letter {
+            b'Y' => number_at_end(text, 4, 4)?,
+            b'y' | b'm' | b'd' => number_at_end(text, 2, 2)?,
+            b'M' | b'D' | b'A' | b'B' => number_at_end(text, 1, 2)?,
+            b'N' => month_at_end(text)?,
+            b'L' => sign(b"IWEF")?,
+            b'/' => sign(b"/-")?,
+            b'_' => {
+                let before = sign(b" ")?.0.trim_ascii_end();
+                (
+                    [",", " @", " at"]
+                        .iter()
+                        .find_map(|word| before.strip_suffix(word.as_bytes()))
+                        .unwrap_or(before),
+                    0,
+                )
+            }
+            _ => sign(&[letter])?,
+        };
+        match letter {
+            b'Y' => date.year = Some(value),
+            b'y' => date.year = Some(2000 + value),
+            b'M' | b'm' | b'N' | b'B' => date.month = value,
+            b'D' | b'd' | b'A' => date.day = value,
+            _ => {}
+        }
+    }
+    // A day that begins a date isn't the end of a longer number, or of an address such as 10.1.2.26.
+    if format.starts_with(['D', 'A']) && matches!(text, [.., b'0'..=b'9' | b'.']) {
+        return None;
+    }
+    if format.starts_with('A') && date.day != date.month {
+        date.order = match (date.day, date.month) {
+            (13.., _) => DateOrder::DayFirst,
+            (_, 13..) => DateOrder::MonthFirst,
+            _ => DateOrder::Either,
+        };
+    }
+    if date.order == DateOrder::MonthFirst {
+        (date.day, date.month) = (date.month, date.day);
+    }
+    Some(Date { begin: text.len(), ..date })
 }
 
 /// Whether a word is the name of a month or a day, or a date in digits.
 pub(crate) fn is_date_word(word: &str) -> bool {
     const DAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
-    const LONG: &str = "January February March April June July August September October November December";
     let is_date = word.split(['-', '/']).count() == 3 && !word.contains(char::is_alphabetic);
-    is_date
-        || MONTHS.into_iter().chain(DAYS).chain(LONG.split(' ')).any(|name| name.eq_ignore_ascii_case(word))
+    let is_month = month_at_end(word.as_bytes()).is_some_and(|(before, _)| before.is_empty());
+    is_date || is_month || DAYS.iter().any(|name| name.eq_ignore_ascii_case(word))
 }
 
 fn date_of(at: Millis) -> (i64, i64, i64) {
@@ -224,7 +337,7 @@ impl WallClock {
         match date_of(self.local(at)) {
             _ if self.is_missing => String::new(),
             (year, month, day) if self.has_year => format!("{year}-{month:02}-{day:02}"),
-            (_, month, day) => format!("{} {day}", MONTHS[month as usize - 1]),
+            (_, month, day) => format!("{} {day}", &MONTHS[month as usize - 1][..3]),
         }
     }
 

@@ -20,4 +20,5 @@ mod recordings;
 mod remedies;
 mod sentences;
 mod symptoms;
+mod timestamps;
 mod written;

@@ -101,10 +101,12 @@ fn find(
     }
     let (index, last) = own.next().filter(|(_, last)| term.is_none() || last.term.is_none())?;
     let has_ended = || {
-        let since = between(&analysis.own[server], last.first.latest + 1, proof.at);
-        since
-            .iter()
-            .any(|own| own.is_campaign() || matches!(own.kind, Starts | Follows | Resigns | LosesQuorum))
+        // A leader may log its hand-over just after its new state, but it can't have been elected again in between.
+        let until = if proof.kind == HandsOver { proof.at - MAX_ELECTION_SPREAD } else { proof.at };
+        let since = between(&analysis.own[server], last.first.latest + 1, until);
+        // Of lines with the same timestamp, only the earlier ones count.
+        let mut earlier = since.iter().take_while(|own| *own != proof);
+        earlier.any(|own| own.is_campaign() || matches!(own.kind, Starts | Follows | Resigns | LosesQuorum))
     };
     let is_secondhand = last.proven.is_none() && last.first.by != server;
     let continues = index + 1 == all.len() && proof.kind != Wins && (term.is_none() || is_secondhand);

@@ -103,7 +103,6 @@ impl ClusterLogs {
         }
         self.ordinary += u64::from(self.file.ordinary);
         self.files_with_info.extend((self.file.ordinary > 0).then_some(file));
-        super::share_zones(&mut self.lines[first..]);
         // A crash may leave a few zero bytes in a text file.
         if self.file.lines < 4 * self.file.binary_lines {
             self.note_unread(&self.files[file].clone(), "it isn't text");

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::calendar::Calendar;
 use super::line::Origin;
 use super::phrases::Phrases;
 use super::segment::{label, own_id};
 use super::{ClusterLogs, RaftGroup, alarm, complaint, prefix};
 use crate::clue::{ClueKind, Message, Remark, Weight};
 use crate::model::Severity;
-use crate::time::{Millis, Timestamp, WallClock};
+use crate::time::{Timestamp, WallClock};
 
 /// An error has passed if so many lines below a warning follow it.
 const CALM_LINES: u32 = 20;
@@ -18,7 +19,7 @@ const CALM_LINES: u32 = 20;
 pub(super) fn of(
     logs: &ClusterLogs,
     group: RaftGroup,
-    (clock, anchor): (WallClock, Millis),
+    (clock, calendar): (WallClock, &Calendar),
     written: &[(usize, Option<usize>)],
     names: &[&str],
     server: impl Fn(usize) -> Option<usize>,
@@ -44,7 +45,7 @@ pub(super) fn of(
             let between = before.xor(after).or(before.filter(|_| before == after));
             let by_label = || names.iter().position(|name| *name == label(logs, line.source).0);
             let by = own_id(logs, index).and_then(&server).or(between.unwrap_or_else(by_label));
-            let at = (line.time != Timestamp::NONE || !clock.has_times()).then(|| line.time.near(anchor));
+            let at = (line.time != Timestamp::NONE || !clock.has_times()).then(|| calendar.time(line));
             let (kind, message) = match clue.kind {
                 ClueKind::Complains(mut alarm) => {
                     // A headline has the very words of a fatal line.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::aliases::Aliases;
+use super::calendar::Calendar;
 use super::level::BlindSpots;
 use super::line::Origin;
 use super::pattern::short;
@@ -63,12 +64,8 @@ impl Roster {
             .for_each(|(one, two)| aliases.unite(*one, *two));
         aliases.unite_host_names();
         let lines = main_lines(logs, group);
-        let anchor = lines
-            .iter()
-            .find(|(_, line)| line.time.has_year)
-            .or(lines.first())
-            .map_or(0, |(_, line)| line.time.at);
-        let segments = segments(logs, &lines, anchor);
+        let calendar = Calendar::of(logs, &lines);
+        let segments = segments(logs, &lines, &calendar);
         for (word, (name, _)) in
             logs.words.values.iter().enumerate().filter(|(_, word)| word.1).take(MAX_SERVERS)
         {
@@ -173,6 +170,7 @@ impl Roster {
         let number = |set: usize| members.iter().position(|(_, other)| *other == set);
         let unassigned = writers.iter().flatten().filter(|writer| writer.is_none()).count();
         let clock = wall_clock(
+            &calendar,
             proofs.iter().filter(|proof| number(proof.by).is_some()).map(|proof| &logs.lines[proof.line]),
         );
         let mut written: Vec<_> = segments
@@ -185,7 +183,7 @@ impl Roster {
         written.sort_unstable();
         let names: Vec<&str> = members.iter().map(|(member, _)| &*member.name).collect();
         let mut remarks =
-            remarks::of(logs, group, (clock, anchor), &written, &names, |word| number(aliases.sets[word]));
+            remarks::of(logs, group, (clock, &calendar), &written, &names, |word| number(aliases.sets[word]));
         proofs.retain(|proof| !proof.kind.is_remark() && (is_known || proof.kind == ClueKind::Dies));
         proofs.retain_mut(|proof| match (number(proof.by), proof.other.map(number)) {
             (Some(by), other @ (None | Some(Some(_)))) => {
@@ -221,7 +219,12 @@ impl Roster {
                 logs.other_system.map(|(name, _)| Setting::Product(name, SECOND))
             },
             clock,
-            omissions: no_election.into_iter().chain(logs.omissions(group, naming)).chain(beyond).collect(),
+            omissions: no_election
+                .into_iter()
+                .chain(logs.omissions(group, naming))
+                .chain(beyond)
+                .chain(calendar.guesses)
+                .collect(),
             unassigned,
             is_picked: logs.ordinary < 40,
         }
@@ -332,8 +335,8 @@ fn members(
 }
 
 /// The zone that all lines have, or else UTC.
-fn wall_clock<'a>(lines: impl Iterator<Item = &'a UsefulLine> + Clone) -> WallClock {
-    let mut zones = lines.clone().filter_map(|line| line.time.zone);
+fn wall_clock<'a>(calendar: &Calendar, lines: impl Iterator<Item = &'a UsefulLine> + Clone) -> WallClock {
+    let mut zones = lines.clone().filter_map(|line| calendar.zone(line));
     let zone = zones.next().map(|first| if zones.all(|zone| zone == first) { first } else { 0 });
     let is_missing = lines.clone().all(|line| line.time == Timestamp::NONE);
     WallClock { zone, has_year: lines.into_iter().any(|line| line.time.has_year), is_missing }

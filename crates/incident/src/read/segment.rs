@@ -1,8 +1,9 @@
 //! Cuts the lines into the logs of single servers, and finds what each is called.
 
+use super::calendar::Calendar;
 use super::pattern::short;
 use super::{ClusterLogs, UsefulLine, prefix};
-use crate::time::{Millis, SECOND};
+use crate::time::SECOND;
 
 /// `systemctl status` shows so many lines of the journal.
 const STATUS_LINES: usize = 10;
@@ -16,9 +17,13 @@ pub(super) struct Segment {
     pub(super) is_alone: bool,
 }
 
-pub(super) fn segments(logs: &ClusterLogs, lines: &[(usize, &UsefulLine)], anchor: Millis) -> Vec<Segment> {
+pub(super) fn segments(
+    logs: &ClusterLogs,
+    lines: &[(usize, &UsefulLine)],
+    calendar: &Calendar,
+) -> Vec<Segment> {
     let mut sources = vec![Vec::new(); logs.sources.values.len()];
-    lines.iter().for_each(|(index, line)| sources[line.source].push((*index, line.time.near(anchor))));
+    lines.iter().for_each(|(index, line)| sources[line.source].push((*index, calendar.time(line))));
     let mut segments = Vec::new();
     for (source, mut lines) in sources.into_iter().enumerate() {
         let is_before = |one: (usize, i64), two: (usize, i64)| one.1 + logs.lines[one.0].time.slack < two.1;

@@ -2,8 +2,11 @@
 
 use formats::utf16::Transcoder;
 
-use super::json;
 use super::unwrap::{self, Columns, Compactor};
+use super::{complaint, json};
+
+/// The heading of a table is among this many lines with text. Spreadsheets put a title or `sep=,` above it.
+const MAX_HEAD_LINES: usize = 20;
 
 /// Cuts a file that arrives in parts.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -14,7 +17,9 @@ pub(super) struct Splitter {
     pub(super) count: u64,
     transcoder: Transcoder,
     compactor: Compactor,
-    /// Whether a line with text has come.
+    /// The first lines with their numbers, while the heading of a table may still come.
+    head: Vec<(Vec<u8>, u64)>,
+    /// Whether it is known which columns the file has, if any.
     has_begun: bool,
     columns: Option<Columns>,
     /// The byte that ends a line besides a newline, once that is known.
@@ -54,24 +59,45 @@ impl Splitter {
             let line = std::mem::take(&mut self.rest);
             self.line(&line, each);
         }
+        self.begin(each);
         self.compactor.finish(&mut |record, number| unwrapped(record, number, each));
     }
 
     fn line(&mut self, line: &[u8], each: &mut impl FnMut(&[u8], u64)) {
-        if !self.has_begun && !line.trim_ascii().is_empty() {
-            self.has_begun = true;
-            if let Some((columns, is_header)) = Columns::of(line) {
-                self.columns = Some(columns);
-                if is_header {
-                    return;
-                }
-            }
+        if self.has_begun {
+            return self.row(line, self.count, each);
         }
+        if line.trim_ascii().is_empty() {
+            return;
+        }
+        self.columns = Columns::of_heading(line, self.head.is_empty());
+        if self.columns.is_some() {
+            // A title is no line of the log.
+            self.head.retain(|(line, _)| complaint::level(line).is_some());
+        } else {
+            self.head.push((line.to_vec(), self.count));
+        }
+        if self.columns.is_some() || self.head.len() == MAX_HEAD_LINES {
+            self.begin(each);
+        }
+    }
+
+    /// Calls `each` with the lines that have waited for a heading.
+    fn begin(&mut self, each: &mut impl FnMut(&[u8], u64)) {
+        let head = std::mem::take(&mut self.head);
+        let named = self.columns.take();
+        self.columns = head.first().filter(|_| named.is_none()).and_then(|(first, _)| Columns::of_row(first));
+        head.iter().for_each(|(line, number)| self.row(line, *number, each));
+        self.columns = named.or(self.columns.take());
+        self.has_begun = true;
+    }
+
+    fn row(&mut self, line: &[u8], number: u64, each: &mut impl FnMut(&[u8], u64)) {
         let each = &mut |record: &[u8], number| unwrapped(record, number, each);
         match self.columns.as_ref().and_then(|columns| columns.line(line)) {
-            Some(line) => each(line.as_bytes(), self.count),
-            None if self.compactor.take(line, self.count, each) => {}
-            None => records(line, self.count, each),
+            Some(line) => each(line.as_bytes(), number),
+            None if self.compactor.take(line, number, each) => {}
+            None => records(line, number, each),
         }
     }
 }

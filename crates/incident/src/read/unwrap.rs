@@ -12,8 +12,10 @@ const MAX_OBJECT_BYTES: usize = 64_000;
 /// What shippers and exports call each part of a line, the best name first. Capitals don't matter.
 const MESSAGE: [&str; 9] =
     ["log", "message", "textPayload", "line", "_raw", "content", "body", "@message", "msg"];
-const HOST: [&str; 9] =
-    ["pod_name", "pod", "_hostname", "hostname", "host", "node", "server", "instance", "container_name"];
+#[rustfmt::skip]
+const HOST: [&str; 11] = [
+    "pod_name", "pod", "_hostname", "hostname", "host", "node", "server", "instance", "container_name", "host_name", "node_name",
+];
 const TIME: [&str; 7] = ["time", "timestamp", "@timestamp", "date", "_time", "ts", "__realtime_timestamp"];
 const LEVEL: [&str; 4] = ["level", "@level", "severity", "status"];
 /// An answer of an API has its records in an array of this name.
@@ -154,8 +156,11 @@ pub(super) fn shipped(line: &[u8]) -> Option<String> {
 fn assembled(message: &str, value: impl Fn(&[&str]) -> Option<String>) -> String {
     let mut line = value(&HOST).filter(|host| is_name(host)).map(|host| host + "  | ").unwrap_or_default();
     if let Some(time) = value(&TIME).filter(|_| Timestamp::all_in(message).next().is_none()) {
+        // A table may have a column for the date, and one for the time of day.
+        let date = value(&["date"]).filter(|date| *date != time && Timestamp::all_in(&time).next().is_none());
+        let time = date.map_or(time.clone(), |date| format!("{date} {time}"));
         // Seconds since 1970, or a finer unit.
-        let ms = format!("{time}000").get(..13).and_then(|ms| ms.parse().ok());
+        let ms = format!("{}000", time.replacen('.', "", 1)).get(..13).and_then(|ms| ms.parse().ok());
         line += &ms.map_or(time, |ms| WallClock::UTC.standard(ms));
         line += " ";
         if let Some((host, program)) = value(&HOST).zip(value(&["syslog_identifier"])) {
@@ -178,23 +183,32 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    /// If a file that begins with this line is CSV, its columns, and whether the line is their header.
-    pub(super) fn of(first: &[u8]) -> Option<(Columns, bool)> {
-        let first = String::from_utf8_lossy(&first[..first.len().min(4_000)]);
+    /// The columns that a line names, if it is the heading of a table. Below other lines, a heading needs more than one known name.
+    pub(super) fn of_heading(line: &[u8], is_first: bool) -> Option<Columns> {
+        let line = String::from_utf8_lossy(line);
+        csv::SEPARATORS.into_iter().chain(['|']).find_map(|separator| {
+            let names: Vec<String> =
+                first_cells(&line, separator)?.iter().map(|title| column_name(title)).collect();
+            let message = position(&names, &MESSAGE)?;
+            let is_heading = is_first || position(&names, &TIME).or(position(&names, &HOST)).is_some();
+            (is_heading && !line.contains(':')).then_some(Columns { names, separator, message })
+        })
+    }
+
+    /// The columns of a table without a heading, if this is its first row. Only quotes show that it is one.
+    pub(super) fn of_row(line: &[u8]) -> Option<Columns> {
+        let line = String::from_utf8_lossy(line);
         csv::SEPARATORS.into_iter().find_map(|separator| {
-            let cells = Some(csv::cells(first.trim_start_matches('\u{feff}'), separator))
-                .filter(|cells| 1 < cells.len())?;
-            let named =
-                MESSAGE.iter().find_map(|name| cells.iter().position(|cell| cell.eq_ignore_ascii_case(name)));
-            if let Some(message) = named.filter(|_| !first.contains(':')) {
-                return Some((Columns { names: cells, separator, message }, true));
-            }
+            let cells = first_cells(&line, separator)?;
             let message = (0..cells.len()).max_by_key(|index| cells[*index].len())?;
             let name = |cell: &String| if Timestamp::all_in(cell).next().is_some() { "time" } else { "host" };
             let mut names: Vec<String> = cells.iter().map(|cell| name(cell).to_owned()).collect();
             names[message].clear();
-            (first.starts_with('"') && first.contains(&format!("\"{separator}\"")))
-                .then_some((Columns { names, separator, message }, false))
+            (line.starts_with('"') && line.contains(&format!("\"{separator}\""))).then_some(Columns {
+                names,
+                separator,
+                message,
+            })
         })
     }
 
@@ -205,15 +219,25 @@ impl Columns {
         let surplus = cells.len().checked_sub(self.names.len())?;
         let parts: Vec<String> =
             cells.splice(self.message..=self.message + surplus, [String::new()]).collect();
-        let value = |names: &[&str]| {
-            // Kibana has `kubernetes.pod_name`.
-            let is_it = |column: &String, name| {
-                column.rsplit('.').next().is_some_and(|last| last.eq_ignore_ascii_case(name))
-            };
-            let index =
-                names.iter().find_map(|name| self.names.iter().position(|column| is_it(column, name)));
-            Some(cells[index?].clone())
-        };
+        let value = |names: &[&str]| Some(cells[position(&self.names, names)?].trim().to_owned());
         Some(assembled(&parts.join(&self.separator.to_string()), value))
     }
+}
+
+/// The cells at the start of a line, if there are several.
+fn first_cells(line: &str, separator: char) -> Option<Vec<String>> {
+    let line = line[..line.floor_char_boundary(4_000)].trim_start_matches('\u{feff}');
+    Some(csv::cells(line, separator)).filter(|cells| cells.len() > 1)
+}
+
+/// A title as our lists have it: `Time (UTC)` is *time*, and Kibana's `kubernetes.pod.name` is *pod_name*.
+fn column_name(title: &str) -> String {
+    let title = title.split('(').next().unwrap_or_default().trim().to_ascii_lowercase();
+    let title = title.replace(".name", "_name").replace(" name", "_name");
+    title.rsplit('.').next().unwrap_or_default().to_owned()
+}
+
+/// The column with the first of these names that any column has.
+fn position(columns: &[String], names: &[&str]) -> Option<usize> {
+    names.iter().find_map(|name| columns.iter().position(|column| column.eq_ignore_ascii_case(name)))
 }
