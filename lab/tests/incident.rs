@@ -86,7 +86,7 @@ fn with_invented_names_neither_the_json_nor_the_picture_has_a_name_of_the_logs()
     let words = ["--json", "--invent-names", "--svg", file.to_str().unwrap()];
     let (_, json, _) = incident("etcd-json-killed", &[&FILES[..], &words].concat());
     for text in [json, std::fs::read_to_string(file).unwrap()] {
-        assert!(text.contains("server-2 had stopped") && !text.contains("node-"));
+        assert!(text.contains("server-2 was unreachable") && !text.contains("node-"));
     }
 }
 

@@ -22,6 +22,8 @@ pub(crate) enum ClueKind {
     Dies,
     /// It finds that its data is gone.
     LostData,
+    /// It panics, because its log lacks entries that the leader counts on.
+    LacksEntries,
     /// It becomes a follower in the term.
     Follows,
     /// It asks whether it could win the term (thesis 9.6).

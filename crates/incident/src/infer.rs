@@ -184,7 +184,8 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     let (ranked, complaints, unlisted) =
         complaints::listed(&complaints::ranked(&analysis.complaints, trouble));
     omissions.extend(notes::omissions(&analysis, unassigned, &outsiders.servers));
-    notes.extend(omissions.iter().cloned().chain(unlisted).chain(notes::about_times(&analysis)));
+    omissions.extend(notes::premises(&analysis, &insights));
+    notes.extend(omissions.iter().cloned().chain(unlisted).chain(notes::about_times(&analysis, &omissions)));
     let omissions: Arc<[String]> = omissions.into();
     insights.iter_mut().for_each(|insight| insight.omissions = omissions.clone());
     notes.extend(leaders::contradiction(&analysis, &tenures));

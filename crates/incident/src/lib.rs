@@ -27,6 +27,8 @@
 //!
 //! - A claim needs lines that prove it; a missing line proves nothing (`tests/properties.rs`). Logs are sampled, cut and
 //!   incomplete, and a wrong cause sends an engineer the wrong way.
+//! - Where lines allow two explanations, the report says what they show (`tests/observed.rs`). A guess about a date or a time
+//!   zone is named next to the headline (`tests/timestamps.rs`).
 //! - Logs with only warnings show neither the end of an outage nor who has written them (`read/level.rs`).
 //! - A cause is about the cluster's own servers or data, and new at the trouble (`tests/noise.rs`). No advice destroys data on
 //!   a guess (`tests/advice.rs`).

@@ -116,6 +116,16 @@ pub struct Episode {
     pub lines: Vec<usize>,
 }
 
+/// The words for a server that logged no shutdown, and that others missed until its next start.
+pub(crate) const UNREACHABLE: &str = "became unreachable";
+
+impl Episode {
+    /// Whether a server is only known to have been unreachable. Its process may have run for a part of that time.
+    pub(crate) fn is_only_unreachable(&self) -> bool {
+        self.kind == EpisodeKind::Stopped && self.text.contains(UNREACHABLE)
+    }
+}
+
 /// The kinds of events and intervals on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EpisodeKind {
@@ -131,7 +141,7 @@ pub enum EpisodeKind {
     Loses,
     /// The server asks for votes, and the logs don't show how that ends.
     Asks,
-    /// The server doesn't run.
+    /// The server was shut down or has exited, or it is unreachable until it restarts.
     Stopped,
     /// The server starts again.
     Restarts,
@@ -149,7 +159,7 @@ pub enum EpisodeKind {
     Joins,
     /// The server is removed from the cluster.
     Removed,
-    /// The server stops without a shutdown, at some moment in this time.
+    /// The server stops at some moment in this time, and its log shows no shutdown.
     Crashed,
     /// The server's lines name this cause of trouble.
     Cause(&'static str),

@@ -237,7 +237,7 @@ fn the_summary_has_the_headline_the_next_step_and_its_lines() {
     let incident = logs.incident(logs.groups()[0], Naming::Own);
     let summary = incident.markdown(incident.worst(), Some(&logs));
     assert!(summary.starts_with(&format!("### {}\n\netcd, 2026-03-04", incident.headline())));
-    for part in ["**Next:** Free up space", "\n    kv-1.log:", "c3c3c3c3.\n\n    {\"level\":\"fatal\""] {
+    for part in ["**Next:** Free up space", "\n    kv-1.log:", "there are 3.\n\n    {\"level\":\"fatal\""] {
         assert!(summary.contains(part), "{part}: {summary}");
     }
 }

@@ -12,6 +12,7 @@ mod forms;
 mod later;
 mod names;
 mod noise;
+mod observed;
 mod omissions;
 mod planted;
 mod properties;

@@ -34,6 +34,8 @@ const STATUS: &str = "● store.service - A store
 
 /// What precedes the message of a line: its prefixes and its time.
 fn head(line: &str) -> Option<String> {
+    // rqlite names the logger before the time, and an unrelated error comes from another logger than Raft's.
+    let line = &line.replace("[raft] ", "[backup] ");
     let field = |name: &str| Some(format!("{} ", line.split_once(name)?.1.split('"').next()?));
     let ends = [" [INFO]", " [WARN]", " [ERROR]", " I | ", " W | ", "\tinfo\t", "\twarn\t"];
     let text = || Some(format!("{} ", &line[..ends.iter().filter_map(|end| line.find(end)).min()?]));

@@ -11,7 +11,7 @@ const DAY: Millis = 86_400_000;
 /// Each kind of cause in `truth.txt`, and the words that name it.
 const CAUSES: [(&str, &[&str]); 15] = [
     ("none", &["no trouble"]),
-    ("stopped", &["had stopped", "shut down", "crashed", "without logging a shutdown"]),
+    ("stopped", &["had stopped", "shut down", "unreachable until", "without logging a shutdown"]),
     // No line can tell a dead server from one whose network is gone.
     ("killed", &["lost contact with", "had no contact with"]),
     ("frozen", &["froze"]),
@@ -102,12 +102,6 @@ impl Reality {
         match episode.kind {
             EpisodeKind::Leads(term) => led(term).any(|(begin, end)| begin <= from && to <= end),
             EpisodeKind::HadLed(term) => led(term).any(|(begin, _)| begin <= from),
-            // If the others' logs end just where a cut closes their ports, nothing tells that from their death.
-            EpisodeKind::NoLeader
-                if episode.text.contains("since") && self.covers(&["cut"], "", from, to) =>
-            {
-                true
-            }
             EpisodeKind::NoLeader => {
                 let before = self
                     .times(&["leads"], "")
@@ -168,7 +162,8 @@ impl Reality {
             ("didn't hear", &["cut"]),
             ("handed over", &["hands-over"]),
             ("was removed", &["removed"]),
-            ("crashed", &["stopped"]),
+            ("unreachable until", &["stopped"]),
+            ("without logging a shutdown", &["stopped"]),
             ("exited", &["stopped"]),
             ("were sealed", &["sealed"]),
         ];

@@ -123,7 +123,7 @@ fn band_label(incident: &Incident, kind: EpisodeKind) -> Option<String> {
         EpisodeKind::NoContact(other) => Some(format!("no contact with {}", incident.members[other].name)),
         EpisodeKind::SlowDisk => Some("slow disk".to_owned()),
         EpisodeKind::Slow => Some("slow".to_owned()),
-        EpisodeKind::Crashed => Some("crashed in this period".to_owned()),
+        EpisodeKind::Crashed => Some("no shutdown logged".to_owned()),
         EpisodeKind::Cause(label) => Some(label.to_owned()),
         _ => None,
     }

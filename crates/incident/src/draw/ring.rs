@@ -28,6 +28,7 @@ fn condition(incident: &Incident, server: usize, at: Millis) -> Option<(EpisodeK
         Some(match episode.kind {
             EpisodeKind::Removed => (0, "removed".to_owned()),
             EpisodeKind::LostData => (1, "no data".to_owned()),
+            _ if episode.is_only_unreachable() => (2, "unreachable".to_owned()),
             EpisodeKind::Stopped => (2, format!("{perhaps}stopped")),
             EpisodeKind::StandsStill => (3, "frozen".to_owned()),
             EpisodeKind::Leads(_) | EpisodeKind::HadLed(_) => (4, format!("{perhaps}leader")),

@@ -17,6 +17,7 @@ pub(super) fn takes_part(proof: &Proof) -> bool {
             | Follows
             | HasLed
             | LostData
+            | LacksEntries
             | Knows
             | Adds
             | Removes

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{Analysis, count, distinct, shortened};
 use crate::clue::{Alarm, ClueKind, Remark, Weight};
-use crate::model::{Complaint, Severity};
+use crate::model::{Complaint, EpisodeKind, Severity};
 use crate::time::{MINUTE, Millis, SECOND};
 
 /// The most errors in the list that we can't explain, and the most that we can.
@@ -16,6 +16,8 @@ const LEAD_TIME: Millis = 5 * MINUTE;
 const APART: Millis = 10 * SECOND;
 /// So few lines were picked by their reader, so all of them are about the trouble.
 const MAX_EXCERPT: usize = 30;
+/// An error keeps recurring if this many of its lines are spread over at least this time.
+const RECURRING: (usize, Millis) = (3, 10 * SECOND);
 
 /// The lines of one template.
 pub(super) struct Group {
@@ -24,6 +26,8 @@ pub(super) struct Group {
     /// The words of its first line.
     pub(super) said: String,
     pub(super) last: Option<Millis>,
+    /// The time of each line that has one, and the server in whose log it is.
+    times: Vec<(Millis, Option<usize>)>,
     /// Whether many ordinary lines follow each of its lines.
     pub(super) has_passed: bool,
     /// If servers only log it when they start, the time by which the first such start had gone well.
@@ -55,6 +59,7 @@ pub(super) fn groups(analysis: &Analysis) -> Vec<Group> {
         alarm,
         said: remarks[0].message.said.clone(),
         last: remarks[remarks.len() - 1].at,
+        times: remarks.iter().filter_map(|remark| Some((remark.at?, remark.by))).collect(),
         has_passed: remarks.iter().all(|remark| remark.has_passed),
         started: started(remarks[0]).filter(|_| remarks.iter().all(|remark| started(remark).is_some())),
         is_of_stop: remarks.iter().all(is_of_stop),
@@ -124,6 +129,25 @@ pub(super) fn listed(ranked: &[&Group]) -> (Vec<Complaint>, Vec<Complaint>, Opti
 }
 
 impl Analysis {
+    /// Whether these are errors of Raft that keep recurring, whichever server leads. etcd logs most of its errors as warnings.
+    pub(super) fn keeps_recurring(&self, Group { alarm, times, .. }: &Group) -> bool {
+        let least = if alarm.is_explained { Severity::Error } else { Severity::Warning };
+        if !alarm.is_of_raft || alarm.severity < least {
+            return false;
+        }
+        // While a server is shut down or still starting, the others are expected to miss it.
+        let is_expected = |at: Millis, by: Option<usize>| {
+            let near = || self.troubles.between(at - APART, at + APART);
+            by.is_some_and(|by| self.is_starting(by, at, at))
+                || alarm.weight < Weight::Unknown
+                    && near().iter().any(|stop| stop.kind == EpisodeKind::Stopped)
+        };
+        let times: Vec<Millis> =
+            times.iter().filter(|(at, by)| !is_expected(*at, *by)).map(|(at, _)| *at).collect();
+        let (lines, length) = RECURRING;
+        times.len() >= lines && times[times.len() - 1] - times[0] >= length
+    }
+
     /// The remarks between two times.
     pub(super) fn remarks_between(&self, from: Millis, to: Millis) -> &[Remark] {
         let begin = self.remarks.partition_point(|remark| remark.at < Some(from));

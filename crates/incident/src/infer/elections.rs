@@ -1,7 +1,7 @@
 //! The campaigns that didn't make a leader, and who refused them.
 
+use super::Analysis;
 use super::gaps::Succession;
-use super::{Analysis, distinct};
 use crate::clue::ClueKind::*;
 use crate::clue::{Proof, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
@@ -169,14 +169,12 @@ impl Candidacy {
         }
         let is_explained =
             |server: &usize| *server == self.server || self.refusals.iter().any(|(voter, _)| voter == server);
-        let is_stopped = |server: &usize| {
-            analysis.troubles.find(EpisodeKind::Stopped, *server, self.at, self.at).is_some()
-        };
-        let stopped = distinct(
-            (0..analysis.members.len()).filter(|server| !is_explained(server) && is_stopped(server)),
-        );
-        if !stopped.is_empty() {
-            text += &format!(" {} had stopped.", analysis.names(&stopped));
+        let stops: Vec<&Episode> = (0..analysis.members.len())
+            .filter(|server| !is_explained(server))
+            .filter_map(|server| analysis.troubles.find(EpisodeKind::Stopped, server, self.at, self.at))
+            .collect();
+        if !stops.is_empty() {
+            text += &format!(" {}.", analysis.absence(&stops));
         }
         Episode::new(kind, self.server, (self.at, self.at), text, self.lines.clone())
     }

@@ -15,6 +15,8 @@ use crate::time::{MINUTE, SECOND};
 const LEASE_REACH: i64 = 30 * SECOND;
 const LEASE: &str = "That isn't Raft's leader. The scheduler, the controller manager and each operator hold a lease that is stored \
     in etcd, and exit when they can't renew it.";
+const LACKS_ENTRIES: &str = "Its log is shorter than the leader expects. If this server has run before, check its data directory \
+    and its mount. A learner that was just added can also panic like this, without having lost anything.";
 
 impl InsightsBuilder<'_> {
     /// Fatal errors of a server, and starts that end with one.
@@ -65,6 +67,9 @@ impl InsightsBuilder<'_> {
                     _ => continue,
                 };
                 (cause.summary, cause.advice) = (summary.to_owned(), advice.to_owned());
+            }
+            if between(own, from, to + SECOND).iter().any(|proof| proof.kind == ClueKind::LacksEntries) {
+                LACKS_ENTRIES.clone_into(&mut cause.advice);
             }
             let what = if deaths.len() == 1 { "exited" } else { "failed at each start" };
             let back = analysis.back_after(server, to);
@@ -270,7 +275,8 @@ impl InsightsBuilder<'_> {
                 }
             }
         };
-        let Some(group) = ranked(&analysis.complaints, None).into_iter().find(is_news) else { return };
+        let matters = |group: &&Group| is_news(group) || analysis.keeps_recurring(group);
+        let Some(group) = ranked(&analysis.complaints, None).into_iter().find(matters) else { return };
         let first = &group.complaint;
         let said = |unnamed: &str| {
             let who =

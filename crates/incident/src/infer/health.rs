@@ -4,10 +4,10 @@ use super::activity::{is_sealed, sealed_since, takes_part};
 use super::causes::NamedCause;
 use super::leaders::Tenure;
 use super::spells::is_sign;
-use super::{Analysis, count, lines};
+use super::{Analysis, count, distinct, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{Cause, Delay, LinkError, Proof, Remark, between};
-use crate::model::{Episode, EpisodeKind};
+use crate::model::{Episode, EpisodeKind, UNREACHABLE};
 use crate::read::Library;
 use crate::time::{Millis, SECOND, at_least, duration};
 
@@ -150,6 +150,28 @@ impl Analysis {
         self.identities(server).flat_map(later).find(is_back).map(|proof| proof.at)
     }
 
+    /// *a had stopped, and b was unreachable until it restarted*
+    pub(super) fn absence(&self, stops: &[&Episode]) -> String {
+        let servers = |is_unreachable: bool| {
+            distinct(
+                stops
+                    .iter()
+                    .filter(|stop| stop.is_only_unreachable() == is_unreachable)
+                    .filter_map(|stop| stop.server),
+            )
+        };
+        let stopped = servers(false);
+        let mut unreachable = servers(true);
+        unreachable.retain(|server| !stopped.contains(server));
+        let until =
+            if unreachable.len() == 1 { "was unreachable until it" } else { "were unreachable until they" };
+        let clauses = [
+            (!stopped.is_empty()).then(|| format!("{} had stopped", self.names(&stopped))),
+            (!unreachable.is_empty()).then(|| format!("{} {until} restarted", self.names(&unreachable))),
+        ];
+        clauses.into_iter().flatten().collect::<Vec<_>>().join(", and ")
+    }
+
     /// Whether a server was told to stop, and had no fatal error.
     pub(super) fn is_clean(&self, stop: &Episode) -> bool {
         let has = |kind| self.before_stop(stop).iter().any(|proof| proof.kind == kind);
@@ -194,7 +216,7 @@ fn stops(analysis: &Analysis, server: usize) -> Vec<Episode> {
     episodes
 }
 
-/// A server that ran, and starts without a shutdown, has crashed.
+/// A server that ran, and starts without a shutdown. It has crashed, or else the lines of its shutdown are missing.
 fn crash(analysis: &Analysis, life: &[Proof], start: &Proof) -> Option<Episode> {
     let last = life.last().filter(|last| last.latest + SECOND <= start.at)?;
     let has_run = life.iter().any(|proof| takes_part(proof) || proof.kind == Follows);
@@ -205,13 +227,15 @@ fn crash(analysis: &Analysis, life: &[Proof], start: &Proof) -> Option<Episode> 
             .iter()
             .any(|remark| is_sealed(remark, start.by) && Some(last.at + SECOND) < remark.at);
     let [name, from, to] = [analysis.name(start.by), &analysis.time(last.at), &analysis.time(start.at)];
-    let text = format!("{name} crashed between {from} and {to}: it restarted without logging a shutdown.");
+    let text = format!(
+        "{name} restarted at {to} without logging a shutdown. Its previous line about Raft is from {from}."
+    );
     (has_run && is_new_process && !life.iter().any(Proof::is_end)).then(|| {
         Episode::new(EpisodeKind::Crashed, start.by, (last.at, start.at), text, lines([last, start]))
     })
 }
 
-/// The time after the last of these lines in which the server didn't run: since its shutdown, or else since others missed it.
+/// The time after the last of these lines in which the server was away: since its shutdown, or else since others missed it.
 fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof>) -> Option<Episode> {
     let (name, last) = (analysis.name(server), life.last()?);
     let until = start.map_or(analysis.end, |start| start.at);
@@ -247,7 +271,7 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
         }
         (None, Some(_), Some(first)) => {
             let by = if first.link_error() == Some(LinkError::Closed) { "at" } else { "by" };
-            (first.latest.min(until), format!("{name} stopped {by} {}", analysis.time(first.at)))
+            (first.latest.min(until), format!("{name} {UNREACHABLE} {by} {}", analysis.time(first.at)))
         }
         _ => return None,
     };
@@ -373,17 +397,24 @@ fn late_resignation(analysis: &Analysis, leader: &Tenure, next: &Tenure) -> Opti
 }
 
 fn lost_data(analysis: &Analysis, server: usize) -> Vec<Episode> {
-    // hashicorp/raft starts with an empty log, and doesn't complain.
     let has_had_data = |proof: &&Proof| {
         proof.by == server && takes_part(proof) || (proof.kind, proof.other) == (Reaches, Some(server))
     };
-    let since = analysis.proofs.iter().find(has_had_data).filter(|_| analysis.library == Library::Hashicorp);
+    let since = analysis.proofs.iter().find(has_had_data);
     let is_empty = |proof: &Proof| {
         (proof.kind, proof.term) == (Starts, Some(0))
             && since.is_some_and(|since| since.at + 2 * SECOND < proof.at)
     };
-    let proofs: Vec<&Proof> =
-        analysis.own[server].iter().filter(|proof| proof.kind == LostData || is_empty(proof)).collect();
+    let own = &analysis.own[server];
+    let lost_at = own.iter().find(|proof| proof.kind == LostData || is_empty(proof)).map(|proof| proof.at);
+    let shows_loss = |proof: &&Proof| match proof.kind {
+        LostData => true,
+        // A new learner may panic in the same way, although it has never had any data.
+        LacksEntries => lost_at.is_some_and(|at| at <= proof.at),
+        // hashicorp/raft starts with an empty log, and doesn't complain.
+        _ => analysis.library == Library::Hashicorp && is_empty(proof),
+    };
+    let proofs: Vec<&Proof> = own.iter().filter(shows_loss).collect();
     let episode = |proofs: &[&Proof]| {
         let (first, last) = (proofs[0].at, proofs[proofs.len() - 1].at);
         let again = if SECOND < last - first {

@@ -295,10 +295,9 @@ impl<'a> LeaderLoss<'a> {
         let shared = if 1 < causes.len() { "Check whether they lost power or share a host." } else { "" };
         let since = troubles.iter().map(|crash| crash.from).min()?;
         Some(Diagnosis {
-            effect: are_all
-                .then(|| format!("The whole cluster was down for up to {}", duration(self.until - since))),
+            effect: are_all.then(|| format!("No leader for up to {}", duration(self.until - since))),
             summary: format!(
-                "{} crashed, and restarted{} without logging a shutdown",
+                "{} restarted{} without logging a shutdown",
                 analysis.names(&causes),
                 analysis.at(first)
             ),
@@ -621,7 +620,7 @@ pub(super) fn stopped<'a>(
             let advice: Vec<String> =
                 advice.map(str::to_owned).into_iter().chain(crash_advice(analysis, &stops)).collect();
             Diagnosis {
-                summary: format!("{names} had stopped{end}"),
+                summary: analysis.absence(&stops) + end,
                 advice: advice.join(" "),
                 ..Diagnosis::default()
             }

@@ -2,6 +2,7 @@
 
 use super::{Analysis, count};
 use crate::clue::Proof;
+use crate::model::{Insight, InsightKind};
 use crate::read::BlindSpots;
 
 /// A sentence for each part of the cluster or of its logs that the analysis can't see. `unassigned` is the number of lines
@@ -49,15 +50,32 @@ pub(super) fn omissions(analysis: &Analysis, unassigned: usize, outsiders: &[usi
     all
 }
 
-/// How far the times can be trusted.
-pub(super) fn about_times(analysis: &Analysis) -> Vec<String> {
-    let mut notes = Vec::new();
-    if !analysis.unchecked_clocks.is_empty() {
-        notes.push(format!(
+/// What the findings about a loss of the leader take for granted.
+pub(super) fn premises(analysis: &Analysis, insights: &[Insight]) -> Vec<String> {
+    let mut losses =
+        insights.iter().filter(|one| matches!(one.kind, InsightKind::LeaderLost | InsightKind::Outage));
+    let clocks = unchecked_clocks(analysis).filter(|_| losses.clone().next().is_some());
+    let size = losses.find(|loss| !analysis.is_size_logged(loss.from)).map(|loss| {
+        format!(
+            "The logs don't list the voters, so the report assumes that there are {}.",
+            analysis.size(loss.from)
+        )
+    });
+    clocks.into_iter().chain(size).collect()
+}
+
+fn unchecked_clocks(analysis: &Analysis) -> Option<String> {
+    (!analysis.unchecked_clocks.is_empty()).then(|| {
+        format!(
             "Nothing in the logs lets us check the clock of {}, so the timestamps are used as they are.",
             analysis.names(&analysis.unchecked_clocks)
-        ));
-    }
+        )
+    })
+}
+
+/// How far the times can be trusted, unless the `omissions` say so.
+pub(super) fn about_times(analysis: &Analysis, omissions: &[String]) -> Vec<String> {
+    let mut notes = Vec::from_iter(unchecked_clocks(analysis).filter(|note| !omissions.contains(note)));
     if analysis.proofs.iter().any(|proof| proof.at < proof.latest) {
         notes.push("Some timestamps are only accurate to the second.".to_owned());
     }

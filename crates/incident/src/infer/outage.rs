@@ -19,8 +19,10 @@ const NOTICE: Millis = 10 * SECOND;
 pub(super) struct Outage {
     pub(super) from: Millis,
     pub(super) to: Millis,
-    /// Whether no server can lead. Otherwise, only some are known to have no leader.
+    /// Whether too few servers are left to elect a leader. Otherwise, only some are known to have no leader.
     pub(super) is_total: bool,
+    /// Whether it is only total if the servers are down whose logs end where their ports close. They may be cut off instead.
+    relies_on_ports: bool,
     pub(super) leaderless: Vec<usize>,
     /// The last leader before it, and the index of its succession.
     leader: Option<usize>,
@@ -134,9 +136,10 @@ fn outage(
     // A port may also be closed to one server only, so that counts only if no log is missing that could know better.
     let are_all = voters.len() == analysis.size(to)
         && voters.iter().all(|server| analysis.members[*server].has_log && since(*server).is_some());
-    let is_sure =
-        |server: &usize| are_all || signs[*server].is_some() || last_stop(analysis, *server, now).is_some();
-    let mut blocked: Vec<Millis> = voters.iter().copied().filter(is_sure).filter_map(since).collect();
+    let is_sure = |server: &usize| signs[*server].is_some() || last_stop(analysis, *server, now).is_some();
+    let relies_on_ports = voters.iter().copied().filter(is_sure).count() < analysis.blocking(to);
+    let mut blocked: Vec<Millis> =
+        voters.iter().copied().filter(|server| are_all || is_sure(server)).filter_map(since).collect();
     blocked.sort_unstable();
     let leader = last.map(|last| last.leader.server);
     // If the outage ends without a stop or a start, it may have been a partition, with a leader on its other side.
@@ -175,6 +178,7 @@ fn outage(
         from,
         to,
         is_total: total.is_some(),
+        relies_on_ports,
         leaderless,
         leader,
         succession: successions.len().checked_sub(1),
@@ -236,6 +240,7 @@ impl Outage {
     pub(super) fn effect(&self, analysis: &Analysis) -> String {
         let (names, from) = (analysis.names(&self.leaderless), analysis.time(self.from));
         let who = match self.leaderless.len() {
+            _ if self.is_total && self.relies_on_ports => "The logs show no leader".to_owned(),
             _ if self.is_total => "No leader".to_owned(),
             _ if !self.goes_on(analysis) => format!("{names} had no leader"),
             1 => format!("{names} has had no leader"),
@@ -247,7 +252,8 @@ impl Outage {
 
     /// The time without a leader, and a band for each server whose port refuses connections.
     pub(super) fn episodes(&self, analysis: &Analysis) -> Vec<Episode> {
-        let (kind, text) = (EpisodeKind::NoLeader, self.effect(analysis) + ".");
+        let kind = if self.relies_on_ports { EpisodeKind::NoLeaderSeen } else { EpisodeKind::NoLeader };
+        let text = self.effect(analysis) + ".";
         let gap = Episode::new(kind, 0, (self.from, self.to), text, self.lines.clone());
         let refusing = |server: usize| {
             let mut failures = unanswered(analysis, server, self.view);
@@ -346,7 +352,7 @@ impl Outage {
                 silent.iter().all(|server| gone(analysis, *server, self.view).is_some()),
             );
             cause.advice = match are_gone {
-                true => format!("Look at {there}, not at {here}. Find out why no process answers at {there}, and restart whatever has stopped: a leader needs a majority. {}", cause.advice).trim_end().to_owned(),
+                true => format!("Look at {there} first, where connections were closed or refused. Restart whatever has stopped: a leader needs a majority. If everything still runs, look at the firewalls between there and {here}. {}", cause.advice).trim_end().to_owned(),
                 false => format!("Find out whether {there} still run{}, and look at the network between there and {here}.", if silent.len() == 1 { "s" } else { "" }),
             };
             cause.faults.extend(

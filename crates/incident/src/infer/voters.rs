@@ -81,6 +81,11 @@ impl Analysis {
         logged.unwrap_or(if are_all { voters.len().max(2) } else { voters.len().max(3) | 1 })
     }
 
+    /// Whether a line says how many servers vote at a time.
+    pub(super) fn is_size_logged(&self, at: Millis) -> bool {
+        latest(&self.suffrage.sizes, at) == Some(self.size(at))
+    }
+
     /// Without this many servers, the others are no majority.
     pub(super) fn blocking(&self, at: Millis) -> usize {
         self.size(at).div_ceil(2)

@@ -99,6 +99,14 @@ pub(super) fn body(line: &str) -> &str {
     time.map_or(line, |(_, end, _)| &line[end..]).trim_start_matches([' ', '\t', ']'])
 }
 
+/// The `body` of a line, with the name of its logger even if that comes before the time: `[raft] 2026/03/04` in rqlite,
+/// `raft2026/03/04` in etcd 3.4, or a field in JSON.
+pub(super) fn with_logger(line: &str) -> &str {
+    let head = &line[..line.len() - body(line).len()];
+    let begin = ["{\"", "[raft", "raft20"].iter().find_map(|start| head.find(start));
+    &line[begin.unwrap_or(head.len())..]
+}
+
 /// The message of a line and its error.
 pub(super) fn said(line: &str) -> String {
     // A level that is a word of the sentence belongs to it.

@@ -27,7 +27,7 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("] cast Msg", granted), ("] cast vote for ", granted), ("] voted for ", granted),
     ("] rejected ", rejected),
     ("] ignored ", ignored),
-    ("is out of range [last", lost_data),
+    ("is out of range [last", lacks_entries),
     ("newRaft ", restarted), ("[newRaft]", restarted),
     ("switched to configuration voters=(", configuration),
     // The server around it.
@@ -224,7 +224,7 @@ fn rejected(hit: &mut Hit<'_>) -> Option<()> {
     answered(hit, ballot)
 }
 
-fn lost_data(hit: &mut Hit<'_>) -> Option<()> {
+fn lacks_entries(hit: &mut Hit<'_>) -> Option<()> {
     let is_tikv = hit.before.contains("to_commit ");
     if is_tikv {
         // Its panic has the fields in another form.
@@ -232,7 +232,10 @@ fn lost_data(hit: &mut Hit<'_>) -> Option<()> {
         (hit.region, hit.library) = (field("region_id: ").and_then(number), Library::Tikv);
         hit.own.extend(field("raft_id: ").map(Mention::Id));
     }
-    (hit.region.is_some() || hit.before.contains("tocommit(")).then(|| hit.add(LostData, None))?
+    (hit.region.is_some() || hit.before.contains("tocommit(")).then(|| {
+        // Without a level, only these words show that it is a panic.
+        hit.add(LacksEntries, None).and(hit.add(Dies, None))
+    })?
 }
 
 fn bootstrapped(hit: &mut Hit<'_>) -> Option<()> {

@@ -36,8 +36,9 @@ pub(super) fn read<'a>(finder: &Finder, line: &'a str, reason: Reason) -> Option
         *severity = Severity::Fatal;
     }
     let (is_fatal, body) = (level.is_some_and(|(level, _)| level == Severity::Fatal), complaint::body(line));
-    let is_foreign = parsed.is_none() && !is_fatal && wordings::is_foreign(body);
-    let is_of_raft = parsed.is_some() || !is_foreign && wordings::is_of_raft(body);
+    let written = complaint::with_logger(line);
+    let is_foreign = parsed.is_none() && !is_fatal && wordings::is_foreign(written);
+    let is_of_raft = parsed.is_some() || !is_foreign && wordings::is_of_raft(written);
     // Any program has the errors of Go, about anything. Those that need an exit are tied by it.
     let is_tied = |wording: &wordings::Wording| {
         wordings::library(wording).is_some()
@@ -135,7 +136,7 @@ pub(super) fn read<'a>(finder: &Finder, line: &'a str, reason: Reason) -> Option
 /// Without a time, a line proves nothing about Raft. So what it says isn't explained, and is quoted instead.
 pub(super) fn without_time(hit: &mut Hit<'_>) {
     let has = |hit: &Hit<'_>, is_it: fn(ClueKind) -> bool| hit.clues.iter().any(|clue| is_it(clue.kind));
-    if has(hit, |kind| matches!(kind, ClueKind::LostData | ClueKind::Waits(..)))
+    if has(hit, |kind| matches!(kind, ClueKind::LostData | ClueKind::LacksEntries | ClueKind::Waits(..)))
         && !has(hit, |kind| matches!(kind, ClueKind::Complains(_)))
     {
         let alarm =

@@ -112,8 +112,8 @@ pub(super) fn is_over(cause: Cause, line: &str) -> bool {
 /// Whether a message is about the cluster's own servers or data.
 pub(super) fn is_of_raft(message: &str) -> bool {
     #[rustfmt::skip]
-    const MARKS: [&str; 12] = [
-        "raft", "Raft", "peer-id", "member-id", "on peer endpoint", ":2380", "wal: ", "wal/", "/wal", "/member/", "mvcc", "name conflicts",
+    const MARKS: [&str; 13] = [
+        "raft", "Raft", "peer-id", "peer_id", "member-id", "on peer endpoint", ":2380", "wal: ", "wal/", "/wal", "/member/", "mvcc", "name conflicts",
     ];
     MARKS.iter().any(|mark| message.contains(mark))
 }
