@@ -36,6 +36,14 @@ fn a_wrong_value_names_its_option_and_an_unknown_option_is_an_invalid_command() 
 }
 
 #[test]
+fn a_column_that_is_not_understood_is_refused_by_its_name() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, "from,to,Laufzeit\noslo,rome,40\n").unwrap();
+    let (status, text, errors) = lab(&["plan", "--ping", file.path().to_str().unwrap()]);
+    assert!(status == Some(1) && text.is_empty() && errors.contains("column “Laufzeit”"), "{errors}");
+}
+
+#[test]
 fn sites_without_a_round_trip_get_the_answer_about_their_majority() {
     for (members, status) in [("north,north,south,south", 0), ("eastus,eastus,south,south", 1)] {
         let (found, text, _) = lab(&["plan", "--members", members]);

@@ -34,7 +34,7 @@ pub(crate) fn text(&Blueprint { product, timeouts, .. }: &Blueprint) -> String {
         "We compared the simulation with a real three-member cluster (etcd 3.4.16 with Pre-Vote). The simulated outages were up to 12\u{a0}% shorter than the real ones."
     } else {
         "The simulation uses the timers and the lease of hashicorp/raft. We compared it with real three-server clusters (Nomad 1.11.3 and Consul 1.7.3) on one machine. The simulated outages were within 20\u{a0}% of the real ones. Not measured: Vault, slow disks, and writes. \
-         A real leader writes to its disk before it sends an entry, so add one disk write to each write time."
+         A real leader writes to its disk before it sends an entry, so each write time includes two disk writes if there are followers."
     };
     format!("{pre_vote} {measured}")
 }

@@ -280,17 +280,20 @@ impl PlanForm {
     ///
     /// A part that isn't a field.
     pub fn from_line(line: &str) -> Result<PlanForm, String> {
-        line.split(';').filter(|part| !part.trim().is_empty()).try_fold(PlanForm::default(), |form, part| {
-            let (name, value) = part.split_once(':').unwrap_or((part, ""));
-            let field = FormField::ALL.into_iter().find(|field| field.name() == name.trim());
-            let unknown = || {
-                format!(
-                    "“{name}” is not a field of a plan: use {}",
-                    FormField::ALL.map(FormField::name).join(", ")
-                )
-            };
-            Ok(form.with(field.ok_or_else(unknown)?, value))
-        })
+        line.split(';')
+            .filter(|part| !part.trim().is_empty())
+            .try_fold(PlanForm::default(), |form, part| {
+                let (name, value) = part.split_once(':').unwrap_or((part, ""));
+                let field = FormField::ALL.into_iter().find(|field| field.name() == name.trim());
+                let unknown = || {
+                    format!(
+                        "“{name}” is not a field of a plan: use {}",
+                        FormField::ALL.map(FormField::name).join(", ")
+                    )
+                };
+                Ok(form.with(field.ok_or_else(unknown)?, value))
+            })
+            .map(PlanForm::as_stored_earlier)
     }
 
     /// Changes that are worth comparing, each with its name.

@@ -8,6 +8,9 @@ const TIMES: &str =
     "rtt rtts roundtrip trip trips latency latencies delay delays ping pings time times values owd";
 /// Words that may stand beside a unit in a cell that says nothing else.
 const FILLERS: &str = "in unit units all one 1 two way oneway round unidirectional";
+/// The other words that the title of a column of round trips may have.
+const PLAIN_WORDS: &str = "avg average mean median typical min minimum max maximum percentile th value measured measurement \
+     result of the per net network link icmp latenz latence latencia 延迟 时延 往返 往返时间 单向 单向延迟";
 /// Words for what else is measured between two sites, or recorded with a measurement.
 const OTHER_MEASURES: &str = "jitter loss lost stddev stdev std mdev deviation variance km miles distance bandwidth throughput \
      mbps gbps kbps mbit gbit bytes hops ttl cost price percent pct count samples packets timeout interval timestamp \
@@ -104,6 +107,18 @@ pub(crate) fn has_word(text: &str, list: &str) -> bool {
 /// Whether the title of a column names something other than a time between two sites.
 pub(crate) fn is_other_measure(title: &str) -> bool {
     title.contains('%') && !has_word(title, TIMES) || has_word(title, OTHER_MEASURES)
+}
+
+/// Whether we know every word in the title of a column, so that it hides no other unit or measure.
+pub(crate) fn is_plain_title(title: &str) -> bool {
+    let is_percentile =
+        |word: &Word| word.text.trim_start_matches('p').parse::<u8>().is_ok_and(|rank| rank >= 50);
+    let is_known = |word: &Word| {
+        word.unit().is_some()
+            || is_percentile(word)
+            || [TIMES, FILLERS, PLAIN_WORDS].iter().any(|list| word.is_in(list))
+    };
+    words(title).iter().all(is_known)
 }
 
 /// Whether a caption says that the numbers are such a measure. `Latency and jitter` or `20 packets` doesn't.

@@ -26,6 +26,10 @@ const MAX_CAPTIONS: usize = 5;
 /// What may stand between two names, the clearest first.
 const JOINTS: [&str; 16] =
     ["<->", "<=>", "->", "=>", "↔", "→", "<>", " to ", " and ", " - ", "–", "—", "/", ",", "-", " "];
+/// How the error about a column that we don't understand ends.
+pub(crate) const QUESTION: &str = "Are these round trips, and in which unit? Give the column a title that says so, such as rtt_ms, rtt_us or one_way_ms";
+/// How the comment begins that answers the `QUESTION`.
+pub(crate) const ANSWER: &str = "# The times are";
 
 /// A round trip between two places, or inside one.
 #[derive(Clone, Debug)]
@@ -114,6 +118,10 @@ impl<'a> Reader<'a> {
     /// The comments that have a line of their own.
     fn captions(&self) -> Vec<Line<'a>> {
         self.comments.iter().filter(|comment| comment.is_caption()).map(|comment| comment.line).collect()
+    }
+
+    fn has_answer(&self) -> bool {
+        self.captions().iter().any(|(_, caption)| caption.starts_with(ANSWER))
     }
 
     /// Reads a text that has only pairs.

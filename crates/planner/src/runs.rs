@@ -18,6 +18,8 @@ const WRITE_OVERHEAD: u64 = 800;
 const MAX_TIMEOUTS: u64 = 30;
 /// A longer election timeout doesn't fit into a scenario. It dwarfs every round trip, so its outage is scaled from this one's.
 const LONGEST_TIMEOUT_MS: u64 = 100_000;
+/// The key of the random numbers for `write_before_sending`.
+const LEADER_DISK: u64 = u64::MAX;
 
 /// A failover: what follows the crash of a leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -143,6 +145,16 @@ impl Blueprint {
         )
     }
 
+    /// The microseconds that a real leader of hashicorp/raft spends on its own disk before it sends an entry. The simulated one
+    /// writes while it sends, as etcd does. These times have the same distribution as those of the simulated disks.
+    fn write_before_sending(&self, dice: &mut Dice) -> u64 {
+        if self.product.runs_etcd() || self.members.len() == 1 {
+            return 0;
+        }
+        let usual = self.disk * 9 / 10 + dice.below(self.disk / 5 + 1);
+        if dice.below(50) == 0 { usual.max(dice.below(2 * self.disk_tail + 1)) } else { usual }
+    }
+
     /// The scenario of a crash of the leader.
     #[must_use]
     pub fn crash(&self, leader: usize, seed: u64) -> String {
@@ -176,8 +188,10 @@ impl Blueprint {
         });
         let (own, played) = (self.timeouts.election, self.played().election);
         let scaled = |time: u64| (u128::from(time) * u128::from(own) / u128::from(played)) as u64;
-        let outage =
-            since.filter(|_| is_led).map_or(1_000 * MAX_TIMEOUTS * own, |since| scaled(until - since));
+        let first_write = self.write_before_sending(&mut Dice::keyed(seed, &[LEADER_DISK]));
+        let outage = since
+            .filter(|_| is_led)
+            .map_or(1_000 * MAX_TIMEOUTS * own, |since| scaled(until - since) + first_write);
         Takeover { outage, next: next.filter(|_| is_led), crashed, seed, has_led: since.is_some() }
     }
 
@@ -198,7 +212,8 @@ impl Blueprint {
                 }
             }
         });
-        times
+        let dice = &mut Dice::keyed(seed, &[LEADER_DISK]);
+        times.into_iter().map(|time| time + self.write_before_sending(dice)).collect()
     }
 
     /// What happens in a new cluster during these lines of a scenario, which begin when it has elected its first leader. A far

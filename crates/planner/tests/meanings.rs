@@ -169,6 +169,49 @@ fn what_is_no_round_trip_or_has_an_unclear_scale_is_refused_by_its_name() {
 }
 
 #[test]
+fn a_column_that_is_not_understood_is_asked_about_and_a_stored_plan_opens_as_before() {
+    let titles =
+        ["Laufzeit", "x", "col3", "commit_ms", "rtt_jiffies", "latency_1w", "handshake (µs)", "遅延"];
+    for seed in 0..80 {
+        let dice = &mut Dice::new(seed);
+        let title = titles[seed as usize % titles.len()];
+        let mut cells = list(3);
+        set_title(&mut cells, title);
+        let is_in_micros = title.contains('µ');
+        if is_in_micros {
+            rescale(&mut cells, |ms| format!("{ms}000"));
+        }
+        let text = text(&cells, dice);
+        assert!(error(&text).contains(&format!("column “{title}”")), "{text}: {}", error(&text));
+
+        let plan = form(&[(Ping, &text)]);
+        assert_eq!(is_read(plan.clone().as_stored_earlier().entered(Ping), 3), Ok(true), "{text}");
+        let answers = plan.answers();
+        let right = if is_in_micros { "Round trips in µs" } else { "Round trips in ms" };
+        let (_, answered) = answers.iter().find(|(label, _)| *label == right).expect(&text);
+        assert_eq!(is_read(answered, 3), Ok(true), "{answered}");
+        for (_, answered) in &answers {
+            let plan = form(&[(Ping, answered)]);
+            assert!(plan.read().is_ok() && plan.answers().is_empty(), "{answered}");
+        }
+    }
+}
+
+#[test]
+fn an_answer_changes_the_numbers_and_a_link_needs_none() {
+    let text = "from,to,Laufzeit\noslo,rome,40";
+    let plan = form(&[(Ping, text)]);
+    let round_trip = |label: &str| {
+        let (_, answered) = plan.answers().into_iter().find(|(own, _)| *own == label)?;
+        Some(form(&[(Ping, &answered)]).read().ok()?.round_trips[0][1])
+    };
+    let labels = ["Round trips in ms", "Round trips in µs", "One-way times in ms", "Round trips in seconds"];
+    assert_eq!(labels.map(round_trip), [Some(40_000), Some(40), Some(80_000), None]);
+    let link = planner::PlanForm::from_line(&format!("ping:{text}")).unwrap();
+    assert_eq!(link.read().unwrap().round_trips[0][1], 40_000);
+}
+
+#[test]
 fn us_in_the_name_of_a_site_is_no_unit() {
     for text in [
         ",us,eu\nus,0,80\neu,80,0",

@@ -29,6 +29,22 @@ fn the_median_outage_after_a_crash_is_within_20_percent() {
     assert_eq!(fits, [true; 3]);
 }
 
+/// hashicorp/raft's `dispatchLogs` stores an entry before it wakes the goroutines that replicate it.
+#[test]
+fn a_write_waits_for_the_disk_of_the_leader_and_then_for_that_of_a_follower() {
+    for (seed, product) in (0..).zip(["etcd", "k3s", "Consul", "Nomad", "Vault"]) {
+        for members in ["1", "3", "5"] {
+            let form =
+                PlanForm::default().with(FormField::Product, product).with(FormField::Members, members);
+            let disk = 20 + 7 * seed;
+            let cluster = form.with(FormField::Disk, format!("{disk} ms")).read().unwrap();
+            let median = quantile(cluster.writes(0, 0, seed, &mut 0), 50);
+            let expected = if product.starts_with(char::is_uppercase) && members != "1" { 2 } else { 1 };
+            assert_eq!((median / 1_000 + disk / 2) / disk, expected, "{product} on {members}: {median} µs");
+        }
+    }
+}
+
 /// The interval is that of Poisson's distribution, for 95 %.
 #[test]
 fn a_leader_stays_at_340_ms_and_none_outlasts_its_lease_at_550_ms() {

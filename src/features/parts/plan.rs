@@ -18,6 +18,8 @@ const EVENTS_PER_FRAME: u64 = 8_000;
 const EDITOR: Editor = Editor::Plan;
 /// Older versions stored the plan as a line of the preferences, with this prefix.
 const PREFERENCE_PREFIX: &str = "plan ";
+/// A draft has this key while a question about a column is unanswered. Older versions didn't ask, so their drafts lack it.
+const OPEN_QUESTION: &str = "open-question";
 
 /// The cluster that the visitor is planning, and the forecast for it.
 #[derive(Default)]
@@ -103,15 +105,18 @@ fn write_draft(form: &PlanForm, screen: &mut Screen) {
 
 /// The text of each field as JSON. A link has only what the planner has understood, but a draft also keeps mistakes.
 fn draft_of(form: &PlanForm) -> String {
-    let fields = BTreeMap::from(FormField::ALL.map(|field| (field.name(), form.entered(field))));
+    let mut fields = BTreeMap::from(FormField::ALL.map(|field| (field.name(), form.entered(field))));
+    fields.extend(form.has_question().then_some((OPEN_QUESTION, "")));
     serde_json::to_string(&fields).expect("it has only text")
 }
 
 fn form_of(draft: &str) -> Option<PlanForm> {
     let mut fields: BTreeMap<String, String> = serde_json::from_str(draft).ok()?;
+    let has_asked = fields.contains_key(OPEN_QUESTION);
     let fill =
         |form: PlanForm, field: FormField| form.with(field, fields.remove(field.name()).unwrap_or_default());
-    Some(FormField::ALL.into_iter().fold(PlanForm::default(), fill))
+    let form = FormField::ALL.into_iter().fold(PlanForm::default(), fill);
+    Some(if has_asked { form } else { form.as_stored_earlier() })
 }
 
 impl Feature for State {

@@ -9,6 +9,16 @@ use crate::placement::Placement;
 use crate::times::exact;
 use crate::{ping, regions, sites};
 
+/// What the numbers in a column that we don't understand may be.
+const ANSWERS: [&str; 6] = [
+    "Round trips in ms",
+    "Round trips in µs",
+    "Round trips in seconds",
+    "One-way times in ms",
+    "One-way times in µs",
+    "One-way times in seconds",
+];
+
 /// What the field *ping* has.
 pub(crate) enum RoundTrips {
     /// Their order says what they connect.
@@ -78,6 +88,42 @@ impl PlanForm {
         };
         reading.extend(notes);
         Ok(round_trips)
+    }
+
+    /// If the ping has a column that we don't understand, what its numbers may be: a label, and the ping with that answer in it.
+    #[must_use]
+    pub fn answers(&self) -> Vec<(&'static str, String)> {
+        if !self.has_question() {
+            return Vec::new();
+        }
+        let answer = |label: &'static str| {
+            let answered = self.with_answer(&label.to_lowercase());
+            answered.round_trips(&mut Reading::new()).ok()?;
+            Some((label, answered.entered(FormField::Ping).to_owned()))
+        };
+        ANSWERS.into_iter().filter_map(answer).collect()
+    }
+
+    /// The plan as it was meant before the planner asked about unknown columns: their numbers were round trips in ms, unless
+    /// some text said otherwise.
+    #[must_use]
+    pub fn as_stored_earlier(self) -> PlanForm {
+        if self.has_question() {
+            self.with_answer("read as they were when this plan was saved")
+        } else {
+            self
+        }
+    }
+
+    /// Whether the ping has a column that we don't understand.
+    #[must_use]
+    pub fn has_question(&self) -> bool {
+        self.round_trips(&mut Reading::new()).is_err_and(|why| why.ends_with(pairs::QUESTION))
+    }
+
+    fn with_answer(&self, answer: &str) -> PlanForm {
+        let ping = format!("{}\n{} {answer}", self.entered(FormField::Ping).trim_end(), pairs::ANSWER);
+        self.clone().with(FormField::Ping, ping)
     }
 
     pub(crate) fn put_in_sites(

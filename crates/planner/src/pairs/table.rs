@@ -2,7 +2,7 @@
 
 use super::cell::{self, is_blank};
 use super::layout::{Layout, Row, is_site, split};
-use super::{Pair, Reader, check_limit, remarks};
+use super::{Pair, QUESTION, Reader, check_limit, remarks};
 use crate::meaning::{self, Meaning, Unclear};
 use crate::ping::{Line, quoted};
 use crate::place::Place;
@@ -82,7 +82,10 @@ impl<'a> Table<'a> {
         reader: &mut Reader<'_>,
     ) -> Result<Vec<Pair>, String> {
         let meaning = self.column_meaning(ends, time, of_captions)?;
-        // A title that we don't know may still mean something else, so the report says how it was read.
+        let is_spelled_out = meaning.has_unit() && meaning.has_direction();
+        if !(is_spelled_out || meaning::is_plain_title(self.heading.cell(time)) || reader.has_answer()) {
+            return Err(format!("we don't understand the title of {}. {QUESTION}", self.column_name(time)));
+        }
         reader.note([format!("the column “{}”", self.heading.cell(time)), meaning.describe()]);
         reader.check_comment(meaning, self.heading.line)?;
         // What a row has beyond the heading belongs to its last note, or else is a note without a title.

@@ -19,6 +19,8 @@ commands! {
         Restore = button("plan-restore", "Restore", "Restore your earlier plan").always();
         /// Set a field of the planning form to this text.
         Enter(FormField, String);
+        /// Answer the question about an unknown column. The string is the ping with the answer in it, from `PlanForm::answers`.
+        Answer(String);
         /// Compare the planned cluster with the alternative at this index. If that alternative is already selected, stop comparing.
         WhatIf(usize);
         /// Replace the plan with the alternative that it is being compared with.
@@ -90,6 +92,11 @@ impl CommandHandler<State> for Command {
                 } else {
                     state.edit(form, screen);
                 }
+            }
+            Command::Answer(ping) => {
+                state.edit(state.form.clone().with(FormField::Ping, ping), screen);
+                // The button that had the focus is gone.
+                screen.focus(Focus::Turn);
             }
             Command::WhatIf(index) => {
                 let chosen = what_if(state, index)

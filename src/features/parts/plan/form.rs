@@ -40,6 +40,7 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
             { region_menus(state, FormField::Members, !form.has_named_members(), on) }
             { field(state, FormField::Members, "Or type cities, your own site names, or the number of members", FormField::Members.example(), on) }
             { field(state, FormField::Ping, "Round-trip times between sites, or ping output for each pair of members (1–2, 1–3, 2–3)", "oslo - rome: 40 ms\nrtt min/avg/max/mdev = …", on) }
+            { answers(form, on) }
             if has_clients {
                 <h3>{ "Clients" }</h3>
                 { region_menus(state, FormField::Clients, false, on) }
@@ -151,6 +152,19 @@ fn field(
             </label>
             { error(state, field) }
         </div>
+    }
+}
+
+/// A button for each answer to the question about a column that the planner doesn't understand.
+fn answers(form: &PlanForm, on: &Callback<Command>) -> Html {
+    let answers = form.answers();
+    let button = |(label, ping): (&'static str, String)| {
+        html! { <button type="button" onclick={click(plan::Command::Answer(ping), on)}>{ label }</button> }
+    };
+    html! {
+        if !answers.is_empty() {
+            <div class="pair" role="group" aria-label="What the column contains">{ for answers.into_iter().map(button) }</div>
+        }
     }
 }
 

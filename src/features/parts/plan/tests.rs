@@ -49,6 +49,19 @@ fn a_wrong_field_keeps_the_last_figures_and_offers_no_link() {
 }
 
 #[test]
+fn an_unknown_column_is_asked_about_until_it_is_answered_but_not_in_the_draft_of_an_older_version() {
+    let mut page = page("plan");
+    run(&mut page, plan::Command::Enter(FormField::Ping, "from,to,Laufzeit\noslo,rome,40".to_owned()));
+    let form = page.state::<plan::State>().form.clone();
+    assert!(super::form_of(&super::draft_of(&form)).unwrap().has_question());
+    run(&mut page, plan::Command::Answer(form.answers().remove(0).1));
+    assert_eq!(page.state::<plan::State>().error, None);
+
+    let older = super::form_of(r#"{"ping":"from,to,Laufzeit\noslo,rome,40"}"#).unwrap();
+    assert_eq!(older.read(), page.state::<plan::State>().form.read());
+}
+
+#[test]
 fn nothing_is_simulated_while_the_plan_is_not_shown() {
     let mut page = page("plan");
     assert!(page.is_busy());
