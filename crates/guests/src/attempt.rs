@@ -169,12 +169,12 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     let world = cluster.world();
     let (now, events) = (world.now(), world.events());
     let whole = RunExtent { faults, healed, end: now };
-    let log = cluster.log.finish(&format!("seed {}", setup.seed), setup.servers);
+    let log = cluster.log_so_far();
     // Programs can log anything, such as ten names for three servers.
     let unreadable =
         |problem| (Findings { not_understood: vec![problem], ..Findings::default() }, Vec::new());
     let (Findings { wrong, harmless, mut not_understood }, suspicions) =
-        findings_and_suspicions(&log).unwrap_or_else(unreadable);
+        findings_and_suspicions(&log, Some(cluster.programs)).unwrap_or_else(unreadable);
     let has_events = cluster.log.has_events();
     // Without events, it is clear that they lack every field.
     not_understood.retain(|remark| has_events || remark.starts_with("line "));

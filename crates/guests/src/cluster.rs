@@ -9,8 +9,10 @@ use sim::{
 };
 use swarm::{Cluster, Watched};
 
+use crate::Wrong;
 use crate::line::{self, GuestLine};
 use crate::log::GuestLog;
+use crate::verdict::findings_and_suspicions;
 
 /// A program that writes a new note in each turn must not flood the screen.
 const MAX_NOTES: usize = 10;
@@ -56,6 +58,15 @@ pub trait Programs {
 
     /// Receives the next line that any program writes before this time, or that program's error. Only used in real time.
     fn hear(&mut self, until: Time) -> Option<(Time, ServerId, Result<String, String>)>;
+
+    /// After this many events of the world, and each time their number has doubled, the log is judged, and a mistake ends the run.
+    /// By default, a run is judged only at its end.
+    fn events_before_first_check(&self) -> u64 {
+        u64::MAX
+    }
+
+    /// Sees the log each time it is judged, and may replace what went wrong with an earlier mistake.
+    fn review(&mut self, _run: &trace::Run, _wrong: &mut Option<Wrong>) {}
 }
 
 /// The state of one guest server.
@@ -78,7 +89,9 @@ struct Guest {
 /// Servers of another implementation in our world.
 pub(crate) struct GuestCluster<'a> {
     world: World,
-    programs: &'a mut dyn Programs,
+    pub(crate) programs: &'a mut dyn Programs,
+    /// The number of events after which the log is judged next.
+    next_check: u64,
     guests: Vec<Guest>,
     /// The texts of the messages in flight to servers.
     payloads: BTreeMap<MessageId, String>,
@@ -106,6 +119,7 @@ impl<'a> GuestCluster<'a> {
         let world = World::for_guests(setup).expect("a plan's setup is valid");
         let mut guests = GuestCluster {
             world,
+            next_check: programs.events_before_first_check(),
             programs,
             guests: Vec::new(),
             payloads: BTreeMap::new(),
@@ -141,6 +155,22 @@ impl<'a> GuestCluster<'a> {
             }
             let next = (self.world.now() + Duration::from_millis(100)).min(until);
             self.run(next);
+        }
+    }
+
+    pub(crate) fn log_so_far(&self) -> String {
+        let Setup { seed, servers, .. } = *self.world.setup();
+        self.log.finish(&format!("seed {seed}"), servers)
+    }
+
+    /// Ends the run if its log has a mistake. The mistake may cause a storm of messages, and then the end of the run is minutes away.
+    fn check_log(&mut self) {
+        self.next_check = 2 * self.world.events();
+        if let Ok((found, _)) = findings_and_suspicions(&self.log_so_far(), Some(self.programs))
+            && let Some(wrong) = found.wrong
+        {
+            // The verdict finds the mistake again, and prefers it to this error.
+            self.error = Some((ServerId::new(1), wrong.headline));
         }
     }
 
@@ -395,6 +425,10 @@ impl Cluster for GuestCluster<'_> {
 
     fn run(&mut self, until: Time) {
         while self.error.is_none() {
+            if self.next_check <= self.world.events() {
+                self.check_log();
+                continue;
+            }
             let due = self.world.next_event_at().filter(|at| *at <= until);
             if !self.is_simulated
                 && let Some((at, server, received)) = self.programs.hear(due.unwrap_or(until))

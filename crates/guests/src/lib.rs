@@ -12,6 +12,7 @@
 //! | --- | --- |
 //! | `attempt` | runs a plan, and shrinks a run that fails |
 //! | `cluster` | connects the programs to the world |
+//! | `examine` | has the further checks of `raft-lab try`: timers, sent requests, and work that is left undone |
 //! | `line` | parses and writes the lines of the protocol |
 //! | `log` | collects the trace |
 //! | `names` | learns what servers call themselves from what each program writes, so a saved log calls them S1, S2, … |
@@ -20,6 +21,7 @@
 
 mod attempt;
 mod cluster;
+mod examine;
 mod line;
 mod log;
 mod names;
@@ -31,4 +33,5 @@ pub use attempt::{
     with_fewer_actions,
 };
 pub use cluster::Programs;
+pub use examine::{Doubt, Examined, TimerTest, late_reply};
 pub use verdict::{Findings, Wrong, contradiction, findings, judge};

@@ -133,6 +133,14 @@ pub(crate) fn event(now: Time, message: Option<&str>) -> String {
     )
 }
 
+/// The time and the message in a line that [`event`] has written.
+pub(crate) fn parts_of_event(line: &str) -> Option<(Time, Option<&str>)> {
+    let fields = line.strip_prefix("{\"now\":")?.strip_suffix('}')?;
+    let (now, message) =
+        fields.split_once(",\"message\":").map_or((fields, None), |(now, text)| (now, Some(text)));
+    Some((Time::from_micros(now.parse().ok()?), message))
+}
+
 /// A number in the body of a message, such as `msg_id`.
 pub(crate) fn number(message: &str, field: &str) -> Option<u64> {
     serde_json::from_str::<Value>(message).ok()?["body"][field].as_u64()

@@ -5,6 +5,8 @@ use raft::{ServerId, Time};
 use scenario::Sentence;
 use sim::{Answer, EventKind, Mistake, Operation, Suspicion, World};
 
+use crate::Programs;
+
 /// A violation: a decision that Raft doesn't allow, or a broken guarantee.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Wrong {
@@ -20,7 +22,7 @@ pub struct Wrong {
     pub rule: &'static str,
     /// Where the paper states it.
     pub section: &'static str,
-    /// Who decided wrongly, and how. None for a broken guarantee.
+    /// Who decided wrongly, and how. None for a broken guarantee, and for a mistake that only [`Examined`](crate::Examined) finds.
     pub decision: Option<(ServerId, Mistake)>,
     /// The broken guarantee, with its servers and entries. None for a wrong decision.
     pub guarantee: Option<Verdict>,
@@ -52,11 +54,14 @@ pub fn judge(log: &str) -> Result<Option<Wrong>, String> {
 ///
 /// If the log can't be read.
 pub fn findings(log: &str) -> Result<Findings, String> {
-    findings_and_suspicions(log).map(|(findings, _)| findings)
+    findings_and_suspicions(log, None).map(|(findings, _)| findings)
 }
 
-/// Like [`findings`], with the first suspicion of each kind up to what went wrong.
-pub(crate) fn findings_and_suspicions(log: &str) -> Result<(Findings, Vec<Suspicion>), String> {
+/// Like [`findings`], with the first suspicion of each kind up to what went wrong. The programs may [review](Programs::review) it.
+pub(crate) fn findings_and_suspicions(
+    log: &str,
+    programs: Option<&mut dyn Programs>,
+) -> Result<(Findings, Vec<Suspicion>), String> {
     let file = trace::read(log.as_bytes()).map_err(|problem| problem.to_string())?;
     let run = &file.runs[0];
     let mut world = World::new(scenario::replayed(run)).map_err(|problem| problem.to_string())?;
@@ -65,7 +70,10 @@ pub(crate) fn findings_and_suspicions(log: &str) -> Result<(Findings, Vec<Suspic
         detail: run.with_own_names(&wrong.detail),
         ..wrong
     };
-    let wrong = first_wrong(&mut world).map(named);
+    let mut wrong = first_wrong(&mut world).map(named);
+    if let Some(programs) = programs {
+        programs.review(run, &mut wrong);
+    }
     let harmless = world.harmless_mistakes().iter();
     let harmless = harmless.map(|made| named(wrong_decision(made.at, made.server, made.line, made.mistake)));
     let unread = (!run.lacks().is_empty()).then(|| run.verdict());

@@ -2,11 +2,12 @@
 //! bug is found within a few seeds. And no nonsense that a program writes causes a panic or a hang.
 //!
 //! The programs are small Rafts with the habits and bugs of students (`students`), and Rafts with corrupted output
-//! (`nonsense`). `adversary` has the same property tests for aimed faults.
+//! (`nonsense`). `adversary` has the same property tests for aimed faults, and `examined` for the further checks.
 
 mod adversary;
 #[path = "../../../trace/tests/properties/damage.rs"]
 mod damage;
+mod examined;
 mod nonsense;
 mod students;
 
@@ -14,7 +15,7 @@ use std::fmt::Write;
 use std::ops::Range;
 
 use check::Judges;
-use guests::{Attempt, Programs, attempt, findings, judge, repeats, shorten};
+use guests::{Attempt, Examined, Programs, attempt, findings, judge, repeats, shorten};
 use nonsense::FuzzedPrograms;
 use raft::{Dice, Duration, ServerId, Time};
 use serde_json::Value;
@@ -285,9 +286,11 @@ fn check_nonsense(seeds: Range<u64>) {
 }
 
 fn talk_nonsense(seed: u64) {
-    let mut talkers = FuzzedPrograms::new(seed);
-    let Attempt { log, .. } = attempt(&plan(seed), &mut talkers);
-    assert!(0 < talkers.turns, "seed {seed}");
+    let mut talkers = Examined::new(FuzzedPrograms::new(seed));
+    let tried = attempt(&plan(seed), &mut talkers);
+    assert!(0 < talkers.programs.turns, "seed {seed}");
+    let _ = (guests::late_reply(&tried), talkers.test_timer(&mut |_| true));
+    let Attempt { log, .. } = tried;
     // The judge ends at the first mistake, but the page and `raft-lab trace` go on.
     for run in trace::read(log.as_bytes()).map(|file| file.runs).unwrap_or_default() {
         let mut world = World::new(scenario::replayed(&run)).expect("the cluster has a valid size");
@@ -359,6 +362,7 @@ fn by_hand_millions_of_runs_accuse_nobody() {
         check_unsaved(start..start + BATCH / 2);
         check_hidden_snapshots(start..start + BATCH / 10);
         adversary::check_correct(start..start + BATCH);
+        examined::check_correct(start..start + BATCH);
     });
 }
 

@@ -58,6 +58,10 @@ pub(crate) struct Habits {
     pub(crate) saves: Saves,
     /// It refuses a repeated request of the candidate that has its vote. That does no harm.
     pub(crate) refuses_again: bool,
+    /// It looks at its clock every 20 ms, so its `wait` doesn't show its timer.
+    pub(crate) polls: bool,
+    /// A leader steps down if it hasn't heard from a majority for an election timeout (thesis 6.2).
+    pub(crate) checks_quorum: bool,
     /// What is wrong with it.
     pub(crate) bug: Option<Bug>,
 }
@@ -121,6 +125,18 @@ pub(crate) enum Bug {
     InstallsOldSnapshot,
     /// A leader answers reads without asking a majority.
     ReadsAlone,
+    /// It becomes a follower for an AppendEntries of an older term.
+    YieldsToOlderTerm,
+    /// It restarts its timer for an AppendEntries of an older term.
+    WaitsForDeposedLeader,
+    /// It restarts its timer for each RequestVote.
+    WaitsForRefusedCandidate,
+    /// It restarts its timer only for an AppendEntries that fits its log.
+    WaitsOnlyIfEntriesFit,
+    /// A leader answers each reply with a new request.
+    NeverPauses,
+    /// As with `CutsAfterNewEntries` and `NeverPauses` together.
+    CutsAndNeverPauses,
 }
 
 /// Whether the log has an entry in front of the first one.
@@ -164,6 +180,8 @@ impl Habits {
             votes_for_leader: dice.below(4) == 0,
             saves: [Saves::AtOnce, Saves::BeforeItReplies, Saves::BeforeItSends][dice.below(3) as usize],
             refuses_again: dice.below(4) == 0,
+            polls: false,
+            checks_quorum: false,
             bug: None,
         }
     }
@@ -201,7 +219,8 @@ impl Programs for Students {
         if let Some(event) = raft.unlogged.take() {
             raft.write_event(event);
         }
-        raft.print(&json!({ "wait": raft.due_at }));
+        let wait = if raft.habits.polls { raft.now + 20_000 } else { raft.due_at };
+        raft.print(&json!({ "wait": wait }));
         Ok(std::mem::take(&mut raft.said))
     }
 
@@ -260,6 +279,8 @@ struct Raft {
     votes: BTreeSet<String>,
     next: BTreeMap<String, u64>,
     matched: BTreeMap<String, u64>,
+    /// When a leader has last heard from each follower.
+    heard: BTreeMap<String, u64>,
 }
 
 impl Raft {
@@ -296,6 +317,7 @@ impl Raft {
             votes: BTreeSet::new(),
             next: BTreeMap::new(),
             matched: BTreeMap::new(),
+            heard: BTreeMap::new(),
         };
         raft.vote = raft.vote.take().filter(|_| habits.bug != Some(Bug::LosesVote));
         if raft.has(Bug::LosesLog) {
@@ -364,6 +386,12 @@ impl Raft {
     }
 
     fn on_time(&mut self) {
+        let heard = self.heard.values().filter(|at| self.now < **at + 300_000).count();
+        if self.habits.checks_quorum && self.role == Role::Leader && 2 * heard < self.peers.len() {
+            self.role = Role::Follower;
+            self.restart_timer();
+            self.trace(json!({}));
+        }
         if self.now < self.due_at {
             return;
         }
@@ -414,6 +442,7 @@ impl Raft {
         let (_, last) = self.last();
         self.next = self.peers.iter().map(|peer| (peer.clone(), last + 1)).collect();
         self.matched = self.peers.iter().map(|peer| (peer.clone(), 0)).collect();
+        self.heard = self.peers.iter().map(|peer| (peer.clone(), self.now)).collect();
         if self.habits.no_op {
             self.log.push((self.term, Value::Null));
             self.persist();
@@ -424,7 +453,11 @@ impl Raft {
 
     fn replicate(&mut self) {
         self.due_at = self.now + 100_000;
-        for peer in self.peers.clone() {
+        self.send_entries(self.peers.clone());
+    }
+
+    fn send_entries(&mut self, peers: Vec<String>) {
+        for peer in peers {
             let previous = self.next[&peer] - 1;
             let Some(previous_term) = self.term_at(previous) else {
                 let (term, start_term) = (self.term, self.start_term);
@@ -520,6 +553,9 @@ impl Raft {
                 && self.loyal_until <= self.now;
         }
         self.observe(term);
+        if self.has(Bug::WaitsForRefusedCandidate) && self.role != Role::Leader {
+            self.restart_timer();
+        }
         let is_free = self.vote.as_ref().is_none_or(|vote| *vote == candidate && !self.habits.refuses_again);
         let granted = term == self.term && is_free && is_current;
         if granted {
@@ -537,6 +573,12 @@ impl Raft {
         let term = number(&args["term"]);
         self.observe(term);
         if term < self.term {
+            if self.has(Bug::YieldsToOlderTerm) {
+                self.role = Role::Follower;
+            }
+            if self.has(Bug::WaitsForDeposedLeader) && self.role != Role::Leader {
+                self.restart_timer();
+            }
             return false;
         }
         if !self.has(Bug::StaysCandidate) {
@@ -547,7 +589,9 @@ impl Raft {
             self.persist();
         }
         self.loyal_until = self.now + 300_000;
-        self.restart_timer();
+        if !self.has(Bug::WaitsOnlyIfEntriesFit) || self.term_at(number(&args["prevLogIndex"])).is_some() {
+            self.restart_timer();
+        }
         true
     }
 
@@ -575,7 +619,7 @@ impl Raft {
                 self.log.push(entry);
             }
         }
-        if self.has(Bug::CutsAfterNewEntries) {
+        if self.has(Bug::CutsAfterNewEntries) || self.has(Bug::CutsAndNeverPauses) {
             self.log.truncate(last_new.max(self.commit).saturating_sub(self.start) as usize);
         }
         self.persist();
@@ -614,6 +658,7 @@ impl Raft {
             && self.role == Role::Leader
             && (is_current || is_good && self.has(Bug::CountsLateReply))
         {
+            self.heard.insert(peer.to_owned(), self.now);
             let next = self.next.get_mut(peer).expect("it is a peer");
             let previous = number(&args["prevLogIndex"]);
             if !is_good {
@@ -625,6 +670,9 @@ impl Raft {
             *matched = last.max(*matched);
             *next = (*matched).min(self.start + self.log.len() as u64) + 1;
             self.advance();
+            if self.has(Bug::NeverPauses) || self.has(Bug::CutsAndNeverPauses) {
+                self.send_entries(vec![peer.to_owned()]);
+            }
         }
     }
 
