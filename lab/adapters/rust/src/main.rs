@@ -1,6 +1,6 @@
 //! Your Raft. Write Figure 2 of the paper, and try it with `cargo test`. `raft.rs` has the types that you need.
 //!
-//! Requests and replies can be lost, come late, or arrive twice. Print with `server.print`, because standard output is the network.
+//! Requests and replies can be lost, come late, or arrive twice. To debug, print lines with `println!`.
 
 mod process;
 mod raft;

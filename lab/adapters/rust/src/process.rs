@@ -180,7 +180,8 @@ impl<R: Raft> Process<R> {
         self.write(event);
         let checked = self.rules.check(self.now, &call, &self.raft.variables(), &self.server);
         let Effects { sent, printed, restarts_timer } = std::mem::take(&mut self.server.effects);
-        printed.into_iter().for_each(|text| self.write(json!({ "note": text })));
+        // With this prefix, no line is taken for a message.
+        self.lines.extend(printed.iter().flat_map(|text| text.lines()).map(|line| format!("stderr: {line}")));
         if let Err(mistake) = checked {
             self.write(json!({ "mistake": format!("S{} {mistake}", self.server.me()) }));
         }

@@ -88,9 +88,9 @@ impl Server {
         self.effects.restarts_timer = true;
     }
 
-    /// Shows a line in the terminal, after this server's name. Equal lines are shown once.
+    /// Prints a line, as `println!` does. `raft-lab` saves the lines of one run in a file, and shows the first ones.
     pub fn print(&mut self, text: impl Display) {
-        self.effects.printed.push(format!("S{}: {text}", self.me));
+        self.effects.printed.push(text.to_string());
     }
 
     pub(crate) fn new(me: ServerId, size: usize) -> Server {

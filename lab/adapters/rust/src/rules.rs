@@ -34,6 +34,17 @@ pub enum Call {
     Reply(Exchange),
 }
 
+impl Call {
+    /// What the server has received, and its term.
+    fn message(&self) -> Option<(&'static str, u64)> {
+        match self {
+            Call::Request(exchange) => Some(("request", term_of(&exchange.request))),
+            Call::Reply(exchange) => Some(("reply", exchange.reply_term)),
+            Call::Start | Call::ElectionTimeout | Call::Heartbeat | Call::Command => None,
+        }
+    }
+}
+
 /// A request with its reply.
 pub struct Exchange {
     pub peer: ServerId,
@@ -140,9 +151,23 @@ impl Rules {
                 "What is committed stays committed. A late request or a new leader may know less than this server. (§5.3)",
             );
         }
-        let is_message = matches!(call, Call::Request(_) | Call::Reply(_));
-        if is_message && self.before.current_term < term && after.state != State::Follower {
+        if call.message().is_some() && self.before.current_term < term && after.state != State::Follower {
             return broken(format!("enters term {term}, but doesn't become a follower"), HIGHER_TERM);
+        }
+        if let Some((message, old)) = call.message()
+            && old < term
+            && term == self.before.current_term
+            && self.before.state != State::Follower
+            && after.state == State::Follower
+        {
+            let what = match self.before.state {
+                State::Leader => format!("leads term {term}, but steps down"),
+                _ => format!("is a candidate in term {term}, but gives up"),
+            };
+            return broken(
+                format!("{what} for a {message} from term {old}"),
+                "A message from an older term is out of date, so it must not change the server's role. (§5.1)",
+            );
         }
         let is_appending = after.state == State::Leader && !matches!(call, Call::Start);
         if is_appending && after.log.iter().skip(self.before.log_len).any(|entry| entry.term != term) {
