@@ -29,6 +29,9 @@ import types
 import zlib
 from typing import Any, Iterator, NamedTuple
 
+if __name__ != "__main__" or len(sys.argv) < 2:
+    sys.exit("The adapter starts your program, so name both: raft-lab try -- python3 raft_lab.py my_raft.py")
+
 # ── Time and the disk ──
 
 SECOND = 1_000_000

@@ -154,6 +154,61 @@ fn a_mistake_in_java_or_javascript_is_found() {
     }
 }
 
+/// Tries the example in Python, with one text replaced.
+fn lab_with(name: &str, old: &str, new: &str, options: &[&str]) -> (bool, String) {
+    assert!(PYTHON.example.1.contains(old), "raft.py doesn't have {old}");
+    lab(name, &PYTHON.example.1.replace(old, new), true, options)
+}
+
+const OLDER_TERM: &str = r#"if args["term"] < self.current_term:"#;
+
+#[test]
+#[ignore = "slow"]
+fn slow_a_leader_that_steps_down_for_an_older_term_fails() {
+    let yields = format!("{OLDER_TERM}\n            self.state = 'follower'");
+    let (is_success, output) =
+        lab_with("yields", OLDER_TERM, &yields, &["--from", "5", "--seeds", "1", "--no-shorten"]);
+    assert!(!is_success && output.contains("but steps down for a request from term"), "{output}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn slow_a_timer_that_restarts_for_a_deposed_leader_is_suspicious() {
+    let restarts = format!("{OLDER_TERM}\n            self.restart_timer()");
+    let (is_success, output) = lab_with("timer", OLDER_TERM, &restarts, &["--seeds", "1"]);
+    assert!(is_success && output.starts_with("something is suspicious"), "{output}");
+    assert!(output.contains("restarts its election timer for a deposed leader"), "{output}");
+}
+
+#[test]
+fn what_a_program_prints_is_shown_after_a_run_that_passes() {
+    let prints = "print('out')\nprint('err', file=sys.stderr)\nwhile True:";
+    let (is_success, output) =
+        lab_with("prints", "while True:", prints, &["--servers", "1", "--seeds", "1", "--seconds", "1"]);
+    assert!(is_success && output.contains("seed-1.txt. It begins with:\n  S1: out\n  S1: err\n"), "{output}");
+}
+
+#[test]
+fn a_command_without_its_adapter_is_told_to_add_it() {
+    // The program finds the adapter's file in the first folder, and not in the second.
+    let folder = PYTHON.build(PYTHON.example.1);
+    let beside = try_in(&folder, &[], &[python(), "raft.py"]);
+    fs::remove_dir_all(&folder).expect("it was created");
+    for (is_success, output) in [beside, lab("alone", PYTHON.example.1, false, &[])] {
+        assert!(!is_success && output.contains("The command has no adapter"), "{output}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn slow_the_program_in_the_manual_passes() {
+    let manual = include_str!("../../docs/own-raft.md").split("```python").nth(1).expect("it has a program");
+    let program = manual.split("```").next().unwrap_or_default();
+    let (is_success, output) =
+        lab("manual", program, true, &["--servers", "1", "--seeds", "4", "--seconds", "3"]);
+    assert!(is_success && output.contains("nothing went wrong"), "{output}");
+}
+
 #[test]
 fn every_mistake_and_habit_fits_its_example() {
     for language in [&PYTHON, &JAVA, &JAVASCRIPT] {

@@ -50,8 +50,9 @@ test("code that needs a shared object is refused in the page, as it is in proces
 test("no typical mistake that processes refuse passes in the page", async () => {
   for (const [, ...changes] of sampleOf(MISTAKES.flat(), 20)) {
     const output = await inProcesses(changed(...changes));
-    assert.match(output, /seed \d|nothing went wrong/i);
-    assert.ok(/nothing went wrong/.test(output) || judge(changed(...changes), { runs: 100, isVerdictOnly: true }).failure, changes[0]);
+    assert.match(output, /seed \d|nothing went wrong|no mistake is proven/i);
+    const isPassed = /nothing went wrong|no mistake is proven/.test(output);
+    assert.ok(isPassed || judge(changed(...changes), { runs: 100, isVerdictOnly: true }).failure, changes[0]);
   }
 });
 

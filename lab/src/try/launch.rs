@@ -33,6 +33,25 @@ pub(super) fn find(options: &Options, platform: &dyn Platform) -> Result<(Launch
     })
 }
 
+/// Advice for a program that fails at once, if its command gives an interpreter only one file, and so no adapter.
+pub(super) fn missing_adapter(program: &[String]) -> Option<String> {
+    let is_source = |word: &&String| [".py", ".js", ".mjs", ".cjs"].iter().any(|end| word.ends_with(end));
+    let [file] = program.iter().filter(is_source).collect::<Vec<_>>()[..] else { return None };
+    let (adapter, other) = if file.ends_with(".py") {
+        ("raft_lab.py", " For a file from Write Raft, the adapter is raft.py.")
+    } else {
+        ("raft_lab.mjs", "")
+    };
+    let is_adapter = ["raft_lab.py", "raft_lab.mjs"].iter().any(|name| file.ends_with(name));
+    let position =
+        program.iter().position(|word| word == file).filter(|position| 0 < *position && !is_adapter)?;
+    let (interpreter, rest) = (program[..position].join(" "), program[position..].join(" "));
+    Some(format!(
+        "The command has no adapter. If your program uses one, run `raft-lab try -- {interpreter} {adapter} {rest}`.{other} \
+         See docs/own-raft.md."
+    ))
+}
+
 /// Makes the paths in a command absolute, so that it runs in any directory.
 fn with_absolute_paths(program: &[String], folder: &str, is_file: impl Fn(&str) -> bool) -> Vec<String> {
     let is_windows = folder.contains('\\');
@@ -67,6 +86,26 @@ mod tests {
         let argv: Vec<String> = command.split(' ').map(str::to_owned).collect();
         let found = super::with_absolute_paths(&argv, "/lab", |path| path.ends_with(".py"));
         assert_eq!(found.join(" "), expected);
+    }
+
+    #[test]
+    fn only_a_command_without_an_adapter_is_told_to_add_one() {
+        let advice = |command: &str| {
+            super::missing_adapter(&command.split(' ').map(str::to_owned).collect::<Vec<_>>())
+        };
+        assert!(
+            advice("python3 -u my.py 7").is_some_and(|text| text.contains("python3 -u raft_lab.py my.py 7`"))
+        );
+        assert!(advice("node my.mjs").is_some_and(|text| text.contains("node raft_lab.mjs my.mjs`")));
+        for command in [
+            "python3 raft_lab.py my.py",
+            "python3 raft.py my.py",
+            "python3 raft_lab.py",
+            "./my.py",
+            "./server",
+        ] {
+            assert_eq!(advice(command), None, "{command}");
+        }
     }
 
     #[test]

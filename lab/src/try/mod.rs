@@ -2,21 +2,24 @@
 
 mod evidence;
 mod launch;
+mod prints;
 mod programs;
 mod report;
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::builder::PossibleValuesParser;
 use clap::{ArgAction, Args, value_parser};
-use guests::{Attempt, FAULTS};
+use guests::{Attempt, Examined, FAULTS};
 use swarm::{Attack, Kind, Plan};
 
 use crate::platform::{Launch, Platform};
 use crate::terminal::{Style, Terminal, sanitize};
 
+use prints::Prints;
 use programs::ServerProcesses;
 use report::{PassedRuns, SeedRemarks};
 
@@ -33,6 +36,7 @@ The default is all of them, and for a program without an adapter only partitions
 It shortens the failed run and writes it to seed-N.jsonl. Drop that file onto the playground to see it.
 
 Suspicious decisions and harmless mistakes are listed at the end, and don't change the exit status.
+What your program prints in one run is saved in seed-N.txt.
 
 Ctrl-C ends the search or the shortening, and prints what was found, or how many runs have passed.
 
@@ -55,7 +59,7 @@ const SHRINK_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(45);
 #[derive(Args, Debug, PartialEq, Eq)]
 #[command(after_help = AFTER_HELP)]
 pub(crate) struct Options {
-    /// Your program and its arguments, after `--`, as in `raft-lab try -- python3 my_raft.py`.
+    /// Your program and its arguments, after `--`, as in `raft-lab try -- python3 raft_lab.py my_raft.py`.
     #[arg(last = true, required = true)]
     pub(crate) program: Vec<String>,
     /// The number of servers, from 1 to 9. The default is 3, and 5 in a seed's second run.
@@ -84,6 +88,18 @@ pub(crate) struct Options {
     pub(crate) no_shorten: bool,
 }
 
+type Servers<'a> = Examined<ServerProcesses<'a>>;
+
+/// A run that went wrong.
+struct Failure {
+    seed: u64,
+    attempt: Attempt,
+    second: Option<SecondRun>,
+    /// Whether a program has hung or flooded the network. Each shorter run would take as long again.
+    is_slow: bool,
+    prints: Prints,
+}
+
 /// The run that some seeds get after their random one.
 #[derive(Clone, Copy)]
 enum SecondRun {
@@ -97,7 +113,7 @@ impl SecondRun {
         seed: u64,
         options: &Options,
         is_simulated: bool,
-        programs: &mut ServerProcesses<'_>,
+        programs: &mut Servers<'_>,
     ) -> Attempt {
         // Most attacks need five servers. And with three, one reply makes a majority, so counting it twice does no harm.
         let servers = options.servers.unwrap_or(5);
@@ -164,6 +180,7 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         Err(_) if platform.is_interrupted() => return false,
         Err(problem) => {
             report::print_headline(options.from, &problem, terminal);
+            print_missing_adapter(options, terminal);
             return false;
         }
     };
@@ -171,15 +188,24 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         platform.announce(NO_ADAPTER);
     }
     let (has_events, remarks) = (AtomicBool::new(false), SeedRemarks::default());
-    let first_failure = Mutex::new(None::<(u64, Attempt, Option<SecondRun>, bool)>);
+    let first_failure = Mutex::new(None::<Failure>);
+    let timer_tests = Mutex::new(BTreeSet::new());
     platform.test_seeds(options.all_seeds(), &|seed| {
-        let programs = &mut ServerProcesses::new(&launch, platform);
+        let programs = &mut Examined::new(ServerProcesses::new(&launch, platform));
+        let add_passed = |attempt: &Attempt, second, programs: &mut Servers<'_>| {
+            PassedRuns::add(second, platform);
+            remarks.add(seed, attempt, platform);
+            remarks.add_doubts(seed, programs.doubts(), &attempt.log, platform);
+            remarks.add_prints(seed, &programs.programs.prints, platform);
+            // Each test runs only once, because all runs have the same program.
+            let is_new = &mut |test| timer_tests.lock().expect("a panic aborts").insert(test);
+            remarks.add_doubts(seed, programs.test_timer(is_new).iter(), "", platform);
+        };
         let mut attempt = guests::attempt(&options.plan(seed, is_simulated), programs);
         let has_passed = attempt.outcome.failure.is_none() && !platform.is_interrupted();
         let second = options.second_run(seed, is_simulated).filter(|_| has_passed);
         if let Some(second) = second {
-            PassedRuns::add(None, platform);
-            remarks.add(seed, &attempt, platform);
+            add_passed(&attempt, None, programs);
             attempt = second.attempt(seed, options, is_simulated, programs);
         }
         // Ctrl-C also ends the servers, which isn't their fault.
@@ -193,79 +219,100 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
             .for_each(|line| platform.announce(&sanitize(line)));
         has_events.fetch_or(attempt.has_events, Ordering::Relaxed);
         if attempt.outcome.failure.is_none() {
-            PassedRuns::add(second, platform);
-            remarks.add(seed, &attempt, platform);
+            add_passed(&attempt, second, programs);
             return true;
         }
+        remarks.add_doubts(seed, programs.doubts(), &attempt.log, platform);
         let mut first_failure = first_failure.lock().expect("a panic aborts");
-        if first_failure.as_ref().is_none_or(|(known, ..)| seed < *known) {
-            *first_failure = Some((seed, attempt, second, programs.has_hung));
+        if first_failure.as_ref().is_none_or(|known| seed < known.seed) {
+            let is_slow = programs.programs.has_hung || programs.is_flooded();
+            let prints = std::mem::take(&mut programs.programs.prints);
+            *first_failure = Some(Failure { seed, attempt, second, is_slow, prints });
         }
         false
     });
     let first_failure = first_failure.into_inner().expect("a panic aborts");
     let is_success = first_failure.is_none();
     let mut saved = Vec::new();
-    if let Some((seed, attempt, second, has_hung)) = first_failure {
-        let servers = attempt.outcome.setup.servers;
-        // After a hang, each shorter run would hang as long again.
-        let keeps_whole = has_hung || options.no_shorten;
-        let shrunk = shrink_and_report(seed, attempt, keeps_whole, &launch, platform, terminal);
+    if let Some(failure) = first_failure {
+        let (seed, second, servers) = (failure.seed, failure.second, failure.attempt.outcome.setup.servers);
+        let (shrunk, prints) = shrink_and_report(failure, options, &launch, platform, terminal);
         if let Some(faults) = second.map(SecondRun::description) {
             terminal.print(&format!("  This run has {servers} servers, and {faults}."));
         }
         remarks.add(seed, &shrunk, platform);
-        saved.push((seed, shrunk.log));
+        saved.push((seed, report::log_to_save(&shrunk)));
+        report::print_prints(seed, &prints, platform, terminal);
     } else if platform.is_interrupted() {
         terminal.print(&format!("interrupted: nothing has gone wrong in {}", PassedRuns::count(platform)));
     } else {
-        let verdict = terminal.paint(Style::Success, "nothing went wrong");
         let seconds = (platform.now() - start_time).as_secs_f64();
-        terminal.print(&format!("{verdict} in {} ({seconds:.1} s)", PassedRuns::count(platform)));
+        let runs = format!("{} ({seconds:.1} s)", PassedRuns::count(platform));
+        terminal.print(&if SeedRemarks::has_suspicion(platform) {
+            format!("something is suspicious, but no mistake is proven in {runs}")
+        } else {
+            format!("{} in {runs}", terminal.paint(Style::Success, "nothing went wrong"))
+        });
     }
     SeedRemarks::print(saved, platform, terminal);
+    if is_success {
+        SeedRemarks::print_first_prints(platform, terminal);
+    }
     if !has_events.into_inner() && !platform.is_interrupted() {
         terminal.print(NO_LOG);
     }
     is_success
 }
 
-/// Shortens a failed run, saves it, and prints what went wrong. Returns the shortened run.
+/// Shortens a failed run, saves it, and prints what went wrong. Returns the shortened run, and what the programs print in it.
 fn shrink_and_report(
-    seed: u64,
-    attempt: Attempt,
-    keeps_whole: bool,
+    Failure { seed, attempt, is_slow, prints, .. }: Failure,
+    options: &Options,
     launch: &Launch,
     platform: &dyn Platform,
     terminal: &mut Terminal<'_>,
-) -> Attempt {
+) -> (Attempt, Prints) {
     let before = attempt.outcome.faults;
-    if before == 0 {
+    if before == 0 && attempt.wrong.is_none() {
         // The program has failed before anything happened, so there is nothing to shorten or to see.
         report::print_failure(seed, &attempt, terminal);
-        return attempt;
+        if !attempt.has_events {
+            print_missing_adapter(options, terminal);
+        }
+        return (attempt, Prints::default());
     }
-    if keeps_whole {
+    if before == 0 || is_slow || options.no_shorten {
         report::print_failure(seed, &attempt, terminal);
-        terminal.print(&format!("  The run up to there: {}", report::save(seed, &attempt.log, platform)));
-        return attempt;
+        terminal.print(&format!("  The run up to there: {}", report::save(seed, &attempt, platform)));
+        return (attempt, prints);
     }
-    let seconds = SHRINK_TIMEOUT.as_secs();
-    platform.announce(&format!(
-        "Seed {seed} goes wrong. Shortening the run for up to {seconds} s, or until Ctrl-C …"
-    ));
-    let (deadline, programs) = (platform.now() + SHRINK_TIMEOUT, &mut ServerProcesses::new(launch, platform));
+    let (seconds, what) = (SHRINK_TIMEOUT.as_secs(), report::what_went_wrong(&attempt));
+    platform
+        .announce(&format!("Seed {seed} goes wrong: {}", sanitize(what.lines().next().unwrap_or_default())));
+    platform.announce(&format!("Shortening the run for up to {seconds} s, or until Ctrl-C …"));
+    let deadline = platform.now() + SHRINK_TIMEOUT;
+    let programs = &mut Examined::new(ServerProcesses::new(launch, platform));
     let shrunk =
         guests::shorten(attempt, &|| deadline < platform.now() || platform.is_interrupted(), programs);
     report::print_failure(seed, &shrunk, terminal);
-    let (after, saved) = (shrunk.outcome.faults, report::save(seed, &shrunk.log, platform));
+    let (after, saved) = (shrunk.outcome.faults, report::save(seed, &shrunk, platform));
     terminal.print(&format!("  Shortened from {before} faults and requests to {after}: {saved}"));
-    if !platform.is_interrupted() && !guests::repeats(&shrunk, programs) && !platform.is_interrupted() {
+    let repeats = !platform.is_interrupted() && guests::repeats(&shrunk, programs);
+    if platform.is_interrupted() {
+        return (shrunk, Prints::default());
+    }
+    if !repeats {
         terminal.print(
             "  It doesn't go wrong each time. Does your program have threads, or read a clock of its own?",
         );
     }
-    shrunk
+    (shrunk, std::mem::take(&mut programs.programs.prints))
+}
+
+fn print_missing_adapter(options: &Options, terminal: &mut Terminal<'_>) {
+    if let Some(advice) = launch::missing_adapter(&options.program) {
+        terminal.print(&format!("  {}", sanitize(&advice)));
+    }
 }
 
 const NO_ADAPTER: &str = "Your program has no adapter, so it runs in real time, and the only faults are partitions, as in Maelstrom.\n\

@@ -7,6 +7,7 @@ use guests::Programs;
 use raft::{ServerId, Time};
 use serde_json::Value;
 
+use super::prints::Prints;
 use crate::platform::{Launch, Output, Platform, Processes};
 
 /// How long a program may take for its first line, and for its first turn.
@@ -36,6 +37,8 @@ pub(super) struct ServerProcesses<'a> {
     is_simulated: bool,
     /// Whether a program has taken too long for a turn in this run.
     pub(super) has_hung: bool,
+    /// What the programs have printed in this run.
+    pub(super) prints: Prints,
 }
 
 struct Process {
@@ -72,6 +75,7 @@ impl<'a> ServerProcesses<'a> {
             start_time,
             is_simulated: true,
             has_hung: false,
+            prints: Prints::default(),
         }
     }
 
@@ -85,6 +89,7 @@ impl<'a> ServerProcesses<'a> {
                         process.tail.pop_front();
                     }
                     process.tail.push_back(line.chars().take(200).collect());
+                    self.prints.add(received.server, line, received.is_stderr);
                 }
                 return Some(received);
             }

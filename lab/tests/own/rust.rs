@@ -82,6 +82,14 @@ impl Project {
         try_in(&self.0, options, &[program.to_str().expect("its name is text"), &number.to_string()])
     }
 
+    /// Builds the correct variations and the mutants as one program, in this order.
+    fn build_variants(&self) {
+        let mutants = RUST.mistakes().into_iter().map(|mistake| RUST.with(&[mistake]));
+        self.write(&merged(&correct_variations().chain(mutants).collect::<Vec<_>>()));
+        let (is_built, output) = self.cargo("build", "");
+        assert!(is_built, "{output}");
+    }
+
     fn test(&self, main: &str, options: &str) -> (bool, String) {
         self.write(main);
         self.cargo("test --test faults", options)
@@ -148,15 +156,12 @@ fn sweep_each_mutant_of_figure_2_in_rust_is_refused_and_each_correct_variation_p
     project.write(&RUST.with(&[]));
     assert!(lints().0, "{}", lints().1);
 
-    let mutants = RUST.mistakes().into_iter().map(|mistake| RUST.with(&[mistake]));
-    let variants: Vec<String> = correct_variations().chain(mutants).collect();
-    project.write(&merged(&variants));
-    let (is_built, output) = project.cargo("build", "");
-    assert!(is_built, "{output}");
+    project.build_variants();
     let mut wrong = Vec::new();
     for (number, habits) in VARIATIONS.iter().enumerate() {
         let (is_success, output) = project.try_variant(number, &["--seeds", "40"]);
-        if !is_success || !output.contains("nor in 4 with doubled messages") {
+        if !is_success || !output.contains("nor in 4 with doubled messages") || output.contains("Suspicious")
+        {
             wrong.push(format!("{habits:?}: {output}"));
         }
     }
@@ -167,4 +172,26 @@ fn sweep_each_mutant_of_figure_2_in_rust_is_refused_and_each_correct_variation_p
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn sweep_try_notices_each_mutant_in_rust_without_the_rules_of_the_adapter() {
+    let project = Project::new("rust-sweep-without-rules");
+    let path = project.0.join("src/process.rs");
+    let process = fs::read_to_string(&path).expect("it is there");
+    let unchecked =
+        process.replace("Err(mistake) = checked", "Err(mistake) = checked.or(Ok::<(), String>(()))");
+    assert_ne!(unchecked, process);
+    fs::write(path, unchecked).expect("there is room");
+    project.build_variants();
+    let is_noticed = |number, seeds| {
+        let (is_success, output) = project.try_variant(number, &["--no-shorten", "--seeds", seeds]);
+        !is_success || output.contains("Suspicious") || output.contains("A mistake without consequences")
+    };
+    // A suspicion doesn't end the search, so a few seeds come first.
+    let mutants = (VARIATIONS.len()..).zip(RUST.mistakes());
+    let missed =
+        mutants.filter(|(number, _)| !["2", "20", "200"].iter().any(|seeds| is_noticed(*number, seeds)));
+    assert_eq!(missed.map(|(_, mistake)| mistake.name).collect::<Vec<_>>(), [""; 0]);
 }
