@@ -195,7 +195,7 @@ fn number_at_end(text: &[u8], min: usize, max: usize) -> Option<(&[u8], i64)> {
 /// The month whose name is at the end of a text, and the text before it.
 fn month_at_end(text: &[u8]) -> Option<(&[u8], i64)> {
     (1..).zip(MONTHS).find_map(|(month, name)| {
-        [name.len(), 4, 3].into_iter().find_map(|length| {
+        [name.len(), if month == 9 { "Sept".len() } else { 3 }, 3].into_iter().find_map(|length| {
             let (before, word) = text.split_at(text.len().checked_sub(length)?);
             word.eq_ignore_ascii_case(name.as_bytes().get(..length)?).then_some((before, month))
         })

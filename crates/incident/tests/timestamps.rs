@@ -5,7 +5,7 @@ use incident::{EpisodeKind, Incident};
 use raft::Dice;
 
 use crate::recordings::{LogFiles, all, read};
-use crate::written::pick;
+use crate::written::{pick, says};
 
 /// The seconds since the first line, the host and the message. Kiwi loses its majority, and lime takes over.
 const EVENTS: [(i64, &str, &str); 6] = [
@@ -192,5 +192,23 @@ fn times_in_whole_seconds_add_no_leader_to_any_recording() {
             recording.files.iter().map(|(name, text)| (name.clone(), in_seconds(text))).collect();
         let [exact, coarse] = [&recording.files, &coarse].map(|files| leaders(&read(files).unwrap()));
         assert!(coarse <= exact, "{}: {coarse} leaders instead of {exact}", recording.name);
+    }
+}
+
+#[test]
+fn a_follower_that_misses_a_leader_after_it_has_stepped_down_adds_no_election() {
+    let timeout = "[WARN]  agent.server.raft: heartbeat timeout reached, starting election: last-leader-addr=192.0.2.1:8300";
+    let events = [&EVENTS[..3], &[(69, "lime", timeout)], &EVENTS[3..]].concat();
+    // Each bit says whether a line is there.
+    for kept in 1..1 << events.len() {
+        let mut files: LogFiles = ["kiwi", "lime"].map(|host| (format!("{host}.log"), String::new())).into();
+        for (_, (after, host, message)) in
+            events.iter().enumerate().filter(|(index, _)| kept >> index & 1 == 1)
+        {
+            let time = written(ISO, midnight(2, 17) + after);
+            files[usize::from(*host == "lime")].1 += &format!("{time} {message}\n");
+        }
+        let incident = read(&files).unwrap();
+        assert!(!says(&incident, "elected again"), "{}: {files:#?}", incident.headline());
     }
 }

@@ -48,6 +48,11 @@ pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
                 all.len() - 1
             }
             Some(index) => index,
+            None if !is_now
+                && all.last().is_some_and(|last| may_be_remembered(analysis, last, server, proof)) =>
+            {
+                continue;
+            }
             None if term.is_some() || is_now => {
                 // A server that wakes up tells of an old leader.
                 let is_later = |other: &&Tenure| proof.kind != Wins && term.is_some() && term < other.term;
@@ -83,6 +88,13 @@ fn has_led_again(analysis: &Analysis, last: &Tenure, proof: &Proof) -> bool {
             .any(|own| own.kind == LosesQuorum)
     };
     proof.kind == LosesQuorum && analysis.is_terse(proof.by) && has_stepped_down()
+}
+
+/// Whether a line about an earlier leader may mean the `last` tenure, whose term isn't logged. A follower only misses its leader
+/// some time after that has stepped down, which shows no other election.
+fn may_be_remembered(analysis: &Analysis, last: &Tenure, server: usize, proof: &Proof) -> bool {
+    let since = between(&analysis.own[server], last.first.latest + 1, proof.at);
+    last.server == server && last.term.is_none() && !since.iter().any(Proof::is_campaign)
 }
 
 /// The tenure that a line is about, if it is known already.
