@@ -93,8 +93,8 @@ impl Case<'_> {
     fn findings(&self, term: &mut ThisTerm) -> impl Iterator<Item = Finding> {
         let ended = (self.before.term != self.report.after.term).then(|| std::mem::take(term));
         self.note_votes(term);
-        let proven = [self.outdated_reply(), self.lowered_commit()];
         let suspected = [
+            self.outdated_reply(),
             self.sent_request(),
             self.kept_role(),
             self.wrong_entry(),
@@ -103,9 +103,8 @@ impl Case<'_> {
             self.ignored_commit(term),
             self.message.and_then(|reply| term.followers.note_reply(self.report, reply, self.servers)),
         ];
-        let proven = proven.into_iter().flatten().map(Finding::Proven);
         let suspected = suspected.into_iter().flatten().map(Finding::Suspected);
-        self.yielded(term).into_iter().chain(proven).chain(suspected)
+        self.yielded(term).into_iter().chain(self.lowered_commit()).chain(suspected)
     }
 
     fn doubt(&self, kind: &'static str, rule: Rule, headline: String, detail: &'static str) -> Doubt {
@@ -172,37 +171,39 @@ impl Case<'_> {
         })
     }
 
-    /// A reply has "currentTerm, for leader to update itself" (Figure 2).
+    /// A reply has "currentTerm, for leader to update itself" (Figure 2). It is checked when it arrives.
     fn outdated_reply(&self) -> Option<Doubt> {
         let Message { from, letter, answers } = self.message?;
-        // The receiver's report has the reply, so this is checked when the reply arrives.
         let (request, handling) = answers?;
         let own = handling.after.term?;
-        let is_refusal =
-            matches!(letter.says, Says::Vote { granted: false, .. } | Says::Appended { success: false, .. });
-        // The sender may have entered that term after it has replied, so it must have logged that term before.
-        let was_in_term = !std::ptr::eq(*self.history.states(from, own).first()?, &handling.after);
-        (is_refusal && was_in_term && request.term < own && letter.term < own).then(|| {
+        (request.term < own && letter.term < own).then(|| {
             let (to, said) = (self.report.server, letter.term.0);
             let headline = format!("{from} replies to {to} with `term` {said}, but is in term {}", own.0);
             let detail = "A reply has the current term, so that a sender that is behind can catch up.";
-            Doubt {
-                line: Some(handling.line),
-                ..self.doubt("OutdatedReply", Rule::StaleTerms, headline, detail)
-            }
+            let doubt = self.doubt("OutdatedReply", Rule::StaleTerms, headline, detail);
+            let unless = "another field of the reply has its term, or it entered that term after it replied";
+            Doubt { line: Some(handling.line), unless, ..doubt }
         })
     }
 
     /// `commitIndex` "increases monotonically" (Figure 2).
-    fn lowered_commit(&self) -> Option<Doubt> {
-        let (old, new) = (self.before.commit?, self.report.after.commit?);
+    fn lowered_commit(&self) -> Option<Finding> {
+        let old = self.before.commit?;
+        let new = self.report.after.commit.filter(|new| *new < old)?;
+        let headline = format!("{} lowers `commitIndex` from {} to {}", self.report.server, old.0, new.0);
+        let detail = "What is committed stays committed. A late request or a new leader may know less than this server.";
+        let doubt = self.doubt("LoweredCommit", Rule::AppendEntries5, headline, detail);
+        let doubt = Doubt { unless: "the logged number isn't its `commitIndex`", ..doubt };
+        let says = self.message.map(|message| &message.letter.says);
+        let Some(Says::AppendEntries { prev_log_index, entries, leader_commit, .. }) = says else {
+            return Some(Finding::Suspected(doubt));
+        };
         // Figure 2 itself lowers it, for a short request with a higher `leaderCommit`.
-        let Says::AppendEntries { leader_commit, .. } = self.message?.letter.says else { return None };
-        (new < old && leader_commit <= old).then(|| {
-            let headline = format!("{} lowers `commitIndex` from {} to {}", self.report.server, old.0, new.0);
-            let detail = "What is committed stays committed. A late request or a new leader may know less than this server.";
-            self.doubt("LoweredCommit", Rule::AppendEntries5, headline, detail)
-        })
+        if old < *leader_commit {
+            return None;
+        }
+        let is_from_request = new == *leader_commit || new == last_new(*prev_log_index, entries);
+        Some(if is_from_request { Finding::Proven(doubt) } else { Finding::Suspected(doubt) })
     }
 
     fn commit_beyond_log(&self) -> Option<Doubt> {
@@ -356,4 +357,35 @@ fn wrong_entries(leader: &Seen, previous: LogIndex, previous_term: Term, entries
         |(index, term): (u64, &Term)| term_at(leader, LogIndex(index)).is_some_and(|own| own != *term);
     let is_wrong = (previous.0.saturating_add(1)..u64::MAX).zip(terms.iter()).any(differs);
     is_wrong.then(|| format!("`entries` isn't what follows entry {} in the log", previous.0))
+}
+
+#[cfg(test)]
+mod tests {
+    /// S1 is elected in term 2, and S2 confirms its heartbeat at 20 ms.
+    const ELECTED: &str = r#"{"run":"a","servers":3}
+        {"server":1,"time":0,"state":"candidate","currentTerm":2,"votedFor":1,"log":[],"commitIndex":0}
+        {"server":1,"time":10,"state":"leader","currentTerm":2,"votedFor":1,"log":[],"commitIndex":0}
+        {"server":1,"time":20,"event":"AppendEntries","from":2,"args":{"term":2,"leaderId":1,"prevLogIndex":0,"prevLogTerm":0,"entries":[],"leaderCommit":0},"reply":{"term":2,"success":true},"state":"leader","currentTerm":2}
+        "#;
+
+    /// Checks whether S1 is accused, and of what it is suspected, if it steps down for a request with this term at this time.
+    #[track_caller]
+    fn check(term: u64, millis: u64, is_proven: bool, suspected: &[&str]) {
+        let args = format!(r#"{{"term":{term},"candidateId":3,"lastLogIndex":0,"lastLogTerm":0}}"#);
+        let own = term.max(2);
+        let log = format!(
+            r#"{ELECTED}{{"server":1,"time":{millis},"event":"RequestVote","args":{args},"reply":{{"term":{own},"voteGranted":false}},"state":"follower","currentTerm":{own}}}"#
+        );
+        let (wrong, doubts) =
+            super::check(&trace::read(log.as_bytes()).expect("it has events").runs[0], None);
+        let kinds: Vec<_> = doubts.iter().map(|doubt| doubt.kind).collect();
+        assert_eq!((wrong.is_some(), &kinds[..]), (is_proven, suspected));
+    }
+
+    #[test]
+    fn a_step_down_for_an_older_term_is_proven_only_while_a_majority_replies() {
+        check(1, 50, true, &[]);
+        check(1, 500, false, &["YieldedToOlderTerm"]);
+        check(3, 50, false, &[]);
+    }
 }

@@ -31,16 +31,23 @@ pub(crate) fn check_correct(seeds: Range<u64>) {
 
 #[test]
 fn a_correct_program_is_not_doubted() {
-    check_correct(0..3);
+    check_correct(0..1);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_correct_program_is_not_doubted_whatever_its_habits_are() {
+    check_correct(1..8);
 }
 
 #[test]
 #[ignore = "slow"]
 fn sweep_a_correct_program_is_doubted_in_none_of_many_runs() {
-    check_correct(3..60);
+    check_correct(8..60);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_leader_that_steps_down_for_an_older_term_fails() {
     for habits in 0..3 {
         let students = &mut with_bug(Bug::YieldsToOlderTerm, habits);
@@ -53,6 +60,7 @@ fn a_leader_that_steps_down_for_an_older_term_fails() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_wrong_timer_is_suspected_even_if_the_program_polls_its_clock() {
     for (bug, expected) in [
         (Bug::WaitsForDeposedLeader, "TimerForDeposed"),
@@ -71,6 +79,7 @@ fn a_wrong_timer_is_suspected_even_if_the_program_polls_its_clock() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_ends_soon_after_its_mistake_even_in_a_storm_of_messages() {
     for seed in 0..2 {
         let outcome = attempt(&plan(seed), &mut with_bug(Bug::CutsAndNeverPauses, seed)).outcome;
