@@ -176,12 +176,14 @@ impl Case<'_> {
         let Message { from, letter, answers } = self.message?;
         let (request, handling) = answers?;
         let own = handling.after.term?;
-        (request.term < own && letter.term < own).then(|| {
+        // An election may have begun between the reply and the logged state, so the term must be in an earlier state too.
+        let was_in_term = !std::ptr::eq(*self.history.states(from, own).first()?, &handling.after);
+        (was_in_term && request.term < own && letter.term < own).then(|| {
             let (to, said) = (self.report.server, letter.term.0);
             let headline = format!("{from} replies to {to} with `term` {said}, but is in term {}", own.0);
             let detail = "A reply has the current term, so that a sender that is behind can catch up.";
             let doubt = self.doubt("OutdatedReply", Rule::StaleTerms, headline, detail);
-            let unless = "another field of the reply has its term, or it entered that term after it replied";
+            let unless = "another field of the reply has its term";
             Doubt { line: Some(handling.line), unless, ..doubt }
         })
     }
