@@ -6,7 +6,6 @@ use sim::{Setup, Suspicion, World};
 use swarm::{Attack, Cluster, Deed, Kind, Plan, TrialFailure, TrialOutcome, Visit};
 
 use crate::cluster::{GuestCluster, Programs};
-use crate::verdict::findings_and_suspicions;
 use crate::{Findings, Wrong};
 
 /// The names of the faults, and their kinds in a plan.
@@ -174,7 +173,7 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     let unreadable =
         |problem| (Findings { not_understood: vec![problem], ..Findings::default() }, Vec::new());
     let (Findings { wrong, harmless, mut not_understood }, suspicions) =
-        findings_and_suspicions(&log, Some(cluster.programs)).unwrap_or_else(unreadable);
+        cluster.judge(&log).unwrap_or_else(unreadable);
     let has_events = cluster.log.has_events();
     // Without events, it is clear that they lack every field.
     not_understood.retain(|remark| has_events || remark.starts_with("line "));

@@ -5,14 +5,13 @@ use std::collections::{BTreeMap, VecDeque};
 use raft::{ClientId, Duration, ServerId, ServerSet, Time};
 use sim::{
     Action, Answer, Ask, ClusterAction, Event, EventKind, MessageId, Operation, Packet, Refused,
-    ServerAction, Setup, World,
+    ServerAction, Setup, Suspicion, World,
 };
 use swarm::{Cluster, Watched};
 
-use crate::Wrong;
 use crate::line::{self, GuestLine};
 use crate::log::GuestLog;
-use crate::verdict::findings_and_suspicions;
+use crate::verdict::{Findings, Wrong, findings_and_suspicions};
 
 /// A program that writes a new note in each turn must not flood the screen.
 const MAX_NOTES: usize = 10;
@@ -89,7 +88,7 @@ struct Guest {
 /// Servers of another implementation in our world.
 pub(crate) struct GuestCluster<'a> {
     world: World,
-    pub(crate) programs: &'a mut dyn Programs,
+    programs: &'a mut dyn Programs,
     /// The number of events after which the log is judged next.
     next_check: u64,
     guests: Vec<Guest>,
@@ -163,10 +162,15 @@ impl<'a> GuestCluster<'a> {
         self.log.finish(&format!("seed {seed}"), servers)
     }
 
+    /// Judges a log of this run, and lets the programs [review](Programs::review) it.
+    pub(crate) fn judge(&mut self, log: &str) -> Result<(Findings, Vec<Suspicion>), String> {
+        findings_and_suspicions(log, &mut |run, wrong| self.programs.review(run, wrong))
+    }
+
     /// Ends the run if its log has a mistake. The mistake may cause a storm of messages, and then the end of the run is minutes away.
     fn check_log(&mut self) {
         self.next_check = 2 * self.world.events();
-        if let Ok((found, _)) = findings_and_suspicions(&self.log_so_far(), Some(self.programs))
+        if let Ok((found, _)) = self.judge(&self.log_so_far())
             && let Some(wrong) = found.wrong
         {
             // The verdict finds the mistake again, and prefers it to this error.

@@ -5,8 +5,6 @@ use raft::{ServerId, Time};
 use scenario::Sentence;
 use sim::{Answer, EventKind, Mistake, Operation, Suspicion, World};
 
-use crate::Programs;
-
 /// A violation: a decision that Raft doesn't allow, or a broken guarantee.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Wrong {
@@ -54,13 +52,13 @@ pub fn judge(log: &str) -> Result<Option<Wrong>, String> {
 ///
 /// If the log can't be read.
 pub fn findings(log: &str) -> Result<Findings, String> {
-    findings_and_suspicions(log, None).map(|(findings, _)| findings)
+    findings_and_suspicions(log, &mut |_, _| {}).map(|(findings, _)| findings)
 }
 
-/// Like [`findings`], with the first suspicion of each kind up to what went wrong. The programs may [review](Programs::review) it.
+/// Like [`findings`], with the first suspicion of each kind up to what went wrong. `review` may replace what went wrong.
 pub(crate) fn findings_and_suspicions(
     log: &str,
-    programs: Option<&mut dyn Programs>,
+    review: &mut dyn FnMut(&trace::Run, &mut Option<Wrong>),
 ) -> Result<(Findings, Vec<Suspicion>), String> {
     let file = trace::read(log.as_bytes()).map_err(|problem| problem.to_string())?;
     let run = &file.runs[0];
@@ -71,9 +69,7 @@ pub(crate) fn findings_and_suspicions(
         ..wrong
     };
     let mut wrong = first_wrong(&mut world).map(named);
-    if let Some(programs) = programs {
-        programs.review(run, &mut wrong);
-    }
+    review(run, &mut wrong);
     let harmless = world.harmless_mistakes().iter();
     let harmless = harmless.map(|made| named(wrong_decision(made.at, made.server, made.line, made.mistake)));
     let unread = (!run.lacks().is_empty()).then(|| run.verdict());
