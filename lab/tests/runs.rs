@@ -144,7 +144,8 @@ def started():
     let (_folder, mut lab) = prepare(own, "--seeds 2 --faults none");
     let output = lab.output().expect("it was built");
     let told = printed(&output);
-    assert!(output.status.success() && told.starts_with("nothing went wrong in 2 runs"), "{told}");
+    let verdict = "something is suspicious, but no mistake is proven in 2 runs";
+    assert!(output.status.success() && told.starts_with(verdict), "{told}");
     for expected in ["of seed 1: S1 restarts in term 1", "only after its state is on disk", "seed-1.jsonl"] {
         assert_eq!(told.matches(expected).count(), 1, "{told}");
     }

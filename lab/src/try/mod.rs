@@ -287,9 +287,11 @@ fn shrink_and_report(
         return (attempt, prints);
     }
     let (seconds, what) = (SHRINK_TIMEOUT.as_secs(), report::what_went_wrong(&attempt));
-    platform
-        .announce(&format!("Seed {seed} goes wrong: {}", sanitize(what.lines().next().unwrap_or_default())));
-    platform.announce(&format!("Shortening the run for up to {seconds} s, or until Ctrl-C …"));
+    // A second sentence only introduces the program's last lines.
+    let headline = sanitize(what.lines().next().and_then(|line| line.split(". ").next()).unwrap_or_default());
+    platform.announce(&format!(
+        "Seed {seed} goes wrong: {headline}. Shortening the run for up to {seconds} s, or until Ctrl-C …"
+    ));
     let deadline = platform.now() + SHRINK_TIMEOUT;
     let programs = &mut Examined::new(ServerProcesses::new(launch, platform));
     let shrunk =
