@@ -21,8 +21,8 @@ pub(super) struct Outage {
     pub(super) to: Millis,
     /// Whether too few servers are left to elect a leader. Otherwise, only some are known to have no leader.
     pub(super) is_total: bool,
-    /// Whether it is only total if the servers are down whose logs end where their ports close. They may be cut off instead.
-    relies_on_ports: bool,
+    /// Whether it is only total if the servers whose logs end early have no leader. They may be cut off, and have one.
+    may_hide_leader: bool,
     pub(super) leaderless: Vec<usize>,
     /// The last leader before it, and the index of its succession.
     leader: Option<usize>,
@@ -137,7 +137,13 @@ fn outage(
     let are_all = voters.len() == analysis.size(to)
         && voters.iter().all(|server| analysis.members[*server].has_log && since(*server).is_some());
     let is_sure = |server: &usize| signs[*server].is_some() || last_stop(analysis, *server, now).is_some();
-    let relies_on_ports = voters.iter().copied().filter(is_sure).count() < analysis.blocking(to);
+    // A log that ends with one short campaign doesn't show whether that was won.
+    let lasts =
+        |spell: &Spell| spell.first.at + MIN_DURATION <= spell.last.at || to <= spell.last.at + SECOND;
+    let is_shown = |server: &&usize| {
+        signs[**server].as_ref().is_some_and(lasts) || last_stop(analysis, **server, now).is_some()
+    };
+    let may_hide_leader = voters.iter().filter(is_shown).count() < analysis.blocking(to);
     let mut blocked: Vec<Millis> =
         voters.iter().copied().filter(|server| are_all || is_sure(server)).filter_map(since).collect();
     blocked.sort_unstable();
@@ -178,7 +184,7 @@ fn outage(
         from,
         to,
         is_total: total.is_some(),
-        relies_on_ports,
+        may_hide_leader,
         leaderless,
         leader,
         succession: successions.len().checked_sub(1),
@@ -240,7 +246,7 @@ impl Outage {
     pub(super) fn effect(&self, analysis: &Analysis) -> String {
         let (names, from) = (analysis.names(&self.leaderless), analysis.time(self.from));
         let who = match self.leaderless.len() {
-            _ if self.is_total && self.relies_on_ports => "The logs show no leader".to_owned(),
+            _ if self.is_total && self.may_hide_leader => "The logs show no leader".to_owned(),
             _ if self.is_total => "No leader".to_owned(),
             _ if !self.goes_on(analysis) => format!("{names} had no leader"),
             1 => format!("{names} has had no leader"),
@@ -252,7 +258,7 @@ impl Outage {
 
     /// The time without a leader, and a band for each server whose port refuses connections.
     pub(super) fn episodes(&self, analysis: &Analysis) -> Vec<Episode> {
-        let kind = if self.relies_on_ports { EpisodeKind::NoLeaderSeen } else { EpisodeKind::NoLeader };
+        let kind = if self.may_hide_leader { EpisodeKind::NoLeaderSeen } else { EpisodeKind::NoLeader };
         let text = self.effect(analysis) + ".";
         let gap = Episode::new(kind, 0, (self.from, self.to), text, self.lines.clone());
         let refusing = |server: usize| {
