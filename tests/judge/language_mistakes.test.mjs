@@ -41,7 +41,11 @@ test("no correct solution has such a mistake", () => {
 
 test("an exception in given code is traced to the learner's line that has set the value", () => {
   const file = fileOf("3", exerciseOf("3").solution.replace("new Set([me])", "null"));
-  const lineOf = (code) => 1 + joined(file).split("\n").findIndex((line) => line.includes(code));
+  const lineOf = (code) =>
+    1 +
+    joined(file)
+      .split("\n")
+      .findIndex((line) => line.includes(code));
   const call = { name: "onVote", server: 1, facts: [], variables: [], printed: [] };
   const { lines } = explain({ kind: "Thrown", headline: "votes is null", lines: [lineOf("votes.add")], call }, taskOf("3"), file);
   assert.deepEqual(lines, [lineOf("votes = null")]);

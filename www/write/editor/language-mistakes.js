@@ -42,8 +42,12 @@ function unknownName({ word, isShorthand }, outline) {
   if (/^(follower|(pre)?candidate|leader)$/.test(word)) return tr(`A role is a text, so it needs quotes: \`"${word}"\`.`);
   if (similar) return tr(`Capital letters matter. The name is \`${similar.name}\`.`);
   if (isShorthand)
-    return tr(`\`{ ${word} }\` takes its value from a variable \`${word}\`, and there is none here. Give the value after a colon: \`${word}: …\`.`);
-  return tr(`There is no variable \`${word}\` in this function. It can use only its own parameters and variables, and those at the top of the file.`);
+    return tr(
+      `\`{ ${word} }\` takes its value from a variable \`${word}\`, and there is none here. Give the value after a colon: \`${word}: …\`.`,
+    );
+  return tr(
+    `There is no variable \`${word}\` in this function. It can use only its own parameters and variables, and those at the top of the file.`,
+  );
 }
 
 /** What explains an exception in this line. @param {string} code @param {string} message the browser's @param {Outline} outline */
@@ -61,10 +65,12 @@ function causeOfException(code, message, outline) {
 function silentMistake(code, outline) {
   /** Whether a variable begins as this kind of value, and never becomes a list or a number. @type {(name: string, start: string) => boolean} */
   const is = (name, start) =>
-    new RegExp(`\\b${name} = ${start}`).test(outline.text) && !new RegExp(`\\b${name} *= *([\\d[]|(new )?Array|\\w+\\.map)`).test(outline.text);
+    new RegExp(`\\b${name} = ${start}`).test(outline.text) &&
+    !new RegExp(`\\b${name} *= *([\\d[]|(new )?Array|\\w+\\.map)`).test(outline.text);
   for (const [, name] of code.matchAll(/(?<!\.)\b(\w+)(?:\.length\b| *\+[+=]| *\+ *\d)/g)) {
     if (is(name, "new Set")) return tr(`\`${name}\` is a set. Add to it with \`${name}.add(…)\`, and count it with \`${name}.size\`.`);
-    if (is(name, "\\{\\}")) return tr(`\`${name}\` is an object, so it has no length. To visit each follower, write \`for (const peer of peers)\`.`);
+    if (is(name, "\\{\\}"))
+      return tr(`\`${name}\` is an object, so it has no length. To visit each follower, write \`for (const peer of peers)\`.`);
   }
   if (/\bfor *\((\w+ )?\w+ in peers\)/.test(code) && !/\bpeers\[/.test(outline.text))
     return tr("`for … in` goes through the positions in a list. To get the servers, write `for (const peer of peers)`.");

@@ -158,7 +158,8 @@ export class Outline extends Source {
    */
   changesBehind(failedLines, ownLines) {
     const words = failedLines.flatMap((line) => this.text.split("\n")[line - 1]?.match(/\w+/g) ?? []);
-    const changesOf = (/** @type {Declaration[]} */ some) => ownLines.filter((line) => some.some(({ changedIn }) => changedIn.includes(line)));
+    const changesOf = (/** @type {Declaration[]} */ some) =>
+      ownLines.filter((line) => some.some(({ changedIn }) => changedIn.includes(line)));
     const direct = changesOf(this.top.filter(({ name }) => words.includes(name)));
     return direct.length ? direct : changesOf(this.top);
   }
