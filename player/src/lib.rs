@@ -66,6 +66,7 @@ mod host_requests;
 mod known;
 mod lesson;
 mod linked;
+mod log_sources;
 mod named;
 pub mod names;
 mod notices;
@@ -108,13 +109,12 @@ pub use explain::{belief, decision, harm, knowledge, marks, sight, variables};
 pub use frame::OwnWrites;
 pub use host_requests::{HostRequest, StatementError, read_statement};
 pub use lesson::parse_lesson_or_text;
+pub use log_sources::LogSources;
 pub use named::pointers::Pointer;
 pub use named::step::link_steps;
 pub use named::{Callout, Named, Target, argument};
 pub use notices::{Notice, Notices};
-pub use opening::{
-    FileChunk, IncomingLog, LogSources, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over,
-};
+pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use origin::Origin;
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};

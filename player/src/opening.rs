@@ -21,9 +21,7 @@ use crate::session::lesson_of;
 use crate::text::seconds;
 use crate::{Player, editions};
 
-pub use log::{
-    FileChunk, IncomingLog, LogSources, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over,
-};
+pub use log::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 
 /// The session or log file that is being opened, and the log file that is already open.
 #[derive(Default)]
@@ -39,7 +37,6 @@ pub(crate) struct LoadState {
     percent_of_cluster_log: Option<u64>,
     /// The open log file from another Raft implementation, and the index of the run in it that is shown.
     log: Option<(Rc<OpenLog>, usize)>,
-    pub(crate) sources: LogSources,
     /// The time or scenario line to go to after the next session has opened.
     start: Option<StartPosition>,
 }
@@ -182,8 +179,8 @@ impl Player {
             self.forget_replaced_run();
         }
         let notices = self.notices.count();
-        self.opening.sync(self.runs);
         self.restore_view(view, source);
+        self.opening.sync(self.runs);
         // Older snippets store whatever their author had selected, but have never opened its card.
         let keeps_card = source != SessionSource::HostPage || self.shows_decision();
         self.opening.run_with_card = keeps_card.then_some(self.runs);

@@ -19,6 +19,7 @@ use sim::{BranchId, Moment};
 
 use crate::branches::BranchComparison;
 use crate::explain::caption::Caption;
+use crate::log_sources::LogSources;
 use crate::origin::Origin;
 use crate::progress::ReviewItem;
 use crate::replay::{Replay, Rerun};
@@ -34,6 +35,8 @@ pub use task::{TaskLine, TaskState};
 /// The open scenario, and the reader's position in it.
 #[derive(Default)]
 pub struct Reading {
+    /// Empty unless the run is a log from several files.
+    pub(crate) log_sources: LogSources,
     pub(crate) phase: Phase,
     pub(crate) opened: Option<OpenScenario>,
     /// A moment and the index of the step that is selected there. Needed when several steps share one moment.

@@ -50,8 +50,8 @@ impl Player {
         view.extend(self.inspection.asked.map(line_of));
         view.extend(self.lines_of_explanations());
         view.extend(
-            self.opening
-                .sources
+            self.reading
+                .log_sources
                 .0
                 .iter()
                 .map(|(before, name)| format!("file {before} {}", name.replace(char::is_control, " "))),
@@ -185,7 +185,7 @@ impl Player {
         self.shows.to_class &= !source.is_restore();
         self.shows.moment &= !source.is_restore() || lines.iter().any(|line| line == "watches");
         self.restore_comments(&lines);
-        self.opening.sources.0.clear();
+        self.reading.log_sources.0.clear();
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("speed", speed) => self.set_speed(Speed::parse(speed).unwrap_or(self.speed())),
@@ -207,8 +207,8 @@ impl Player {
                 }
                 ("file", source) => {
                     let (before, name) = source.split_once(' ').unwrap_or_default();
-                    self.opening
-                        .sources
+                    self.reading
+                        .log_sources
                         .0
                         .extend(before.parse().ok().map(|before| (before, name.to_owned())));
                 }

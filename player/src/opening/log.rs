@@ -11,6 +11,7 @@ use trace::{Reader, Run as Recorded};
 
 use super::{InProgress, LoadState};
 use crate::Player;
+use crate::log_sources::LogSources;
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::scene::Scene;
 
@@ -47,20 +48,6 @@ impl OpenLog {
     /// `OpenLog::runs`.
     pub fn file_of(&self, run: usize) -> Option<&trace::File> {
         self.files.iter().rfind(|(before, _)| *before <= run).map(|(_, file)| file)
-    }
-}
-
-/// The files that a log consists of, if there are several: the number of lines before each one, and its name. A session keeps them.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct LogSources(pub(crate) Vec<(u32, String)>);
-
-impl LogSources {
-    /// Names a line of the log, such as “line 4” or “line 4 of bravo.log”.
-    pub fn name_line(&self, line: u32) -> String {
-        match self.0.iter().rfind(|(before, _)| *before < line) {
-            Some((before, name)) => format!("line {} of {name}", line - before),
-            None => format!("line {line}"),
-        }
     }
 }
 
@@ -284,7 +271,7 @@ impl Player {
 
     /// The files that the shown log consists of.
     pub fn sources_of_log(&self) -> &LogSources {
-        &self.opening.sources
+        &self.reading.log_sources
     }
 
     /// Shows another run of the open log file.
@@ -307,13 +294,10 @@ impl Player {
         self.reopen(experiment);
         self.scene = Scene::Frame;
         let sources = log.file_of(index).into_iter().flat_map(|file| &file.sources);
-        let sources = LogSources(sources.map(|source| (source.lines_before, source.name.clone())).collect());
-        self.opening = LoadState {
-            log: Some((log, index)),
-            sources,
-            run_number: self.runs,
-            ..std::mem::take(&mut self.opening)
-        };
+        self.reading.log_sources =
+            LogSources(sources.map(|source| (source.lines_before, source.name.clone())).collect());
+        self.opening =
+            LoadState { log: Some((log, index)), run_number: self.runs, ..std::mem::take(&mut self.opening) };
         self.go(wrong.map_or(Destination::Beginning, Destination::Moment));
     }
 }
