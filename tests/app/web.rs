@@ -20,6 +20,8 @@ const MODULES: &[(&str, &str)] = modules! {
     "element/program": "addresses.js" "import.js" "version.js",
     "language": "translated.js" "languages.js",
     "site": "copy.js" "font-faces.js" "fonts.js" "mark.js" "overlays.js" "navigation.js",
+    "homework": "saved-answers.js",
+    "element": "first-answers.js" "storage.js",
     "element": "facade.js" "screens.js" "setting-names.js" "settings.js" "sight.js" "manners.js" "held-events.js",
     "element": "in-advance.js" "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "printing.js" "saved-sessions.js" "views.js",
     "element": "printed-steps.js" "announcer.js" "silence.js" "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",
