@@ -182,6 +182,6 @@ function renderNames(file, text, names) {
     return [element("p", {}, [`${file} keeps its names, because it has a range such as “S2 to S4”. Only its timing changes.`])];
   const pieces = text.trim().split(/(S\d)/);
   const marked = pieces.map((piece) => (names.includes(piece) ? element("mark", {}, [piece]) : piece));
-  const advice = `In ${file}, only the marked names change. If you name a server in another way, such as “Server 1”, write S1 instead.`;
+  const advice = `In ${file}, only the marked names change. If you name a server in another way, such as “Server\u00a01”, write S1 instead.`;
   return [element("p", {}, [advice]), element("pre", { tabIndex: 0, role: "group", ariaLabel: file }, marked)];
 }

@@ -85,7 +85,7 @@ function silentMistake(code, outline) {
  * @param {number[]} ownLines the lines that the learner has written
  * @returns {Pitfall | undefined}
  */
-export function findLanguageMistake(outline, { kind, headline }, ownLines) {
+export function findLanguageMistake(outline, { kind, headline, lines: named }, ownLines) {
   const lines = outline.text.split("\n").map((line) => withoutCommentText(line).replace(/"[^"]*"|'[^']*'/g, '""'));
   const message = kind === "Thrown" ? String(headline) : "";
   const missing = message.match(/^(\w+) is not defined|find variable: (\w+)/)?.slice(1) ?? [];
@@ -104,7 +104,8 @@ export function findLanguageMistake(outline, { kind, headline }, ownLines) {
   };
   for (const line of ownLines) {
     const mistake = mistakeIn(line);
-    if (mistake) return { line, text: tr(`⟦Line ${line}⟧: ${mistake}`) };
+    // The headline of an exception already names its line.
+    if (mistake) return { line, text: named?.includes(line) ? mistake : tr(`⟦Line ${line}⟧: ${mistake}`) };
   }
   return undefined;
 }
