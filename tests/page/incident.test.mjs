@@ -79,7 +79,7 @@ test("a click on a failed election shows its refusals, its lines, and the cluste
   await page.locator("[data-episode]", { hasText: "At 05:04:00, server-a asked" }).click();
   const proof = await page.locator(".incident-proof").innerText();
   assert.match(proof, /server-c refused: it still had a leader\.[^]*server-c\.log:\d+\s[^]*rejecting vote request since we have a leader/);
-  await page.getByRole("img", { name: "05:04:00.702; no leader; server-a: asks for votes; server-b: stopped" }).waitFor();
+  await page.getByRole("img", { name: "05:04:00.702; no leader; server-a: asks for votes; server-b: unreachable" }).waitFor();
 });
 
 test("with the keyboard alone, a visitor goes through the events, watches a remedy, and comes back", async () => {
