@@ -18,7 +18,7 @@ for (const [name, old, changed, expected] of [
   ["3", "peer of peers", "peer in peers", /goes through the positions/],
   ["4", "votes.size", "votes.length", /votes is a set/],
   ["4", "votes.size", "votes.size()", /has no size\(\)/],
-  ["6", "log.slice(prevLogIndex + 1)", "log[prevLogIndex + 1:]", /list\.slice\(from, to\)/],
+  ["6", "log.slice(nextIndex[peer])", "log[prevLogIndex + 1:]", /list\.slice\(from, to\)/],
   ["7", "]?.term", "]", /An entry of log is an object/],
   ["10", "let n", "int n", /has no int\. .* let/],
   ["11", ">= lastIndex()", ">= lastIndex", /lastIndex is a function/],

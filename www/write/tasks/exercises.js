@@ -342,7 +342,7 @@ export const EXERCISES = [
     ],
     slips: [
       {
-        change: ["log.slice(prevLogIndex + 1)", "[log[prevLogIndex + 1]]"],
+        change: ["log.slice(nextIndex[peer])", "[log[nextIndex[peer]]]"],
         kinds: ["Misuse"],
         when: (_call, _failure, code) => /\bentries\s*[:=]\s*\[\s*log\[/.test(code),
         reply: tr("If the follower lacks nothing, there is no entry at that index. `log.slice` returns an empty list then."),
