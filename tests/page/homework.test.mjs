@@ -198,11 +198,11 @@ test("the checker names several tables instead of dropping one, and checks what 
 });
 
 test("in the site's own tab, a reload gives no second try, and another student begins anew", async () => {
-  const { page, errors } = await open("?scenario=log-three-of-five&for=4711&speed=1");
+  const { page, errors } = await open("?scenario=log-three-of-five&for=4711&speed=1", { firstVisit: true });
   await readOn(page);
   await page.locator(".quiz input").fill("77");
   await page.keyboard.press("Enter");
-  await page.waitForFunction(() => localStorage["raft-playground answers log-three-of-five 4711"]);
+  await shows(page, () => localStorage["raft-playground answers log-three-of-five 4711"]);
   await page.reload();
   await ready(page);
   await readOn(page);

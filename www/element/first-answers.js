@@ -32,7 +32,7 @@ export function withFirstAnswers(query, settings) {
  *
  * @param {HTMLElement} host
  * @param {Settings} settings
- * @param {() => string | undefined} lesson returns the name of the link's lesson, as long as that is open
+ * @param {() => string | undefined} lesson returns the name of the open one
  * @param {AbortSignal} signal
  */
 export function keepFirstAnswers(host, settings, lesson, signal) {

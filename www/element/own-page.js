@@ -25,8 +25,7 @@ export function actAsOwnPage(run, playground, app) {
   document.addEventListener("visibilitychange", () => document.hidden && save(), { signal });
 
   if (settings.site) {
-    const title = run.state?.scenario;
-    keepFirstAnswers(host, settings, () => (run.state?.scenario === title ? settings.lesson : undefined), signal);
+    keepFirstAnswers(host, settings, () => run.state?.scenario?.name, signal);
     const stop = followRoutes(app, {
       root: settings.folder,
       now: () => playground.session(),
