@@ -18,8 +18,8 @@ export const LEEWAY_US = 2_000;
  */
 export function checkRules(server, call) {
   checkStepDown(call);
-  if (!server.cluster.usesLegacyTopicCheck) checkOlderTerm(call);
   checkTimer(server, call);
+  if (!server.cluster.usesLegacyTopicCheck) checkOlderTerm(call);
   checkCommit(call);
   remarkOnReply(server, call);
   const { before, after, sent } = call;
