@@ -49,7 +49,10 @@ test("the hint has our solution, and the failed call leads to the learner's line
   const { output } = await write(page, "votedFor = candidateId;\nreturn true;");
   assert.match(output, /args[^]*You set votedFor in line 43\./);
   assert.deepEqual(await page.locator(".pane .line").allTextContents(), ["line 43"]);
-  assert.match((await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).output, /comes from your part\. Look at line 43\./);
+  assert.match(
+    (await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).output,
+    /comes from your part\. Look at line 43\./,
+  );
 });
 
 test("the given code unfolds without the solutions of later exercises, the dividers move, and all of Raft has all the height", async () => {
