@@ -28,7 +28,7 @@ const EVENTS_BEFORE_FIRST_CHECK: u64 = 10_000;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Doubt {
-    /// The same for all doubts of one kind, such as `IgnoredCommit`.
+    /// The name of this kind of doubt, such as `IgnoredCommit`.
     pub kind: &'static str,
     /// The line of the log that shows it, if one does.
     pub line: Option<u32>,

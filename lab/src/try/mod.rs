@@ -235,7 +235,9 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
     let is_success = first_failure.is_none();
     let mut saved = Vec::new();
     if let Some(failure) = first_failure {
-        let (seed, second, servers) = (failure.seed, failure.second, failure.attempt.outcome.setup.servers);
+        let seed = failure.seed;
+        let second = failure.second;
+        let servers = failure.attempt.outcome.setup.servers;
         let (shrunk, prints) = shrink_and_report(failure, options, &launch, platform, terminal);
         if let Some(faults) = second.map(SecondRun::description) {
             terminal.print(&format!("  This run has {servers} servers, and {faults}."));
@@ -286,7 +288,8 @@ fn shrink_and_report(
         terminal.print(&format!("  The run up to there: {}", report::save(seed, &attempt, platform)));
         return (attempt, prints);
     }
-    let (seconds, what) = (SHRINK_TIMEOUT.as_secs(), report::what_went_wrong(&attempt));
+    let seconds = SHRINK_TIMEOUT.as_secs();
+    let what = report::what_went_wrong(&attempt);
     // A second sentence only introduces the program's last lines.
     let headline = sanitize(what.lines().next().and_then(|line| line.split(". ").next()).unwrap_or_default());
     platform.announce(&format!(
@@ -297,7 +300,8 @@ fn shrink_and_report(
     let shrunk =
         guests::shorten(attempt, &|| deadline < platform.now() || platform.is_interrupted(), programs);
     report::print_failure(seed, &shrunk, terminal);
-    let (after, saved) = (shrunk.outcome.faults, report::save(seed, &shrunk, platform));
+    let after = shrunk.outcome.faults;
+    let saved = report::save(seed, &shrunk, platform);
     terminal.print(&format!("  Shortened from {before} faults and requests to {after}: {saved}"));
     let repeats = !platform.is_interrupted() && guests::repeats(&shrunk, programs);
     if platform.is_interrupted() {

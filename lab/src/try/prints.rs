@@ -57,7 +57,8 @@ mod tests {
 
     #[test]
     fn only_lines_for_the_author_are_kept_and_those_without_room_are_counted() {
-        let (mut prints, server) = (Prints::default(), ServerId::new(2));
+        let mut prints = Prints::default();
+        let server = ServerId::new(2);
         let message = r#"{"src": "n2", "dest": "n1", "body": {}}"#;
         for line in [r#"{"wait":0}"#, message, r#"stderr: {"server":2}"#, "stderr: hello", r#"{"term":1}"#] {
             prints.add(server, line, false);

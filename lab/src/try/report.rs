@@ -88,7 +88,8 @@ pub(super) fn print_prints(seed: u64, prints: &Prints, platform: &dyn Platform, 
     if prints.is_empty() {
         return;
     }
-    let (file, text) = (format!("seed-{seed}.txt"), prints.to_string());
+    let file = format!("seed-{seed}.txt");
+    let text = prints.to_string();
     terminal.print(&match platform.save(&file, &text) {
         Ok(()) => format!("What your program printed in seed {seed} is in {file}. It begins with:"),
         Err(why) => format!("Can't write {file}: {why}. In seed {seed}, your program first printed:"),

@@ -53,8 +53,10 @@ struct Case<'a> {
 
 /// Returns the first proven mistake, and the first doubt of each kind before it. Events from `end` on aren't checked.
 pub(super) fn check(run: &trace::Run, end: Option<Time>) -> (Option<Wrong>, Vec<Doubt>) {
-    let (history, unknown) = (History::new(run.trace.reports()), Seen::default());
-    let (mut servers, mut doubts) = (BTreeMap::<ServerId, Server<'_>>::new(), Vec::<Doubt>::new());
+    let history = History::new(run.trace.reports());
+    let unknown = Seen::default();
+    let mut servers = BTreeMap::<ServerId, Server<'_>>::new();
+    let mut doubts = Vec::<Doubt>::new();
     let restarts = run.faults.iter().filter(|(_, fault)| fault.starts_with("restart"));
     let restarts: Vec<Time> = restarts.map(|(at, _)| *at).collect();
     let restarts_before = |report: &Report| restarts.partition_point(|at| *at <= report.clock);
@@ -85,8 +87,16 @@ pub(super) fn check(run: &trace::Run, end: Option<Time>) -> (Option<Wrong>, Vec<
 }
 
 fn proven(Doubt { line, headline, detail, rule, .. }: Doubt, at: Time) -> Wrong {
-    let (detail, rule, section) = (detail.to_owned(), rule.name(), rule.section());
-    Wrong { at, line, headline, detail, rule, section, decision: None, guarantee: None }
+    Wrong {
+        at,
+        line,
+        headline,
+        detail: detail.to_owned(),
+        rule: rule.name(),
+        section: rule.section(),
+        decision: None,
+        guarantee: None,
+    }
 }
 
 impl Case<'_> {
@@ -179,7 +189,8 @@ impl Case<'_> {
         // An election may have begun between the reply and the logged state, so the term must be in an earlier state too.
         let was_in_term = !std::ptr::eq(*self.history.states(from, own).first()?, &handling.after);
         (was_in_term && request.term < own && letter.term < own).then(|| {
-            let (to, said) = (self.report.server, letter.term.0);
+            let to = self.report.server;
+            let said = letter.term.0;
             let headline = format!("{from} replies to {to} with `term` {said}, but is in term {}", own.0);
             let detail = "A reply has the current term, so that a sender that is behind can catch up.";
             let doubt = self.doubt("OutdatedReply", Rule::StaleTerms, headline, detail);
@@ -235,7 +246,8 @@ impl Case<'_> {
     fn wrong_entry(&self) -> Option<Doubt> {
         let Report { server, after, .. } = self.report;
         let leads = self.before.role == Some(SeenRole::Leader) && self.before.term == after.term;
-        let (last, term) = (last_index(after)?, after.term?);
+        let last = last_index(after)?;
+        let term = after.term?;
         (leads && last_index(self.before)? < last && term_at(after, last)? != term).then(|| {
             let headline = format!("{server} leads term {}, but appends an entry of another term", term.0);
             let detail = "An entry has the term in which the leader received its command.";
@@ -245,7 +257,9 @@ impl Case<'_> {
 
     /// "If votes received from majority of servers: become leader" (§5.2).
     fn ignored_majority(&self, ended: &ThisTerm) -> Option<Doubt> {
-        let (server, term, line) = (self.report.server, self.before.term?, ended.elected_in?);
+        let server = self.report.server;
+        let term = self.before.term?;
+        let line = ended.elected_in?;
         let has_led =
             self.history.states(server, term).iter().any(|state| state.role == Some(SeenRole::Leader));
         // It had a whole timeout to count the votes.

@@ -116,7 +116,9 @@ pub(super) fn late_reply(run: &trace::Run, failed: &Attempt) -> Option<String> {
     let (_, term) = *own.peek()?;
     own.take_while(|(_, own)| *own == term).find_map(|(report, _)| {
         let Message { from, letter, .. } = history.handled(report)?;
-        let (old, new, line) = (letter.term.0, term.0, report.line);
+        let old = letter.term.0;
+        let new = term.0;
+        let line = report.line;
         let effect = if mistake.is_some() { "seems to have counted" } else { "may have used" };
         (old < new && could_cause(from, &letter.says, report.after.role)).then(|| {
             format!(

@@ -80,7 +80,8 @@ impl Followers {
         if std::mem::replace(&mut self.commit, leader.commit) != leader.commit {
             self.all.values_mut().for_each(|follower| follower.uncommitted = Rounds::default());
         }
-        let (follower, covered) = (self.all.entry(peer).or_default(), last_new(prev_log_index, entries));
+        let follower = self.all.entry(peer).or_default();
+        let covered = last_new(prev_log_index, entries);
         let exchange = (prev_log_index, prev_log_index < covered, success);
         let is_up_to_date = success && last_index(leader).is_none_or(|last| last <= prev_log_index);
         if std::mem::replace(&mut follower.latest, exchange) != exchange || is_up_to_date {

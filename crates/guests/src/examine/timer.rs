@@ -144,7 +144,8 @@ fn postpones(
             return None;
         }
     }
-    let (pause, all) = (pause.as_millis(), REPEATS * pause.as_millis());
+    let pause = pause.as_millis();
+    let all = REPEATS * pause;
     Some(format!("it got such a request every {pause} ms, and started no election in {all} ms"))
 }
 
@@ -176,7 +177,8 @@ fn ignores_vote(
 ) -> Option<String> {
     let mut undisturbed = LoneServer::start(programs, server, first)?;
     undisturbed.wait(MAX_TIMEOUT)??;
-    let (due, margin) = (undisturbed.now.as_micros(), fraction(timeout, 16));
+    let due = undisturbed.now.as_micros();
+    let margin = fraction(timeout, 16);
     // With the same seed, the server chooses the same timeout again.
     let mut alone = LoneServer::start(programs, server, first)?;
     let is_quiet = alone.wait(Duration::from_micros(due.checked_sub(margin.as_micros())?))?.is_none();
