@@ -14,7 +14,7 @@ for (const [name, old, changed, expected] of [
   ["1", "votedFor = c", "votedfor = c", /The name is votedFor/],
   ["2", '"follower"', "follower", /needs quotes: "follower"/],
   ["2", "> currentTerm", "> this.currentTerm", /Write currentTerm instead of this\.currentTerm/],
-  ["3", "term: currentTerm", "term", /\{ term \} takes its value from a variable term/],
+  ["3", "term: currentTerm", "term", /\{ term \} needs a variable named term/],
   ["3", "peer of peers", "peer in peers", /goes through the positions/],
   ["4", "votes.size", "votes.length", /votes is a set/],
   ["4", "votes.size", "votes.size()", /has no size\(\)/],

@@ -51,7 +51,7 @@ test("the hint has our solution, and the failed call leads to the learner's line
   assert.deepEqual(await page.locator(".pane .line").allTextContents(), ["line 43"]);
   assert.match(
     (await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).output,
-    /comes from your part\. Look at line 43\./,
+    /made the provided code fail\. Look at line 43\./,
   );
 });
 

@@ -43,7 +43,7 @@ function unknownName({ word, isShorthand }, outline) {
   if (similar) return tr(`Capital letters matter. The name is \`${similar.name}\`.`);
   if (isShorthand)
     return tr(
-      `\`{ ${word} }\` takes its value from a variable \`${word}\`, and there is none here. Give the value after a colon: \`${word}: …\`.`,
+      `\`{ ${word} }\` needs a variable named \`${word}\`, but this function has none. Give the value after a colon: \`${word}: …\`.`,
     );
   return tr(
     `There is no variable \`${word}\` in this function. It can use only its own parameters and variables, and those at the top of the file.`,

@@ -244,7 +244,7 @@ function onInstalled(peer, args, reply) {
         change: ["  if (args.term !== currentTerm) return;", "  if (args.term !== currentTerm || !reply.success) return;"],
         kinds: ["SentAgain"],
         when: (_call, _failure, code) => code.includes("reply.success"),
-        reply: tr("This reply has only a `term`, and no `success`. If that term isn't higher, the follower has the snapshot."),
+        reply: tr("An InstallSnapshot reply has no `success`. If `reply.term` isn't higher than `currentTerm`, the snapshot is installed."),
       },
     ],
   },

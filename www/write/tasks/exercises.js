@@ -345,7 +345,9 @@ export const EXERCISES = [
         change: ["log.slice(nextIndex[peer])", "[log[nextIndex[peer]]]"],
         kinds: ["Misuse"],
         when: (_call, _failure, code) => /\bentries\s*[:=]\s*\[\s*log\[/.test(code),
-        reply: tr("If the follower lacks nothing, there is no entry at that index. `log.slice` returns an empty list then."),
+        reply: tr(
+          "If the follower is up to date, its `nextIndex` is past the end of `log`. Use `log.slice`, which then returns an empty list.",
+        ),
       },
     ],
   },

@@ -267,7 +267,7 @@ function withCallAndLines(explanation, { kind, lines: stack = [] }, call, file, 
   if (stack.length && !isWholeFile) {
     const changes = outline instanceof Outline ? outline.changesBehind(stack, editableLines) : [];
     const lines = changes.length ? changes : editableLines.slice(0, 1);
-    const where = tr(`The given code fails because of a value that comes from your part. Look at ${lineLinks(lines)}.`);
+    const where = tr(`Your code produced a value that made the provided code fail. Look at ${lineLinks(lines)}.`);
     return { ...explanation, where, callLabel, facts, lines };
   }
   const returnedNothing = !isWholeFile && call.isUndecided;

@@ -210,7 +210,7 @@ export async function mount(
     event.preventDefault();
     event.stopPropagation();
     if (!name) return;
-    const message = tr(`Write Raft doesn't open ${name}. To check a log, go to`);
+    const message = tr(`This page can't open ${name}. To check a log, go to`);
     fill(
       notice,
       make("p", {}, message, " ", ownRaftLink.cloneNode(true)),
