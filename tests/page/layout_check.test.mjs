@@ -90,6 +90,15 @@ test("on a phone, the layout check finds a server beside the wrong log, and butt
   ]);
 });
 
+test("on a phone, the layout check finds a label among the entries, and a paused message without its arc", async () => {
+  const { page } = await enter(site, screenNamed("phone 390x664"), { scenario: "log-replication" });
+  await page.evaluate(() => window.layoutCheck.step().then(window.layoutCheck.fitted));
+  await assertFinds(page, [
+    [".plate.tag { translate: 0 -30px }", /label in a row of the logs: “AppendEntries”/],
+    [".trail { translate: 40px }", /without its arc: a message/],
+  ]);
+});
+
 test("the layout check finds a label on the rim of a server, a disk that moves, and a question without its premise", async () => {
   const { page } = await enter(site, screenNamed("laptop 1366x650"), { scenario: "story-4-leader" });
   await assertFinds(page, [

@@ -29,6 +29,9 @@ pub const PREFIX: &str = "# focus ";
 /// The placeholder for the number of servers in a group's label.
 pub const COUNT: &str = "{count}";
 
+/// The most letters of a label that a narrow phone has room for.
+pub const MAX_LABEL: usize = 30;
+
 /// All `# focus` comments of a scenario.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]

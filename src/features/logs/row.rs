@@ -5,7 +5,7 @@ use player::account::NextIndex;
 use player::argument::Argument;
 use player::names::{Names, label};
 use player::sight::Sight;
-use player::{Commits, LogCell};
+use player::{Commits, LogCell, Named};
 use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
 use scenario::focus::Variable;
@@ -207,7 +207,9 @@ pub(super) fn hides_commits(player: &Player) -> bool {
 /// The last index that a server knows to be committed; `None` while that would give away the answer to a question.
 fn known(host: &Host, player: &Player) -> Option<u64> {
     // A crashed server's entries are still drawn as committed, unless the step is about the commitIndex that the crash erased.
-    if host.server().is_none() && player.named().has_variable(Variable::CommitIndex) {
+    let is_subject =
+        |named: Named| named.has_variable(Variable::CommitIndex) && named.servers.contains(host.id());
+    if host.server().is_none() && is_subject(player.named()) {
         return Some(0);
     }
     (!hides_commits(player)).then(|| Commits::of(&player.run).known_at(host).0)

@@ -155,12 +155,8 @@ impl Label {
             let dots = counter.width(layout.font_size);
             plates.extend(self.forms.iter().map(|words| Plate::line(words, layout).indented(dots)));
         }
-        plates.extend(self.forms.iter().map(|words| Plate::line([self.tone.sign(), words].concat(), layout)));
-        // In the column layout, labels share their space with the servers' logs. Next to a long log, a refusal may only have room for the
-        // word *No*.
-        if layout.shape == Shape::Column && self.tone == Tone::No && self.anchor.servers().len() == 2 {
-            plates.push(Plate::line([self.tone.sign(), translated("No")].concat(), layout));
-        }
+        let forms = self.forms.iter().cloned().chain(self.forms.last().and_then(|words| shortened(words)));
+        plates.extend(forms.map(|words| Plate::line([self.tone.sign(), &words].concat(), layout)));
         plates
     }
 
@@ -176,6 +172,14 @@ impl Label {
         // Screen readers get the same facts from the headline, the servers and the links.
         html! { <g {class} transform={translate(at)} aria-hidden="true">{ plate.draw() }{ dots }</g> }
     }
+}
+
+/// The beginning of an author's label that is longer than the manual allows, for a picture that has no room for all of it.
+pub(super) fn shortened(words: &str) -> Option<String> {
+    const KEPT: usize = 18;
+    let starts = words.char_indices().map(|(end, _)| &words[..end]);
+    let kept = starts.take_while(|start| language::width(start) <= KEPT).last()?;
+    (language::width(words) > scenario::focus::MAX_LABEL).then(|| [kept, "…"].concat())
 }
 
 impl Counter {
@@ -292,7 +296,11 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         let found = fits.iter().find_map(|fit| {
             plates.iter().find_map(|plate| Some((plate, find_room(anchor, plate.size, *fit, &mut crowded)?)))
         });
-        let Some((plate, (at, server))) = found else { continue };
+        let Some((plate, (at, server))) = found else {
+            let plate = plates.last().filter(|_| layout.shape == Shape::Column);
+            placed.labels.extend(plate.and_then(|plate| below_rows(label, anchor, plate, &mut crowded)));
+            continue;
+        };
         different.extend(is_new.then(|| (&label.forms[0], plate.clone())));
         if let (Anchor::Flight { id, .. }, None, Some(_)) = (label.anchor, server, way) {
             placed.flights.push((id, plate.clone()));
@@ -306,23 +314,33 @@ pub(crate) fn place(labels: &[Label], reliance: Reliance, taken: usize, space: &
         if let (Anchor::Flight { .. }, Some(link)) = (label.anchor, link) {
             placed.lines.push(arrow(label.tone.class(), link));
         }
-        placed.lines.extend(server.and_then(|server| pointer(server, link, area, layout)));
+        placed.lines.extend(server.map(|server| pointer(server, link, area, layout)));
     }
     placed
 }
 
-/// The short line that connects a label to its server or its link. A label in the same row as its server's log needs no line.
-fn pointer(server: ServerId, link: Option<Trajectory>, area: Rect, layout: Layout) -> Option<Html> {
+/// Draws a label that has no room between the rows of the column layout. It stands below the last row, and begins with its server's name.
+fn below_rows(label: &Label, anchor: Anchor, plate: &Plate, space: &mut Space) -> Option<Html> {
+    let layout = space.layout;
+    let server = match anchor.way() {
+        Some([Endpoint::Server(sender), _]) => sender,
+        _ => anchor.servers().iter().next()?,
+    };
+    let plate = Plate::line(tr!("{}: {}", server, plate.words), layout);
+    let at = space.place(&layout.places_below_rows(plate.size))?;
+    Some(label.draw(&plate, at, layout.font_size))
+}
+
+/// The short line that connects a label to its server or its link.
+fn pointer(server: ServerId, link: Option<Trajectory>, area: Rect, layout: Layout) -> Html {
     let position = layout.position(server);
-    let start = link.filter(|_| layout.shape != Shape::Column).map_or(position, |link| link.at(350));
-    let end = area.inflated(-layout.clearance()).nearest(start);
-    if layout.shape != Shape::Column {
-        return Some(html! { <path class="pointer" d={Trajectory::between(start, end, 0.0).path()} /> });
-    }
-    // In the column layout, the connecting line runs through the gap between two servers' logs.
-    let corner = vector(layout.shape.clearance(), area.center.y);
-    let path = format!("M{start}L{corner}H{}", px(end.x));
-    (area.center.y != position.y).then(|| html! { <path class="pointer" d={path} /> })
+    let path = if layout.shape == Shape::Column {
+        layout.line_to_label(position, area)
+    } else {
+        let start = link.map_or(position, |link| link.at(350));
+        Trajectory::between(start, area.inflated(-layout.clearance()).nearest(start), 0.0).path()
+    };
+    html! { <path class="pointer" d={path} /> }
 }
 
 /// Reserves a position for a label. Returns the label's center and, if the label is next to a server, that server.

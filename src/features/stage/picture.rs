@@ -77,6 +77,8 @@ pub(crate) struct PictureView {
     losses: Vec<LossView>,
     flows: String,
     is_moving: bool,
+    /// Whether every message has an arrow, because the messages stand still and no link shows their way.
+    has_arcs: bool,
     chain: Html,
 }
 
@@ -158,8 +160,7 @@ pub(super) fn background_in(layout: Layout, focus: StageFocus, inputs: StageInpu
     } else {
         clients::wires(&focus.labels, layout, inputs)
     };
-    space
-        .set_lines(ways.iter().flat_map(|way| way.points()).chain(partition.tears.iter().copied()).collect());
+    space.set_lines(ways.iter().flat_map(|way| way.points()).collect(), &partition.tears);
     let mut offers = offers::place(&mut space, inputs);
     offers.extend(partition.buttons);
     let you = clients::YouButton::of(layout, inputs);
@@ -202,7 +203,11 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
     let mut messages =
         flights::place(&mut space, &background.placed.flights, &background.focus.messages, inputs);
     let is_quiet = |(message, _): &(MessageView, Placement)| message.look == Look::Quiet;
-    if inputs.is_read() && messages.iter().filter(|message| is_quiet(message)).count() > MAX_GRAY_DOTS {
+    // A dot that stands still is only recognized as a message if it lies on a line.
+    let has_links = layout.shape.is_ring() && !background.hides_idle_links;
+    if inputs.is_read()
+        && (!has_links || messages.iter().filter(|message| is_quiet(message)).count() > MAX_GRAY_DOTS)
+    {
         messages.retain(|message| !is_quiet(message));
     }
     PictureView {
@@ -214,6 +219,7 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
         messages,
         losses: losses::losses(inputs, &mut space),
         is_moving: inputs.player.is_playing(),
+        has_arcs: !layout.shape.is_ring() && (inputs.is_arranged() || !inputs.player.is_moving()),
         flows: match inputs.motion.traffic {
             Some(traffic) if !inputs.is_plain() => traffic.flows(layout),
             _ => String::new(),
@@ -248,7 +254,9 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     };
     let arrow_of = |(message, _): &(MessageView, Placement)| {
         let packet = &message.flight.packet;
-        message.plate().map(|_| arrow(message.kind.tone().class(), layout.arrow(packet.from(), packet.to())))
+        let class = if message.look == Look::Quiet { Some("works") } else { message.kind.tone().class() };
+        (view.has_arcs || message.plate().is_some())
+            .then(|| arrow(class, layout.arrow(packet.from(), packet.to())))
     };
     let message = |(message, at): &(MessageView, Placement)| {
         let drawing = memo(draw_message, (message.clone(), on.clone()));

@@ -10,7 +10,7 @@ use super::needs::needs;
 use super::servers::plain;
 use super::{clients, facts, focus, shop};
 use crate::features::prelude::*;
-use crate::features::shared::plan::{LogsPlan, StagePlan};
+use crate::features::shared::plan::StagePlan;
 use crate::ui::point::{Rect, Vector, vector};
 
 /// Extends `plan` so that the layout has room for everything that the player's current step shows.
@@ -105,8 +105,8 @@ fn groups(plan: &StagePlan, Needs { servers, .. }: Needs) -> Vec<ServerSet> {
 /// Draws the ticket shop and the panel that lists durations and options. Reserves space for both, and for the logs, so that no label covers
 /// them.
 pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
-    if let Some(logs) = inputs.room.rows.filter(|_| space.layout.shape == Shape::Column) {
-        reserve_logs(logs, space, inputs);
+    if space.layout.shape == Shape::Column {
+        reserve_logs(space, inputs);
     }
     let facts = focus::facts::of_step(inputs);
     let area = facts::area(&facts, space.layout);
@@ -114,21 +114,14 @@ pub(super) fn scenery(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     html! { <>{ shop::draw(space, inputs) }{ has_facts.then(|| facts::draw(&facts, space.layout)) }</> }
 }
 
-/// Reserves the space of the logs, so that labels don't cover them. The logs are a separate table underneath the picture, so their widths
-/// have to be calculated from the number of columns in `plan`.
-fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
+/// Reserves the space of the logs, which are a separate table underneath the picture, so that labels don't cover them.
+fn reserve_logs(space: &mut Space, inputs: StageInputs<'_>) {
     let (player, layout) = (inputs.player, space.layout);
     let hosts = inputs.run.world().hosts();
     let pointers = player.pointers();
-    let has_outgrown = hosts.iter().any(|host| plan.columns < host.log().last_index().0);
     let has_desk = player.deciding_as().is_some();
-    let argument = inputs.argument();
-    let is_full = has_outgrown || argument.values.is_some();
-    // The column that shows the state machines' values takes about a fifth of the log table's width.
-    let share = if plan.has_values { 0.8 } else { 1.0 };
     for host in hosts {
-        let filled = host.log().last_index().0 as f64 / plan.columns.max(1) as f64;
-        space.reserve(layout.cells(host.id(), if is_full { 1.0 } else { share * filled }));
+        space.reserve(layout.cells(host.id()));
         if pointers.iter().any(|pointer| pointer.server == host.id()) {
             space.reserve(layout.below_cells(host.id()).inflated(-2.0));
         }
@@ -136,7 +129,7 @@ fn reserve_logs(plan: &LogsPlan, space: &mut Space, inputs: StageInputs<'_>) {
     if let Some(last) = layout.servers.iter().last().filter(|_| below_logs_px(player) > 0) {
         space.reserve(layout.below_rows(last, below_logs_px(player).into()));
     }
-    let Some(first) = hosts.first().map(|host| layout.cells(host.id(), 1.0)) else { return };
+    let Some(first) = hosts.first().map(|host| layout.cells(host.id())) else { return };
     // Reserve the row of indexes above the first log. When the reader acts as a server, a panel with that server's state replaces the logs,
     // so reserve the whole area of the logs.
     let bottom = if has_desk { layout.column.min().y } else { first.min().y };

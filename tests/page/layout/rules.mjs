@@ -415,6 +415,27 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     }
   }
 
+  /** In the rows, a label at the height of a log would look like an entry. */
+  function labelsStandBetweenRows() {
+    const cells = sight.shown(".logs [data-log] > td:is(.cell, .none)").map(sight.boxOf);
+    for (const plate of sight.shown(".in-rows .plate:not(.bare) > rect.box")) {
+      const box = sight.boxOf(plate);
+      const depth = Math.max(0, ...cells.map((cell) => sight.overlap(box, { ...cell, right: Infinity })));
+      addBeyond(sight.SLACK, depth, `label in a row of the logs: “${plate.parentElement.textContent}”`);
+    }
+  }
+
+  /** In the rows, no link shows where a dot is going. */
+  function pausedMessagesHaveArcs() {
+    const isOn = (arc, { x, y }) =>
+      Array.from({ length: 101 }, (_, part) =>
+        arc.getPointAtLength((part / 100) * arc.getTotalLength()).matrixTransform(arc.getScreenCTM()),
+      ).some((point) => Math.hypot(point.x - x, point.y - y) < 5);
+    for (const dot of playground.state.playing ? [] : sight.shown(".in-rows .msg > circle.box")) {
+      if (!all(".in-rows .trail").some((arc) => isOn(arc, sight.middle(sight.boxOf(dot))))) add("without its arc: a message");
+    }
+  }
+
   // ── Large screens ──
 
   function questionIsLargest() {
@@ -525,6 +546,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
     if (one(".led") && !screen.presents) textIsForReading();
     if (one(".planned") && mode() === "task") buttonsFollowTheirInstruction();
     if (one(".planned")) serversHeadTheirLogs();
+    labelsStandBetweenRows();
+    pausedMessagesHaveArcs();
     if (mode() === "asked" && screen.presents) questionIsLargest();
     if (mode() === "welcome" && LARGE_START.width <= innerWidth) startPageFillsTheWindow();
   }

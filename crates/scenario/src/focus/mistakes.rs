@@ -5,7 +5,7 @@ use language::tr;
 
 use super::keywords::FORMS;
 use super::names::MESSAGES;
-use super::{Comments, Keyword, Need, PREFIX, Variable, Word};
+use super::{Comment, Comments, Focus, Keyword, MAX_LABEL, Mark, Need, PREFIX, Target, Variable, Word};
 use crate::{Failure, nearest};
 
 const ACTORS: [&str; 2] = ["leader", "candidate"];
@@ -32,13 +32,32 @@ pub(super) enum Mistake {
 }
 
 impl Comments {
-    /// A warning for each comment or word that was ignored, with the reason.
+    /// A warning for each comment or word that was ignored, with the reason, and for each label that is too long.
     #[must_use]
     pub fn warnings(&self) -> Vec<Failure> {
         let warning =
             |(line, mistake): &(u32, Mistake)| Some(Failure { line: *line, message: mistake.words()? });
-        self.mistakes.iter().filter_map(warning).take(MAX_WARNINGS).collect()
+        let long_labels = self.of_steps.iter().filter_map(too_long);
+        self.mistakes.iter().filter_map(warning).chain(long_labels).take(MAX_WARNINGS).collect()
     }
+}
+
+/// The warning about a label in the picture that a phone has to shorten. Notes and bars below the cluster have a whole line.
+fn too_long(Comment { line, focus, .. }: &Comment) -> Option<Failure> {
+    let label = match focus {
+        Focus::Label(targets, label) if matches!(targets[..], [Target::One(_) | Target::Message(..), ..]) => {
+            label
+        }
+        Focus::Mark(Mark::Group(_) | Mark::Value(..), Some(label)) => label,
+        _ => return None,
+    };
+    let message = || {
+        tr!(
+            "a phone shortens this label: keep it to {} letters, and put the rest into the sentence",
+            MAX_LABEL
+        )
+    };
+    (language::width(&label.words) > MAX_LABEL).then(|| Failure { line: *line, message: message() })
 }
 
 impl Mistake {

@@ -243,7 +243,7 @@ fn an_entry_that_is_named_by_its_value_stands_out_and_only_a_mark_shows_the_valu
     assert_eq!((&by_value.rows[0].named[..], by_value.argument.values), (&[2][..], None));
     let by_mark = table(&at_end(&format!("{AHEAD}; crash S3; restart S3; say Look.; # focus value S3 x")));
     let values: Vec<_> = by_mark.argument.values.unwrap().all.into_iter().map(|value| value.words).collect();
-    assert_eq!(values, ["x = 2", "x = 1", "no x"]);
+    assert_eq!(values, ["x = 2", "x = 1", "x not applied yet"]);
 }
 
 #[test]

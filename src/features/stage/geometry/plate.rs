@@ -20,7 +20,11 @@ pub(crate) struct Plate {
 
 impl Plate {
     pub(crate) fn line(words: impl Into<String>, layout: Layout) -> Plate {
-        Plate::sized(words, layout.font_size)
+        let mut plate = Plate::sized(words, layout.font_size);
+        if layout.shape == Shape::Column {
+            plate.size.y = plate.size.y.min(layout.max_plate_height());
+        }
+        plate
     }
 
     pub(crate) fn sized(words: impl Into<String>, font_size: f64) -> Plate {
@@ -49,7 +53,7 @@ impl Plate {
         html! {
             <>
                 { rectangle("box", Rect::new(ORIGIN, self.size), CORNER) }
-                <text x={px(self.indent / 2.0)} y={px(BASELINE * self.font_size)}>{ &self.words }</text>
+                <text direction={crate::words::direction(&self.words)} x={px(self.indent / 2.0)} y={px(BASELINE * self.font_size)}>{ &self.words }</text>
             </>
         }
     }

@@ -6,9 +6,8 @@
 use super::clients::ClientStyle;
 use super::fit::Needs;
 use super::layout::{BODY, Layout, Shape};
-use super::lettering::plate_height;
 use crate::features::prelude::*;
-use crate::ui::point::{Rect, Vector, vector};
+use crate::ui::point::{Rect, Vector, px, vector};
 
 /// `HEAD_PX` is the space above the first row, for the log indexes. `TAIL_PX` is the space below the last row, for markers such as
 /// commitIndex. Both are in pixels.
@@ -21,6 +20,7 @@ const CELLS_PX: f64 = 88.0;
 const MAX_RADIUS_PX: f64 = 27.0;
 /// The vertical gap between two logs. The gap is high enough for a label.
 const GAP_PX: f64 = 26.0;
+const MIN_LABEL_PX: f64 = 15.0;
 const CELL_PX: (f64, f64) = (20.0, 44.0);
 
 impl Needs {
@@ -58,20 +58,33 @@ impl Layout {
         self.centers[1].y - self.centers[0].y
     }
 
-    /// The area of a server's log cells. `part` is the fraction of the table's width to include.
-    pub(crate) fn cells(&self, server: ServerId, part: f64) -> Rect {
+    /// The area of a server's log cells, including the empty ones. No label may lie there, because it would look like an entry.
+    pub(crate) fn cells(&self, server: ServerId) -> Rect {
         let unit = self.unit_of_rows();
         let left = (CELLS_PX - SERVERS_PX) * unit;
-        let height = (self.pitch() / unit - GAP_PX).clamp(CELL_PX.0, CELL_PX.1) * unit;
-        let width = part * (self.view.max().x - left);
-        Rect::new(vector(left + width / 2.0, self.position(server).y), vector(width, height))
+        let width = self.view.max().x - left;
+        Rect::new(
+            vector(left + width / 2.0, self.position(server).y),
+            vector(width, self.pitch() - self.gap()),
+        )
+    }
+
+    /// The height of the gap between two logs.
+    fn gap(&self) -> f64 {
+        let unit = self.unit_of_rows();
+        self.pitch() - (self.pitch() / unit - GAP_PX).clamp(CELL_PX.0, CELL_PX.1) * unit
+    }
+
+    /// The height of the highest label. A label gives up its padding to fit between two logs.
+    pub(super) fn max_plate_height(&self) -> f64 {
+        let unit = self.unit_of_rows();
+        (self.gap() - unit).max(MIN_LABEL_PX * unit)
     }
 
     /// The strip below a server's log cells. Labels can use this strip unless markers such as commitIndex are drawn there.
     pub(crate) fn below_cells(&self, server: ServerId) -> Rect {
-        let cells = self.cells(server, 1.0);
-        let size = vector(cells.size.x, plate_height(self.font_size));
-        Rect::new(cells.center + vector(0.0, (cells.size.y + size.y) / 2.0 + 1.0), size)
+        let cells = self.cells(server);
+        Rect::new(cells.center + vector(0.0, self.pitch() / 2.0), vector(cells.size.x, self.gap()))
     }
 
     /// The area at the bottom of the log table. It begins half a row below the `last` server, and is `height_px` pixels high.
@@ -80,21 +93,26 @@ impl Layout {
         Rect::new(vector(self.view.center.x, self.position(last).y + (self.pitch() + size.y) / 2.0), size)
     }
 
-    /// The possible positions for a server's label, from left to right: first in the server's own row, and then below or above its log
-    /// cells.
-    pub(crate) fn places_in_row(&self, server: ServerId, size: Vector) -> Vec<Rect> {
+    /// The possible positions for a label below a server's log (`side` is 1) or above it (`side` is −1), from left to right.
+    pub(crate) fn places_in_gap(&self, server: ServerId, side: f64, size: Vector) -> Vec<Rect> {
         const STEPS: u32 = 16;
-        let cells = self.cells(server, 1.0);
-        let aside = (cells.size.y + size.y) / 2.0 + 1.0;
-        let step = (cells.size.x - size.x - 2.0) / f64::from(STEPS);
-        let place = |y: f64, index: u32| {
-            Rect::new(
-                vector(cells.min().x + size.x / 2.0 + f64::from(index) * step, cells.center.y + y),
-                size,
-            )
-        };
-        let in_row = (0..=STEPS).map(|index| place(0.0, index));
-        let in_gaps = (0..=STEPS).flat_map(|index| [aside, -aside].map(|y| place(y, index)));
-        in_row.chain(in_gaps).collect()
+        const MARGIN: f64 = 8.0;
+        let cells = self.cells(server);
+        let height = self.gap().clamp(size.y + 1.0, size.y + MARGIN);
+        let first =
+            vector(cells.min().x + size.x / 2.0, cells.center.y + side * (cells.size.y + height) / 2.0);
+        let step = (cells.size.x - size.x - MARGIN) / f64::from(STEPS);
+        (0..=STEPS).map(|index| Rect::new(first + vector(f64::from(index) * step, 0.0), size)).collect()
+    }
+
+    /// The possible positions for a label below the last log. There is room even if the rows are too close together for a label.
+    pub(crate) fn places_below_rows(&self, size: Vector) -> Vec<Rect> {
+        self.servers.iter().last().map(|last| self.places_in_gap(last, 1.0, size)).unwrap_or_default()
+    }
+
+    /// The path from the rim of the server at `center` through the gap to its label.
+    pub(crate) fn line_to_label(&self, center: Vector, label: Rect) -> String {
+        let corner = vector(BODY, label.center.y);
+        format!("M{}L{corner}H{}", center + (corner - center).unit() * BODY, px(label.min().x))
     }
 }

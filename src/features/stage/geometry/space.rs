@@ -14,6 +14,8 @@ pub(crate) struct Space {
     taken: Vec<Rect>,
     /// Points along the lines that labels should not cover.
     lines: Rc<[Vector]>,
+    /// The corners of the zigzag lines that mark partitions. `lines` has them, too.
+    tears: Rc<[Vector]>,
 }
 
 /// When a label is placed along a path, this is the distance between the positions that are tried, in thousandths of the path.
@@ -25,7 +27,7 @@ impl Space {
 
     /// A space in which only the servers take up room.
     pub(crate) fn without_clients(layout: Layout) -> Space {
-        Space { layout, taken: Vec::new(), lines: Rc::new([]) }
+        Space { layout, taken: Vec::new(), lines: Rc::new([]), tears: Rc::new([]) }
     }
 
     pub(crate) fn new(layout: Layout) -> Space {
@@ -57,12 +59,18 @@ impl Space {
         self.taken.push(area);
     }
 
-    /// Records the lines that labels should not cover, as points along those lines. `points` must contain the points of the lines that
-    /// connect clients to servers, and of the zigzag lines that mark partitions. This function adds points for the links inside the ring of
-    /// servers.
-    pub(crate) fn set_lines(&mut self, mut points: Vec<Vector>) {
+    /// Records the lines that labels should not cover. `points` are on the lines that connect clients to servers, and `tears` on the zigzag
+    /// lines that mark partitions. This function adds points for the links inside the ring of servers.
+    pub(crate) fn set_lines(&mut self, mut points: Vec<Vector>, tears: &[Vector]) {
         points.extend(self.layout.points_inside_ring());
+        points.extend(tears);
         self.lines = points.into();
+        self.tears = tears.into();
+    }
+
+    /// Whether a label in `area` leaves the zigzag lines of partitions visible.
+    pub(crate) fn is_off_tears(&self, area: Rect) -> bool {
+        self.tears.iter().all(|point| area.distance(*point) > 0.0)
     }
 
     /// Whether `area` is clear of the lines in the picture that labels should not cover (see `set_lines`).
@@ -122,7 +130,9 @@ impl Space {
     /// Reserves the first free position next to a server, and returns its center.
     pub(crate) fn beside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
         if self.layout.shape == Shape::Column {
-            return self.place(&self.layout.places_in_row(server, size));
+            let places = [1.0, -1.0].map(|side| self.layout.places_in_gap(server, side, size)).concat();
+            let clear: Vec<Rect> = places.iter().copied().filter(|area| self.is_off_tears(*area)).collect();
+            return self.place(&clear).or_else(|| self.place(&places));
         }
         self.place(&self.around(server, size, Space::BESIDE, &|area| self.belongs_to(server, area)))
     }

@@ -7,7 +7,7 @@ use super::DrawnMarks;
 use super::outline::{self, Outline};
 use crate::features::prelude::*;
 use crate::features::stage::geometry::{Plate, Shape, Space};
-use crate::features::stage::label::{Counter, Tone, most_at_a_step};
+use crate::features::stage::label::{Counter, Tone, most_at_a_step, shortened};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
 /// Draws an outline and a label for each group of servers. `written` is the number of other labels that the lesson's author wrote for the
@@ -28,10 +28,10 @@ pub(super) fn draw(argument: &Argument, written: usize, space: &mut Space) -> Dr
         );
         let tone = Tone::of(group.is_majority);
         let own = Some(servers.difference(shared)).filter(|own| !own.is_empty()).unwrap_or(servers);
-        // Groups that aren't marked as a majority (✓) or a minority (✕) all have the same color. To tell two such groups apart, the second
-        // outline is dashed.
-        let is_dashed =
-            tone == Tone::Neutral && argument.groups[..rank].iter().any(|other| other.is_majority.is_none());
+        // The second outline is dashed if it could be confused with the first one, because both are black or because they overlap.
+        let is_dashed = rank > 0 && !shared.is_empty()
+            || tone == Tone::Neutral
+                && argument.groups[..rank].iter().any(|other| other.is_majority.is_none());
         let look = classes!(tone.class(), is_dashed.then_some("dashed"));
         if labels.len() < most_at_a_step(layout) {
             labels.extend(label(group, look.clone(), &outline, own, space));
@@ -66,19 +66,19 @@ fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space:
     let counter = group.dots.map(|(count, total)| Counter { term: Term::ZERO, count, total });
     let with_dots = |words: &String| Some(Plate::line(words, layout).indented(counter?.width(em)));
     let with_sign = |words: &String| Plate::line([tone.sign(), words].concat(), layout);
-    let plates =
-        || group.words.iter().flat_map(|words| with_dots(words).into_iter().chain([with_sign(words)]));
+    let forms = || group.words.iter().cloned().chain(group.words.last().and_then(|words| shortened(words)));
+    let plates = || forms().flat_map(|words| with_dots(&words).into_iter().chain([with_sign(&words)]));
     // A label that is nearer to a server outside the group seems to describe that server, so prefer a shorter label in a better position.
     let distance = |area: Rect, servers: ServerSet| {
         servers.iter().map(|server| area.distance(layout.position(server))).fold(f64::MAX, f64::min)
     };
     let outside = layout.servers.difference(group.servers);
-    let is_clear = |area: &Rect| !layout.shape.is_ring() || distance(*area, own) <= distance(*area, outside);
+    let is_near = |area: Rect| !layout.shape.is_ring() || distance(area, own) <= distance(area, outside);
     let mut tries =
         [true, false].into_iter().flat_map(|is_strict| plates().map(move |plate| (plate, is_strict)));
     let (plate, at) = tries.find_map(|(plate, is_strict)| {
         let mut places = places(plate.size, group, outline, own, space);
-        places.retain(|area| !is_strict || is_clear(area));
+        places.retain(|area| !is_strict || is_near(*area) && space.is_off_tears(*area));
         Some((plate, space.place(&places)?))
     })?;
     let dots = counter.filter(|_| plate.indent > 0.0).map(|counter| counter.draw(-plate.size.x / 2.0, em));
@@ -91,20 +91,19 @@ fn places(size: Vector, group: &Group, outline: &Outline, own: ServerSet, space:
     let layout = space.layout;
     let inside = layout.view.inflated(-1.0);
     if layout.shape == Shape::Column {
-        // The label goes on one of the outline's right corners, or else in a server's row or between two rows.
-        let on_corner = |&(corner, outward): &(Vector, Vector)| {
-            [0.0, 0.25]
-                .map(|shift| Rect::new(corner - vector(size.x / 2.0, 0.0) + outward * (shift * size.y), size))
-        };
-        let in_rows = own.iter().flat_map(|server| layout.places_in_row(server, size));
-        let on_corners = outline.rim.iter().flat_map(on_corner);
-        // If two groups overlap, a label on a corner of an outline could belong to either group. So prefer a position in the row of a
-        // server that is only in this group.
-        return if own == group.servers {
-            on_corners.chain(in_rows).collect()
-        } else {
-            in_rows.chain(on_corners).collect()
-        };
+        // The label goes to the right end of a gap. A gap at the edge of the outline may belong to another group, too, so gaps inside the
+        // outline come first.
+        let mut places = Vec::new();
+        for (servers, is_inside) in [(own, true), (own, false), (group.servers, false)] {
+            for (server, side) in servers.iter().flat_map(|server| [(server, 1.0), (server, -1.0)]) {
+                let neighbor = layout.position(server) + vector(0.0, side * layout.pitch());
+                if !is_inside || layout.distance(neighbor, group.servers) < 1.0 {
+                    places.extend(layout.places_in_gap(server, side, size).into_iter().rev());
+                }
+            }
+        }
+        places.extend(layout.places_below_rows(size).into_iter().rev());
+        return places;
     }
     let on_rim = |&(point, outward): &(Vector, Vector)| {
         let reach = (outward.x * size.x).abs() + (outward.y * size.y).abs();

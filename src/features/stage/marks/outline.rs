@@ -123,7 +123,7 @@ fn boxes(servers: ServerSet, inset: f64, layout: Layout) -> Outline {
         }
         if layout.shape == Shape::Column && layout.seat(server) == 0 {
             // Extend the box upward, so that its edge doesn't cross the indexes above the first log.
-            let top = layout.cells(server, 1.0).min().y - 1.9 * layout.font_size;
+            let top = layout.cells(server).min().y - 1.9 * layout.font_size;
             area =
                 area.joined(Rect::new(vector(area.center.x, top.max(layout.view.min().y - INSET)), ORIGIN));
         }

@@ -27,8 +27,11 @@ pub(super) fn draw(comparison: &Comparison, space: &mut Space) -> Option<(Html, 
     let sides = if is_reversed { [second, first] } else { [first, second] };
     let plates = sides.map(|side| Plate::line(format!("{} {}", side.server, side.words), layout));
     let row = vector(plates[0].size.x + SIGN * em + plates[1].size.x, plates[0].size.y);
-    let label =
-        comparison.label.as_ref().filter(|_| !layout.is_phone).map(|words| Plate::line(words, layout));
+    let label = comparison
+        .label
+        .as_ref()
+        .filter(|_| !layout.is_phone && layout.shape != Shape::Column)
+        .map(|words| Plate::line(words, layout));
     let below = label.as_ref().map_or(vector(0.0, 0.0), |label| label.size);
     let size = vector(row.x.max(below.x), row.y + below.y);
     let center = space.place(&places(sides, size, space))? - vector(0.0, below.y / 2.0);
@@ -61,9 +64,11 @@ fn places(sides: [&Side; 2], size: Vector, space: &Space) -> Vec<Rect> {
     let layout = space.layout;
     let [one, other] = sides.map(|side| layout.position(side.server));
     if layout.shape == Shape::Column {
-        let between = vector(layout.cells(sides[0].server, 1.0).center.x, one.towards(other, 0.5).y);
-        let in_rows = sides.iter().flat_map(|side| layout.places_in_row(side.server, size));
-        return [Rect::new(between, size)].into_iter().chain(in_rows).collect();
+        let downward = if one.y < other.y { 1.0 } else { -1.0 };
+        let gaps = [(0, downward), (1, -downward), (0, -downward), (1, downward)];
+        let in_gaps =
+            gaps.into_iter().flat_map(|(index, side)| layout.places_in_gap(sides[index].server, side, size));
+        return in_gaps.chain(layout.places_below_rows(size)).collect();
     }
     let middle = one.towards(other, 0.5);
     let across = (other - one).turned();

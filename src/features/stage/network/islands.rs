@@ -48,7 +48,7 @@ pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs
     if layout.shape == Shape::Column
         && let Some(you) = inputs.player.deciding_as()
     {
-        let edge = layout.cells(you, 1.0).min().x - tears::TOOTH;
+        let edge = layout.cells(you).min().x - tears::TOOTH;
         tears.iter_mut().for_each(|tear| tear.corners.retain(|corner| corner.x < edge));
     }
     let buttons = if inputs.controls.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };

@@ -113,6 +113,8 @@ fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
         // with the words *old* and *new*. Omit the server's note in such a scenario, because the same words would suggest that this server
         // has that entry.
         _ if inputs.player.names().are_given() => {}
+        // A lesson outlines both lists, and the rows of a phone have no room to repeat that.
+        _ if inputs.room.rows.is_some() => {}
         (true, true) => notes.push(tr!("old + new")),
         (true, false) => notes.push(tr!("old")),
         (false, true) if membership.is_joint() => notes.push(tr!("new")),

@@ -11,7 +11,7 @@ use crate::features::shared::classes::{committed_class, term_class};
 use crate::features::stage::focus::split_vote;
 use crate::features::stage::geometry::{ClientStyle, Layout, Plate, Shape, Space};
 use crate::features::stage::inputs::{Contents, StageInputs};
-use crate::ui::point::{Vector, translate, vector};
+use crate::ui::point::{ORIGIN, Rect, Vector, translate, vector};
 
 /// Draws the label that a server keeps when its role changes. For beginners, the label shows the values that the server has stored. For
 /// other readers, it shows what is unusual about the server.
@@ -40,6 +40,18 @@ fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
     Some(at - space.layout.position(server))
 }
 
+/// Draws a label at `at`, which is relative to its server. Between two rows, a line shows which server it belongs to.
+fn draw(plate: &Plate, class: &'static str, at: Vector, layout: Layout) -> Html {
+    html! {
+        <>
+            if layout.shape == Shape::Column {
+                <path class="pointer" d={layout.line_to_label(ORIGIN, Rect::new(at, plate.size))} />
+            }
+            { plate.label(class, at) }
+        </>
+    }
+}
+
 /// Draws whom a server has voted for in a split vote, in the longest form that fits.
 fn vote(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     /// On a phone, more servers than this would push the longer labels into the ring, where the messages travel.
@@ -55,7 +67,7 @@ fn vote(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html>
     ];
     forms.into_iter().flatten().find_map(|words| {
         let plate = Plate::line(words, space.layout);
-        Some(plate.label("vote", place(host.id(), plate.size, space)?))
+        Some(draw(&plate, "vote", place(host.id(), plate.size, space)?, layout))
     })
 }
 
@@ -65,7 +77,7 @@ fn remarks(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Ht
     (0..remarks.len()).rev().find_map(|last| {
         let words = remarks[..=last].join(translated(", "));
         let plate = Plate::line(&words, space.layout);
-        Some(plate.label("notes", place(host.id(), plate.size, space)?))
+        Some(draw(&plate, "notes", place(host.id(), plate.size, space)?, space.layout))
     })
 }
 
@@ -105,7 +117,7 @@ fn cell(value: &StoredValue, plate: &Plate, at: Vector, known: Option<LogIndex>)
 pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html> {
     let plate = Plate::line(words, space.layout);
     let at = space.beside(host.id(), plate.size)?;
-    Some(plate.label("role", at - space.layout.position(host.id())))
+    Some(draw(&plate, "role", at - space.layout.position(host.id()), space.layout))
 }
 
 /// When a guarantee is violated, the page lists numbered items of evidence. Draws the numbers of the items that refer to this server.
@@ -115,5 +127,5 @@ pub(super) fn evidence(host: &Host, space: &mut Space, inputs: StageInputs<'_>) 
         return None;
     }
     let plate = Plate::line(numbers, space.layout);
-    Some(plate.label("witness", place(host.id(), plate.size, space)?))
+    Some(draw(&plate, "witness", place(host.id(), plate.size, space)?, space.layout))
 }

@@ -87,10 +87,22 @@ fn operations(host: &Host) -> impl Iterator<Item = (&Entry, Operation)> {
 /// The values that the picture shows for a server. If the scenario defines names for a key's values, only one value is shown: the value
 /// that the key would have after applying the server's whole log.
 pub(crate) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
+    stored_up_to(host.log().last_index(), host, inputs)
+}
+
+/// The value to write inside a server. Beside its log, that is the result of the entries that it has carried out.
+pub(crate) fn inside(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
+    let last = if inputs.player.shows_logs() { host.last_commit_index() } else { host.log().last_index() };
+    stored_up_to(last, host, inputs).pop().map(|value| value.short)
+}
+
+fn stored_up_to(last: LogIndex, host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
     let (run, names, hides_commits) = (inputs.run, inputs.player.names(), inputs.player.hides_commits());
     let Some(key) = names.key() else { return values(run, host, hides_commits) };
     let mut latest = None;
-    for (entry, operation) in operations(host).filter(|(_, operation)| operation.key() == key) {
+    for (entry, operation) in
+        operations(host).filter(|(entry, operation)| operation.key() == key && entry.index <= last)
+    {
         match operation {
             Operation::Swap { expected, .. } if latest.is_none_or(|(_, value)| value != expected) => {}
             Operation::Set { value, .. } | Operation::Swap { value, .. } => latest = Some((entry, value)),

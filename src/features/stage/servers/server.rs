@@ -227,7 +227,7 @@ impl Words {
         let fact = match inputs.symbols.contents {
             Contents::Term => Some(if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") }),
             Contents::Cells if has_cells => None,
-            Contents::Cells => plain::stored(host, inputs).pop().map(|value| value.short),
+            Contents::Cells => plain::inside(host, inputs),
             Contents::SafeValue => {
                 plain::saved_value(inputs.run, host).map(|(key, value)| format!("{key}={value}"))
             }

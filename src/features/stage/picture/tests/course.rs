@@ -122,7 +122,7 @@ fn the_lessons_about_harm_members_and_time_draw_them() {
         ("client-retry", "✕ ran 2×"),
         ("client-retry-session", "duplicate"),
         ("log-replication", "of 3"),
-        ("membership-two-majorities", "2 of 3 old, which is a majority"),
+        ("membership-two-majorities", "2 of 3 old saved it, which is a majority"),
         ("task-split-vote", "+30 ms"),
     ];
     for (name, mark) in marks {
@@ -136,4 +136,39 @@ fn the_lessons_about_harm_members_and_time_draw_them() {
 fn a_server_that_hears_nobody_says_so_on_a_tag_and_to_screen_readers() {
     let steps = steps("election-deaf-leader");
     assert!(steps.iter().any(|shown| shown.to_lowercase().matches("hears nobody").count() == 2), "{steps:?}");
+}
+
+#[test]
+fn a_value_that_a_server_has_stored_but_not_applied_is_not_called_missing() {
+    let first = steps("read-index").remove(0);
+    assert!(first.contains("S3: x not applied yet") && !first.contains("no x"), "{first}");
+}
+
+#[test]
+fn a_server_beside_its_log_shows_only_what_it_has_carried_out() {
+    let page = at_task("story-6-raft");
+    let inputs = StageInputs::of(&page.view_context().for_feature());
+    assert!(
+        page.player.world().hosts().iter().all(|host| plain::inside(host, inputs).as_deref() == Some("free"))
+    );
+}
+
+#[test]
+fn the_entries_of_a_crashed_server_stay_solid_when_a_step_is_about_the_commit_index_of_another() {
+    let crashed: Vec<String> =
+        steps("log-you-sell").into_iter().filter(|shown| shown.contains("S3, crashed")).collect();
+    assert!(
+        crashed.len() > 3
+            && crashed
+                .iter()
+                .all(|shown| !shown.contains("S3: entry 1, term 1, seat becomes free, not known")),
+        "{crashed:?}"
+    );
+}
+
+#[test]
+fn no_answer_has_doubled_quotation_marks() {
+    let mut page = page("scenario=log-you-sell");
+    read_until(&mut page, |player| !player.has_next_step());
+    assert!(crate::features::tests::last_seat::has_sentence(&page, "The answer is “Say ‘sold’”."));
 }

@@ -103,9 +103,10 @@ fn a_joint_configuration_needs_a_majority_of_each_list() {
     let joint = "servers 3; elect S1; request C1 S1 set x 1; until all commit 1; replace S1 S4 S5; crash S2 S3; until S4 S5 log 2";
     let words =
         |half| last_picture(&format!("{joint}; say Look.; # focus group has entry 2 {half}: ✓ {{count}}"));
-    assert!(words("old").ends_with("S1: 1 of 3, which is no majority."), "{}", words("old"));
+    assert!(words("old").ends_with("S1, S2 and S3: 1 of 3, which is no majority."), "{}", words("old"));
     assert!(words("new").ends_with("S1, S4 and S5: 3 of 3, which is a majority."), "{}", words("new"));
-    assert!(words("").ends_with("1 of 3 old, 3 of 3 new, which is no majority."), "{}", words(""));
+    let both = "S1, S2 and S3: 1 of 3 old, which is no majority. S1, S4 and S5: 3 of 3 new, which is a majority. In both: S1.";
+    assert!(words("").ends_with(both), "{}", words(""));
 }
 
 #[test]

@@ -200,8 +200,8 @@ fn each_step_of_each_lesson_has_one_kind_of_mark_and_true_signs_and_gets_no_warn
                 signs[usize::from(is_majority)] += 1;
                 let by_dots = group
                     .dots
-                    .is_none_or(|(some, all)| some == group.servers.len() && is_majority == (2 * some > all));
-                if !by_dots || !verdicts(group.servers, cx.player.world()).contains(&is_majority) {
+                    .is_none_or(|(some, all)| some == group.counted.len() && is_majority == (2 * some > all));
+                if !by_dots || !verdicts(group.counted, cx.player.world()).contains(&is_majority) {
                     fault("a wrong sign");
                 }
             }
