@@ -55,7 +55,18 @@ fn typeset(sentence: &str, is_wanted: &dyn Fn(&GlossaryWord) -> bool) -> Html {
             pieces
         }
     };
-    phrases::split(sentence).into_iter().map(part).collect()
+    let parts: Html = phrases::split(sentence).into_iter().map(part).collect();
+    match direction(sentence) {
+        Some(dir) => html! { <span {dir}>{ parts }</span> },
+        None => parts,
+    }
+}
+
+/// `rtl` for an author's text in a script such as Arabic or Hebrew. The browser's `dir="auto"` only looks at the first letter, and many
+/// sentences begin with a name such as *S1*.
+pub(crate) fn direction(text: &str) -> Option<&'static str> {
+    let right_to_left = text.chars().filter(|letter| ('\u{590}'..='\u{8ff}').contains(letter)).count();
+    (right_to_left > text.bytes().filter(u8::is_ascii_lowercase).count()).then_some("rtl")
 }
 
 #[derive(PartialEq, Properties)]

@@ -108,9 +108,14 @@ impl Player {
         }
         self.stop();
         let (here, before) = (self.here(), self.world().clone());
+        let actions = Vec::from_iter(actions);
+        let is_own_move = self.lacks_button_for(&actions) && !self.has_own_move();
         let result = actions.into_iter().try_for_each(|action| self.act_without_undo(action));
         let is_done = before.events() < self.world().events();
         if is_done {
+            if is_own_move {
+                self.reading.first_own_move = Some(here.moment);
+            }
             self.undo.record(here);
             self.changed = Changed::since(before);
             self.caption.sync(self.run.feed());

@@ -28,8 +28,8 @@ pub enum PlayerEvent {
     /// The visitor wants to run these scenario statements on the servers that run a learner's own Raft code; see
     /// [`Player::show_guests`](crate::Player::show_guests).
     GuestActionsRequested(Vec<String>),
-    /// The visitor has finished a lesson.
-    LessonFinished,
+    /// The learning progress has changed, and should be stored.
+    ProgressChanged,
 }
 
 /// A message that the visitor has dropped. This struct is needed because the run itself doesn't record how far the message had traveled.

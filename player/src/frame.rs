@@ -118,7 +118,8 @@ impl Player {
         self.sync_comparison();
         self.sync_answer();
         self.sync_task();
-        self.sync_progress();
+        self.record_verdicts();
+        self.record_finish();
         self.sync_homework();
     }
 

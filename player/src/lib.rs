@@ -127,7 +127,9 @@ pub use run::{fresh, is_by_page};
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
 pub use selection::{Inspection, LogCell, Opened, Selected};
-pub use session::{MAX_NOTE_LENGTH, comments_for_view, moment_at_start_of, moment_in_line, printed_with};
+pub use session::{
+    AS_LESSON, MAX_NOTE_LENGTH, comments_for_view, moment_at_start_of, moment_in_line, printed_with,
+};
 pub use taps::Tap;
 
 /// Links in two optional functions. The first finds the reason for a quiz answer. The second finds the first server decision that differs

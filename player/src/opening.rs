@@ -17,7 +17,7 @@ use crate::account::{Account, Recording};
 use crate::event::SessionSource;
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::seek::StartPosition;
-use crate::session::lesson_of;
+use crate::session::{AS_LESSON, lesson_of};
 use crate::text::seconds;
 use crate::{Player, editions};
 
@@ -179,6 +179,7 @@ impl Player {
             self.forget_replaced_run();
         }
         let notices = self.notices.count();
+        let is_lesson = view.iter().any(|line| line == AS_LESSON);
         self.restore_view(view, source);
         self.opening.sync(self.runs);
         // Older snippets store whatever their author had selected, but have never opened its card.
@@ -192,8 +193,8 @@ impl Player {
             // shared the session.
             None if source.is_restore() || notices < self.notices.count() => {}
             // The `OPENED` notice assumes that the reader has arrived in the middle of a run. That would be misleading for a session from
-            // the host page, or at the first step of a figure (a recorded run with captions).
-            None if source == SessionSource::HostPage || self.is_at_opening_step() => {}
+            // the host page, or at the first step of a lesson or a figure.
+            None if source == SessionSource::HostPage || is_lesson || self.is_at_opening_step() => {}
             None => self.inform(translated(OPENED)),
         }
         if source == SessionSource::HostPage && !self.has_scenario() {

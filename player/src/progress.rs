@@ -13,7 +13,7 @@ pub use record::TestRecord;
 pub use review::{ReviewItem, Reviews};
 
 use experiment::{Feat, Feats};
-use lessons::{LESSONS, Lesson, Path, Practice, Stop};
+use lessons::{LESSONS, Lesson, Path, Stop};
 
 /// The first line of the progress text in the browser's storage, and of a progress file.
 const FIRST_LINE: &str = "raft-progress 1";
@@ -87,36 +87,20 @@ impl LearningProgress {
         self.left.filter(|lesson| self.is_ahead(lesson))
     }
 
-    /// Records that a lesson was opened. Returns false if the lesson is finished or was already the most recently opened one.
+    /// Records that a lesson was opened. Returns false if the lesson isn't ahead, or was already the most recently opened one.
     pub fn record_opened(&mut self, lesson: &'static Lesson) -> bool {
-        !self.has_done(lesson) && self.left.replace(lesson) != Some(lesson)
+        self.is_ahead(lesson) && self.left.replace(lesson) != Some(lesson)
     }
 
-    /// The lesson to continue with. If the visitor left a lesson unfinished, this is that lesson. Otherwise it is the next unfinished
-    /// lesson on their chosen path, counting from the lesson that they finished most recently. Tasks whose solution was shown are skipped.
+    /// The lesson to continue with: the lesson that the visitor left unfinished, or else the first unfinished lesson of their path. Tasks
+    /// whose solution was shown are skipped.
     pub fn next(&self) -> Option<&'static Lesson> {
-        let latest = self.done.last().map(|done| done.lesson);
-        // If the latest finished lesson isn't one of the core lessons (`Path::Core`), search from the start of its chapter. The core
-        // lessons come first in a chapter, so searching from the finished lesson would skip them.
-        let from = latest.map(|lesson| match lesson.chapter() {
-            Some(chapter) if !Path::Core.has(Stop::Lesson(lesson)) => &chapter.lessons[0],
-            _ => lesson,
-        });
-        let later = LESSONS.iter().skip_while(|lesson| Some(*lesson) != from);
-        let on_path = later.chain(LESSONS).filter(|lesson| self.path.has(Stop::Lesson(lesson)));
-        self.left.into_iter().chain(on_path).find(|lesson| self.is_ahead(lesson))
+        self.left.into_iter().chain(self.path.among(LESSONS)).find(|lesson| self.is_ahead(lesson))
     }
 
     /// Where *Continue* leads: to the next lesson, or to the end of the course.
     pub fn next_stop(&self) -> Stop {
         self.next().map_or(Stop::End, Stop::Lesson)
-    }
-
-    /// The finished lesson whose questions should be asked again: a lesson with a wrong answer, or else the lesson that was finished
-    /// longest ago.
-    pub fn to_ask_again(&self) -> Option<&'static Lesson> {
-        let done = || self.done.iter().filter(|done| done.lesson.questions() != 0);
-        done().find(|done| done.missed).or_else(|| done().next()).map(|done| done.lesson)
     }
 
     /// The progress as text, as it is stored in the browser.
@@ -216,15 +200,10 @@ impl LearningProgress {
         }
     }
 
+    /// Records today's answer to a question. A kind of practice is only scheduled for review once the visitor has answered it wrongly.
     pub(crate) fn answered(&mut self, question: ReviewItem, is_right: bool) {
-        self.reviews.answer(question, is_right, self.reviews.today);
-    }
-
-    /// Records the answer to a practice question. A kind of practice is only scheduled for review once the visitor has answered it
-    /// wrongly.
-    pub(crate) fn record_practice(&mut self, kind: Practice, is_right: bool) {
-        if !is_right || self.reviews.knows(ReviewItem::Practice(kind)) {
-            self.answered(ReviewItem::Practice(kind), is_right);
+        if !is_right || matches!(question, ReviewItem::Question(..)) || self.reviews.knows(question) {
+            self.reviews.answer(question, is_right, self.reviews.today);
         }
     }
 
@@ -235,7 +214,7 @@ impl LearningProgress {
 
     /// Records that the visitor has watched the solution of a task.
     pub(crate) fn record_shown(&mut self, task: &'static Lesson) {
-        if !self.shown.contains(&task) {
+        if self.is_ahead(task) {
             self.shown.push(task);
         }
     }
@@ -264,8 +243,7 @@ mod tests {
                 .starts_with("raft-progress 1\ndone basics-2-majority\ndone basics-1-crash missed\nreview ")
         );
         let name = |lesson: Option<&Lesson>| lesson.map(|lesson| lesson.name);
-        assert_eq!(name(first.to_ask_again()), Some("basics-1-crash"), "its answer was wrong");
-        assert_eq!(name(first.next()), Some("election-silence"), "a reader of the old first chapter goes on");
+        assert_eq!(name(first.next()), Some("story-1-one-server"));
         assert!(
             LearningProgress::is_progress_file(&first.text())
                 && !LearningProgress::is_progress_file("servers 3")
@@ -273,21 +251,20 @@ mod tests {
     }
 
     #[test]
-    fn the_reader_continues_with_the_lesson_that_they_left_or_after_the_one_that_they_finished() {
+    fn the_reader_continues_with_the_lesson_that_they_left_or_else_with_the_first_unfinished_one() {
         let figure_8 = Lesson::named("safety-four-copies").unwrap();
         let mut progress = LearningProgress::default();
         assert!(progress.record_opened(figure_8) && !progress.record_opened(figure_8));
         assert_eq!((progress.left(), progress.next()), (Some(figure_8), Some(figure_8)));
         progress.finish(figure_8, false);
-        assert_eq!((progress.left(), progress.next()), (None, figure_8.next()));
+        assert_eq!((progress.left(), progress.next()), (None, LESSONS.first()));
     }
 
     #[test]
-    fn a_reader_halfway_along_the_earlier_path_keeps_everything_and_begins_their_chapter_on_the_new_one() {
+    fn a_reader_halfway_along_the_earlier_path_keeps_everything() {
         let mut progress = LearningProgress::default();
         progress
             .add("done story-6-raft\ndone election-first\ndone log-replication missed\ndone log-next-index");
-        assert_eq!(progress.next(), Lesson::named("log-you-sell"));
         assert!(
             progress
                 .text()
@@ -329,6 +306,7 @@ mod tests {
         progress.add("path 30\npath 7\ndone election-first");
         let mut reloaded = LearningProgress::default();
         reloaded.add(&progress.text());
+        Path::Story.among(LESSONS).for_each(|lesson| reloaded.finish(lesson, false));
         assert_eq!((reloaded.path, reloaded.next()), (Path::Short, Lesson::named("election-you-terms")));
         Path::Short.among(LESSONS).for_each(|lesson| reloaded.finish(lesson, false));
         assert_eq!(reloaded.next_stop(), Stop::End);

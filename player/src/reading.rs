@@ -47,6 +47,8 @@ pub struct Reading {
     pub(crate) answers: Answers,
     /// Whether the reader has reached the scenario's last step.
     pub(crate) is_finished: bool,
+    /// The moment of the reader's first move in a task that none of the task's buttons makes, such as a crash from a server's menu.
+    pub(crate) first_own_move: Option<Moment>,
     /// The suspended lesson, if the current run is a detour for a wrong answer or a replay of the lesson's task.
     pub(crate) aside: Option<Box<Aside>>,
     pub(crate) replaced: Option<Box<ReplacedRun>>,
@@ -89,8 +91,8 @@ pub(crate) struct OpenScenario {
     /// For a practice question, the session line `practice KIND LEVEL SEED`, from which the question can be regenerated in any
     /// language.
     pub(crate) recipe: Option<String>,
-    /// The questions that are due for review, if the scenario was opened for a review.
-    pub(crate) reviewed: Vec<ReviewItem>,
+    /// The question to ask, if the scenario was opened for a review.
+    pub(crate) reviewed: Option<ReviewItem>,
     /// The student's attempt, if the scenario is homework.
     pub(crate) attempt: Option<Rc<Attempt>>,
     /// For a generated variant of a lesson, the line of each question and the answer that earns a point.
@@ -179,6 +181,8 @@ impl Reading {
 pub(crate) struct Answers {
     /// The first answer to each question, by the line that asks it; `None` for *Show answer*.
     pub(crate) given: Vec<(u32, Option<QuizAnswer>)>,
+    /// The lines of the questions whose first answer isn't in the learning progress yet, because the run hasn't judged it.
+    pub(crate) unjudged: Vec<u32>,
     /// The line of the question that is asked again, after a detour has shown the consequences of a wrong answer.
     pub(crate) reopened: Option<u32>,
     /// The answers to questions that were asked again, oldest first.
@@ -220,6 +224,17 @@ pub enum QuizStage {
 impl Answers {
     pub(crate) fn to(&self, line: u32) -> Option<Option<QuizAnswer>> {
         self.given.iter().find(|(asked, _)| *asked == line).map(|(_, answer)| *answer)
+    }
+
+    /// Whether it is known if the first answer is right. An answer with a detour is wrong, whatever the run decides.
+    pub(crate) fn is_judged(&self, question: &QuizQuestion) -> bool {
+        let given = self.to(question.line).flatten();
+        question.answer.is_some() || question.detours.iter().any(|(_, answer)| Some(*answer) == given)
+    }
+
+    /// Whether the first answer was wrong, or the reader asked to see the answer.
+    pub(crate) fn is_missed(&self, question: &QuizQuestion) -> bool {
+        self.to(question.line).flatten() != question.answer
     }
 
     pub(crate) fn latest_to(&self, line: u32) -> Option<Option<QuizAnswer>> {

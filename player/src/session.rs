@@ -1,8 +1,8 @@
 //! Saves and restores the view state of a session, such as the selection and the current step. A session stores this state as lines of
 //! text, alongside the run.
 
-use experiment::{Session, SessionError};
-use lessons::Lesson;
+use experiment::{Experiment, Session, SessionError};
+use lessons::{Lesson, Practice};
 use raft::{ClientId, LogIndex, ServerId, Time};
 use scenario::focus::{Placed, placed_in, with_comments};
 use scenario::{Question, QuizAnswer, Scenario};
@@ -11,6 +11,7 @@ use sim::{MessageId, Moment};
 use crate::event::{PlayerEvent, SessionSource};
 use crate::explain::spotlight::{Spotlight, moment_of};
 use crate::playback::{Motion, Speed};
+use crate::progress::ReviewItem;
 use crate::reading::{OpenScenario, Phase};
 use crate::scene::Scene;
 use crate::selection::{LogCell, Opened, Selected};
@@ -24,6 +25,8 @@ pub const MAX_NOTE_LENGTH: usize = 200;
 const FOCUS_LINE: &str = "focus ";
 const SUMMARY_LINE: &str = "summary ";
 const ABOUT_LINE: &str = "about ";
+/// The line of a session that is an author's whole lesson, with its solution, instead of a moment of a run.
+pub const AS_LESSON: &str = "as-lesson";
 /// Stands for *Show answer* in a line with an answer.
 const SHOWN: &str = "shown";
 /// Marks the question that is asked again after a detour.
@@ -58,7 +61,8 @@ impl Player {
         );
         view.extend(self.shows.moment.then(|| "watches".to_owned()));
         view.extend(self.is_playing().then(|| "plays".to_owned()));
-        view.extend(self.lesson().map(|name| format!("lesson {name}")));
+        let review = self.reviewed().map(|question| format!("review {}", question.words()));
+        view.extend(review.or_else(|| self.lesson().map(|name| format!("lesson {name}"))));
         view.extend(self.reading.opened.as_ref().and_then(|opened| opened.recipe.clone()));
         view.extend(self.current_stop().map(|step| format!("step {step}")));
         view.extend(self.shows.to_class.then(|| "presents".to_owned()));
@@ -138,10 +142,36 @@ impl Player {
             SHOWN => None,
             words => Some(question.read(words)?),
         };
-        let list =
-            if answers.to(question.line).is_some() { &mut answers.retried } else { &mut answers.given };
-        list.push((question.line, answer));
+        if answers.to(question.line).is_some() {
+            answers.retried.push((question.line, answer));
+        } else {
+            answers.given.push((question.line, answer));
+            // A verdict from before the reload is in the learning progress already, and must keep its date.
+            let played = self.run.director().question_of(question.line)?;
+            answers.unjudged.extend((!answers.is_judged(&played)).then_some(question.line));
+        }
         Some(())
+    }
+
+    /// Marks the restored scenario as the review of the question that `words` names.
+    fn restore_review(&mut self, words: &str) -> Option<()> {
+        let opened = self.reading.opened.as_mut()?;
+        opened.reviewed = ReviewItem::read(&mut words.split(' '));
+        match opened.reviewed? {
+            ReviewItem::Question(lesson, _) => opened.name = Some(lesson.name),
+            ReviewItem::Practice(kind) => opened.practice = Some(kind),
+        }
+        Some(())
+    }
+
+    /// Goes to the first step of the restored scenario, and leaves its solution to the reader.
+    fn restore_as_lesson(&mut self) {
+        let mut scenario = self.run.scenario().clone();
+        scenario.lines.truncate(scenario.solution());
+        if let Ok(run) = Experiment::new(scenario) {
+            self.run = run;
+            self.skip_description();
+        }
     }
 
     /// The lesson that a serialized session refers to, if any. [`Player::restore_view`] compares the run with that lesson's text.
@@ -227,9 +257,13 @@ impl Player {
                     let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
                     self.show_sender_note(format!("The sender writes: “{note}”"));
                 }
-                ("practice", _) => {
+                (AS_LESSON, _) => self.restore_as_lesson(),
+                ("practice", recipe) => {
                     if let Some(opened) = &mut self.reading.opened {
                         opened.recipe = Some(line.clone());
+                        let is_named = |kind: &Practice| recipe.split(' ').next() == Some(kind.name());
+                        opened.practice =
+                            Practice::ALL.into_iter().find(is_named).filter(|_| source.is_restore());
                     }
                 }
                 _ if !has_scene => {}
@@ -238,6 +272,7 @@ impl Player {
                 ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
                 _ if !source.is_restore() => {}
                 ("answer", words) if self.student().is_none() => _ = self.restore_answer(words),
+                ("review", words) => _ = self.restore_review(words),
                 ("presents", _) => self.shows.to_class = true,
                 ("plays", _) => self.playback.motion = Motion::Playing,
                 _ => {}

@@ -64,9 +64,8 @@ impl Feature for State {
 /// Remembers the open lesson, so that the *Continue* button can return to it.
 fn record_lesson(player: &mut Player, screen: &mut Screen) {
     // Don't remember a lesson that is embedded in another site or done as homework, because the visitor isn't following our course there.
-    if let Some(lesson) =
-        player.current_lesson().filter(|_| screen.location.site.is_some() && player.student().is_none())
-    {
+    let follows_course = screen.location.site.is_some() && player.student().is_none() && !player.is_review();
+    if let Some(lesson) = player.current_lesson().filter(|_| follows_course) {
         screen.preferences.has_changed |= player.progress.record_opened(lesson);
     }
 }

@@ -7,7 +7,7 @@ use crate::features::prelude::*;
 /// The breadcrumbs, followed by the title of the run.
 pub(super) fn title(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let title = cx.player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
-    html! { <><div class="crumbs">{ crumbs(cx, on) }</div><b class="played">{ title }</b></> }
+    html! { <><div class="crumbs">{ crumbs(cx, on) }</div><b class="played" dir={crate::words::direction(&title)}>{ title }</b></> }
 }
 
 /// Whether the *Details* tabs have replaced the scenario's title in the top bar.
@@ -23,6 +23,9 @@ fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     };
     if cx.player.first_answers().1 != 0 {
         return Some(html! { <span>{ translated("First answers count") }</span> });
+    }
+    if cx.player.is_review() {
+        return Some(html! { <span>{ translated("Review question") }</span> });
     }
     match (cx.player.current_lesson(), cx.player.practice()) {
         (Some(lesson), _) => {

@@ -12,7 +12,7 @@ after(stop);
 test("the page follows a pointer along an hour of events, and returns to the same state", async () => {
   const { page, errors } = await open("?seed=7&servers=3&speed=10&load=1000");
   await page.locator("[data-control=list-events]").click();
-  await page.evaluate(() => document.querySelector("raft-playground").seek("3600s"));
+  await page.evaluate(() => void document.querySelector("raft-playground").seek("3600s"));
   await holds(page, (state, us) => us <= state.now_us, HOUR_US);
   const end = await state(page);
   assert.ok(HOUR_US <= end.now_us && end.is_at_end);

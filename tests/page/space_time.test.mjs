@@ -208,7 +208,7 @@ test("no label of a paused diagram is cut by its edges or by the cursor's time",
     return [...root.querySelectorAll(".drawing :is(.time, .arrow-caption)")].filter(isCut).map((label) => label.textContent);
   };
   for (let ms = 300; ms < 600; ms += 23) {
-    await page.evaluate((ms) => document.querySelector("raft-playground").seek(`${ms}ms`), ms);
+    await page.evaluate((ms) => void document.querySelector("raft-playground").seek(`${ms}ms`), ms);
     assert.deepEqual(await atRest(page, () => look(page, cutLabels)), [], `at ${ms} ms`);
   }
 });

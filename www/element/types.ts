@@ -65,7 +65,7 @@ export interface Playground {
   play(byMessage?: boolean): void;
   pause(byMessage?: boolean): void;
   step(byMessage?: boolean): void;
-  seek(moment: string, byMessage?: boolean): void;
+  seek(moment: string, byMessage?: boolean): Promise<unknown>;
   run(statements: string, byMessage?: boolean): Promise<string[]>;
   check(statements: string): void;
   check_moment(moment: string): void;

@@ -134,7 +134,7 @@ impl Experiment {
 
     /// How far ahead to search for `waypoint`, in virtual time. The limit is usually `LOOK_AHEAD`. But if no scenario or background load is
     /// running, the search for a server's decision ends after `TIMEOUTS` election timeouts, because a cluster that has decided nothing for
-    /// that long is idle.
+    /// that long is idle. The search for a scenario's next step needs no limit, because every scenario ends.
     fn look_ahead(&self, waypoint: Waypoint) -> Duration {
         const TIMEOUTS: u64 = 30;
         let setup = self.world().setup();
@@ -143,6 +143,7 @@ impl Experiment {
             Waypoint::Decision if is_left_alone => {
                 Duration::from_micros(TIMEOUTS * setup.config.election_timeout_max.as_micros())
             }
+            Waypoint::Landmark(Landmark::Line | Landmark::Sentence) => Duration::from_micros(u64::MAX / 2),
             _ => Experiment::LOOK_AHEAD,
         }
     }

@@ -42,21 +42,18 @@ pub const PAPER: Paper = translatable(Paper {
         "The most useful page of the paper is **Figure 2**, which summarizes Raft in four boxes:",
     ],
     boxes: [
-        [
-            "**State**",
-            "What does a server remember? In the story, your servers kept their term, their vote and their log.",
-        ],
+        ["**State**", "What does a server remember? It keeps its term, its vote and its log."],
         [
             "**RequestVote**",
-            "When does a candidate get a vote? In the story, your servers refused a candidate whose log was behind.",
+            "When does a candidate get a vote? A server refuses a candidate whose log is behind its own.",
         ],
         [
             "**AppendEntries**",
-            "How do followers copy the leader's log? In the story, you replaced Ben's old request with Ana's.",
+            "How do followers copy the leader's log? They replace any entries that conflict with the leader's.",
         ],
         [
             "**Rules for Servers**",
-            "When does each server act? In the story, you waited for a majority before you sold the seat.",
+            "When does each server act? For example, a leader waits for a majority before it sells a seat.",
         ],
     ],
     after: [
@@ -124,7 +121,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     },
     Notes {
         about: "Eight questions, without jargon.",
-        problem: "You've seen Raft work. Can you predict what it does next?",
+        problem: "Can you predict what a Raft cluster does next?",
         idea: "The servers now keep a number, x, instead of a seat. You make a prediction, and the cluster shows whether you were right.",
         claim: "**A cluster only works if more than half of its servers, counting the leader, are in touch with the leader.**",
         rules: &[
@@ -140,7 +137,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     },
     Notes {
         about: "How one server gets to lead.",
-        problem: "You crashed the leader, and another server took over. But no server saw the crash. The others only noticed silence, and a broken link is just as silent. How can they choose a leader, when the last one may still be running?",
+        problem: "When a leader crashes, another server takes over. But no server sees the crash. The others only notice silence, and a broken link is just as silent. How can they choose a leader, when the last one may still be running?",
         idea: "Raft numbers its elections. Each number is a **term**. It starts with an election, and lasts until the next one. A server has one vote in each term, and a winner needs a majority, so a term can't have two winners.",
         claim: "**A term has at most one leader**, because any two majorities share a server, and that server votes only once.",
         rules: &[
@@ -292,7 +289,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     },
     Notes {
         about: "See what happens without a rule.",
-        problem: "You know the rules. Which could you leave out, and what would break?",
+        problem: "Which of Raft's rules could you leave out, and what would break?",
         idea: "Each lesson changes one rule, often in a way that a real implementation once did. Most of the time, nothing goes wrong. You'll see a run in which something does.",
         claim: "**A broken Raft passes ordinary tests.** It takes a crash or a network fault at the right moment to expose it.",
         rules: &[
@@ -306,8 +303,8 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     },
     Notes {
         about: "A cluster that you haven't seen.",
-        problem: "You've met the rules one at a time. Real failures don't come that way. Can you read a cluster that you've never seen?",
-        idea: "Your shop is in trouble. Read the logs before you act: “t2” on an entry means term 2.",
+        problem: "The lessons show the rules one at a time. Real failures don't come that way. Can you read a cluster that you've never seen?",
+        idea: "Your shop is in trouble. Before you act, compare the terms of the entries in the logs.",
         claim: "",
         rules: &[],
         trap: "",

@@ -153,12 +153,6 @@ impl Path {
         }
     }
 
-    /// Where a reader begins who hasn't seen a lesson yet. No page leads up to one, so that is the lesson.
-    #[must_use]
-    pub fn way_to(self, lesson: &'static Lesson) -> Stop {
-        Stop::Lesson(lesson)
-    }
-
     /// The path that a lesson counts in, its number, and how many there are. The story counts by itself, and so do the
     /// optional lessons of each chapter.
     #[must_use]

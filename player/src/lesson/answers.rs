@@ -6,7 +6,6 @@ use scenario::{QuizAnswer, QuizQuestion};
 use sim::World;
 
 use crate::Player;
-use crate::event::PlayerEvent;
 use crate::reading::{Phase, QuizStage};
 
 impl Player {
@@ -41,9 +40,11 @@ impl Player {
         let is_first = answers.to(question.line).is_none();
         let list = if is_first { &mut answers.given } else { &mut answers.retried };
         list.push((question.line, answer));
+        answers.unjudged.extend(is_first.then_some(question.line));
         answers.reopened = None;
         (answers.chosen, answers.typed) = (ServerSet::EMPTY, String::new());
         self.save_answers();
+        self.record_verdicts();
         if answer.is_some_and(|answer| self.begin_detour(&question, answer)) {
             return;
         }
@@ -103,23 +104,6 @@ impl Player {
             && let Some(idle) = (1..=World::MAX_CLIENTS).map(ClientId).find(|id| !waits(id))
         {
             self.request.client = idle;
-        }
-    }
-
-    /// Saves the lesson and the reader's first answers in the learning progress once the last step is visible. If the lesson has a
-    /// task, its goals must also be reached.
-    pub(crate) fn sync_progress(&mut self) {
-        if self.reading.is_finished
-            || self.reading.aside.is_some()
-            || !self.is_over()
-            || self.has_next_step()
-            || !self.has_reached_goals()
-        {
-            return;
-        }
-        self.reading.is_finished = true;
-        if self.record_answers() {
-            self.events.push(PlayerEvent::LessonFinished);
         }
     }
 }

@@ -23,8 +23,13 @@ impl Player {
             .is_some()
     }
 
-    /// Replays the reader's actions, if they have solved a task that offers a replay. Returns whether the replay has started.
+    /// Replays the reader's actions, if they have solved a task that offers a replay. The replay's sentences only fit the task's buttons, so
+    /// after any other move, this plays the lesson's solution first. Returns whether either has started.
     pub(crate) fn begin_replay(&mut self) -> bool {
+        if self.has_own_move() && self.line_of_replay_offer().is_some() {
+            self.solve();
+            return true;
+        }
         let Some(task) = self.solved_task() else { return false };
         let Some(run) = self.run.replay_of(task).and_then(Experiment::at_first_step) else { return false };
         let replay = if self.tells_replay() { Replay::of(task, &run) } else { None };

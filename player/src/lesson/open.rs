@@ -9,6 +9,7 @@ use scenario::{Scenario, ScenarioErrors};
 use sim::Setup;
 
 use crate::coursework::coursework;
+use crate::event::PlayerEvent;
 use crate::reading::{Attempt, OpenScenario};
 use crate::run::fresh;
 use crate::scene::Scene;
@@ -182,6 +183,10 @@ impl Player {
             && let Some(line) = scenario.lines.get(scenario.solution()).map(|line| line.number)
         {
             self.give_up_task();
+            if let Some(task) = self.current_lesson() {
+                self.progress.record_shown(task);
+                self.events.push(PlayerEvent::ProgressChanged);
+            }
             let answers = std::mem::take(&mut self.reading.answers);
             self.begin_full_scenario(scenario, opened);
             self.forget_replaced_run();

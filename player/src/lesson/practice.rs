@@ -16,7 +16,7 @@ impl Player {
             self.lesson.levels[practice as usize] =
                 if self.has_missed() { level.saturating_sub(1) } else { (level + 1).min(Practice::HARDEST) };
         }
-        self.open_practice(practice, Vec::new());
+        self.open_practice(practice, false);
     }
 
     /// If the session that was just opened contains a practice question, translates that question into the reader's language.
@@ -31,7 +31,7 @@ impl Player {
         }
     }
 
-    pub(super) fn open_practice(&mut self, practice: Practice, reviewed: Vec<ReviewItem>) {
+    pub(super) fn open_practice(&mut self, practice: Practice, is_review: bool) {
         // Mix the date into the seed. The start page has the same seed every day, so the questions would otherwise repeat.
         let seed =
             Dice::keyed(self.world().setup().seed ^ u64::from(self.progress.reviews.today), &[self.runs])
@@ -44,7 +44,7 @@ impl Player {
             text: text.into(),
             practice: Some(practice),
             recipe: Some(format!("practice {} {level} {seed}", practice.name())),
-            reviewed,
+            reviewed: is_review.then_some(ReviewItem::Practice(practice)),
             ..OpenScenario::default()
         };
         self.begin_scenario(scenario, Some(opened));

@@ -1,85 +1,104 @@
-//! Reviews, which ask the questions of earlier lessons again with different servers and a different seed.
+//! Records the reader's results, and asks earlier questions again with different servers and a different seed.
 
 use homework::Variant;
 use lessons::Lesson;
 
-use crate::Player;
+use crate::event::PlayerEvent;
 use crate::progress::ReviewItem;
 use crate::reading::OpenScenario;
+use crate::{Place, Player, Scene};
 
 impl Player {
-    /// Asks the questions of a finished lesson again.
+    /// Begins a round of the questions that are due first, even if they aren't due yet.
     pub fn ask_again(&mut self) {
-        if let Some(lesson) = self.progress.to_ask_again() {
-            self.open_again(lesson, Vec::new());
-        }
+        self.lesson.round = self.progress.reviews.soonest();
+        self.ask_next_of_round();
     }
 
     /// Asks the next review question. A review round consists of the questions that were due when the round began.
     pub fn review(&mut self) {
-        if self.reviews_left() == 0 {
+        if self.reviews_left() == 0 || self.scene != Scene::Frame {
             self.lesson.round = self.progress.reviews.due();
         }
-        let Some(first) = self.lesson.round.first().copied() else { return };
-        let is_with_first = |other: &mut ReviewItem| match (first, *other) {
-            (ReviewItem::Question(lesson, _), ReviewItem::Question(other, _)) => lesson == other,
-            (_, other) => other == first,
-        };
-        let asked: Vec<ReviewItem> = self.lesson.round.extract_if(.., is_with_first).collect();
-        match first {
-            ReviewItem::Question(lesson, _) => self.open_again(lesson, asked),
-            ReviewItem::Practice(kind) => self.open_practice(kind, asked),
+        self.ask_next_of_round();
+    }
+
+    fn ask_next_of_round(&mut self) {
+        match (!self.lesson.round.is_empty()).then(|| self.lesson.round.remove(0)) {
+            Some(ReviewItem::Question(lesson, index)) => self.open_review(lesson, index),
+            Some(ReviewItem::Practice(kind)) => self.open_practice(kind, true),
+            None => {}
         }
     }
 
-    /// Whether the open scenario was opened to ask review questions.
-    pub fn is_review(&self) -> bool {
-        self.reading.opened.as_ref().is_some_and(|opened| !opened.reviewed.is_empty())
+    /// The question that the open scenario asks, if it was opened for a review.
+    pub(crate) fn reviewed(&self) -> Option<ReviewItem> {
+        self.reading.opened.as_ref()?.reviewed
     }
 
-    /// How many questions are left in the current review round, not counting those in the open scenario.
+    /// Whether the open scenario was opened to ask a review question.
+    pub fn is_review(&self) -> bool {
+        self.reviewed().is_some()
+    }
+
+    /// How many questions are left in the current review round, not counting the open one.
     pub fn reviews_left(&self) -> usize {
         if self.is_review() { self.lesson.round.len() } else { 0 }
     }
 
-    /// Opens a lesson again, as a new variant with a different seed. If `reviewed` isn't empty, only the questions that it lists are asked.
-    fn open_again(&mut self, lesson: &'static Lesson, reviewed: Vec<ReviewItem>) {
-        let variant = Variant::nth(lesson, u64::from(self.progress.reviews.today) + self.runs + 1);
-        let is_skipped =
-            |index| !reviewed.is_empty() && !reviewed.contains(&ReviewItem::Question(lesson, index));
-        let questions = variant.questions.iter().enumerate();
-        let skipped = questions
-            .filter(|(index, _)| is_skipped(*index))
-            .map(|(_, question)| (question.line, None))
-            .collect();
+    /// Opens a new variant of a lesson at one of its questions. The variant ends with the answer to that question.
+    fn open_review(&mut self, lesson: &'static Lesson, index: usize) {
+        let mut variant = Variant::nth(lesson, u64::from(self.progress.reviews.today) + self.runs + 1);
+        let Some(question) = variant.questions.get(index).cloned() else { return };
+        let is_kept =
+            |(number, line): &(u32, &str)| *number <= question.decision.0 || line.starts_with(lessons::FOCUS);
+        variant.text =
+            (1..).zip(variant.text.split_inclusive('\n')).take_while(is_kept).map(|(_, line)| line).collect();
+        let earlier = variant.questions[..index].iter().map(|earlier| (earlier.line, None)).collect();
+        let reviewed = Some(ReviewItem::Question(lesson, index));
         self.open_variant(
             variant,
             OpenScenario { name: Some(lesson.name), reviewed, ..OpenScenario::default() },
         );
-        self.reading.answers.given = skipped;
-        self.enter_frame(true);
+        self.reading.answers.given = earlier;
+        self.enter_frame(false);
+        self.seek(Place::OwnLine(question.line));
+        self.select_stop(self.stops().take_while(|stop| stop.number < question.line).count());
     }
 
-    /// Records the reader's first answers to the lesson or practice question that has just ended. Returns false if the open scenario is
-    /// neither a lesson nor a practice question.
-    pub(super) fn record_answers(&mut self) -> bool {
-        let Some(opened) = &self.reading.opened else { return false };
-        if let Some(kind) = opened.practice {
-            self.progress.record_practice(kind, !self.has_missed());
-            return true;
+    /// Schedules a review for each first answer that the run has judged. This doesn't wait for the end of the lesson, because the reader
+    /// may never get there.
+    pub(crate) fn record_verdicts(&mut self) {
+        if self.reading.answers.unjudged.is_empty() {
+            return;
         }
-        let Some(lesson) = self.current_lesson() else { return false };
+        let practice = self.practice().map(ReviewItem::Practice);
+        let lesson = self.current_lesson();
         for (index, question) in self.run.director().questions().enumerate() {
-            let asked = ReviewItem::Question(lesson, index);
-            if opened.reviewed.is_empty() || opened.reviewed.contains(&asked) {
-                self.progress.answered(asked, !self.is_missed(&question));
+            let answers = &mut self.reading.answers;
+            if answers.unjudged.contains(&question.line) && answers.is_judged(&question) {
+                answers.unjudged.retain(|line| *line != question.line);
+                if let Some(item) = practice.or(lesson.map(|lesson| ReviewItem::Question(lesson, index))) {
+                    self.progress.answered(item, !answers.is_missed(&question));
+                    self.events.push(PlayerEvent::ProgressChanged);
+                }
             }
         }
-        if self.shows_solution() {
-            self.progress.record_shown(lesson);
-        } else if !self.is_review() {
-            self.progress.finish(lesson, self.has_missed());
+    }
+
+    /// Marks the lesson as finished once its last step is visible. If the lesson has a task, the reader must have reached its goals.
+    pub(crate) fn record_finish(&mut self) {
+        if self.reading.is_finished
+            || self.reading.aside.is_some()
+            || self.has_next_step()
+            || !self.has_reached_goals()
+        {
+            return;
         }
-        true
+        self.reading.is_finished = true;
+        if let Some(lesson) = self.current_lesson().filter(|_| !self.shows_solution() && !self.is_review()) {
+            self.progress.finish(lesson, self.has_missed());
+            self.events.push(PlayerEvent::ProgressChanged);
+        }
     }
 }

@@ -1,13 +1,10 @@
 //! Stepping through a scenario, by hand or with auto-play.
 
-use experiment::{Destination, Experiment, Landmark};
+use experiment::{Destination, Landmark};
 
-use language::tr;
-use scenario::Statement;
-
+use crate::Player;
 use crate::playback::Jump;
 use crate::reading::Phase;
-use crate::{Place, Player, StartPosition};
 
 /// The reading time that auto-play allows for each word.
 const WORD_US: u64 = 350_000;
@@ -143,32 +140,12 @@ impl Player {
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
-    /// The line number of the next step, if that step is more than `Experiment::LOOK_AHEAD` in the future. The usual search for the next
-    /// step would give up before reaching it. An `at` line can cause such a long pause, typically in a recorded run.
-    fn distant_step(&self) -> Option<u32> {
-        let next = self.stops().nth(self.last_stop().map_or(0, |index| index + 1))?.number;
-        let horizon = self.world().now() + Experiment::LOOK_AHEAD;
-        let mut before = self.run.scenario().lines.iter().take_while(|line| line.number < next);
-        let is_distant =
-            before.any(|line| matches!(line.statement, Statement::At { time, .. } if horizon < time));
-        (is_distant && !self.has_changed_run()).then_some(next)
-    }
-
     pub(crate) fn jump_to_next_step(&mut self, keeps_playing: bool) {
         if let Some(moment) = self.turning_moment().filter(|moment| self.run.moment() < *moment) {
             self.run.run(moment.at, u64::MAX, |run| run.moment() == moment);
             return self.go(Destination::Moment(moment));
         }
-        if let Some(line) = self.distant_step() {
-            return self.start_at(StartPosition {
-                place: Some(Place::OwnLine(line)),
-                pin: None,
-                plays: keeps_playing,
-            });
-        }
-        let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
-        let not_found = tr!("The scenario has no step within the next {seconds} s");
-        let jump = Jump { not_found: Some(not_found), keeps_playing, ..Jump::default() };
+        let jump = Jump { keeps_playing, ..Jump::default() };
         self.start_jump(Destination::Next(Landmark::Sentence), jump);
     }
 }

@@ -25,7 +25,9 @@ impl Player {
         self.stop();
         let Some(run) = self.before_last_move().and_then(|end| copy_until(&self.run, end)) else { return };
         let (start, undo) = (self.start, std::mem::take(&mut self.undo));
+        let first_own_move = self.reading.first_own_move.filter(|first| *first < run.moment());
         self.begin_without_changes();
+        self.reading.first_own_move = first_own_move;
         (self.run, self.start, self.undo) = (run, start, undo);
         self.undo.end_at(self.here());
         self.arrive(None);

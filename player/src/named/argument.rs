@@ -5,12 +5,12 @@ use language::{lesson_line, tr, translated};
 use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
 use scenario::Symbol;
 use scenario::focus::{self, Actor, COUNT, Compared, Half, Keyword, Label, Mark, Members};
-use sim::{Host, Key, Moment, World};
+use sim::{Host, Key, Moment, Operation, World};
 
 use super::Named;
 use crate::marks::Marks;
-use crate::names::{key_name, label};
-use crate::servers::{all_servers, halves, has_entry, membership, sides};
+use crate::names::{key_name, label, operation_in};
+use crate::servers::{all_servers, has_entry, membership, sides};
 use crate::{Player, text};
 
 /// The most outlines that one step draws. More would be hard to tell apart.
@@ -35,12 +35,13 @@ pub struct Argument {
 pub struct Group {
     /// The servers inside the outline.
     pub servers: ServerSet,
+    /// The servers that the label counts. For one list of a joint configuration, the outline has the whole list, and these are fewer.
+    pub counted: ServerSet,
     /// Whether the group is a majority, which the label's sign shows. `None` if the label has no sign, or while a question is open.
     pub is_majority: Option<bool>,
     /// The group's translated label, followed by a shorter form if there is one.
     pub words: Vec<String>,
-    /// The number of voters in the group and the total number of voters, which are drawn as dots. `None` in a joint configuration,
-    /// which would need two counts.
+    /// The number of voters in the group and the total number of voters, which are drawn as dots.
     pub dots: Option<(u32, u32)>,
     /// The index of the entry that the group's servers store, if the group is defined by an entry.
     pub entry: Option<u64>,
@@ -159,7 +160,7 @@ impl Player {
         match mark {
             Mark::Group(group) => {
                 let has_sign = label.is_some_and(|label| label.sign.is_some());
-                argument.groups.extend(self.group(group, words.as_deref().unwrap_or(COUNT), has_sign));
+                argument.groups.extend(self.groups(group, words.as_deref().unwrap_or(COUNT), has_sign));
             }
             Mark::Comparison(compared, [one, other]) => {
                 let both = one.host(world).zip(other.host(world));
@@ -184,7 +185,7 @@ impl Player {
     fn add_implied_groups(&self, argument: &mut Argument, named: &Named) {
         let world = self.world();
         let mut add = |members, words: String, has_sign| {
-            argument.groups.extend(self.group(&focus::Group::new(members, None), &words, has_sign));
+            argument.groups.extend(self.groups(&focus::Group::new(members, None), &words, has_sign));
         };
         let counts_copies = [Keyword::Majority, Keyword::Committed, Keyword::Copies, Keyword::Stored]
             .into_iter()
@@ -234,23 +235,37 @@ impl Player {
         }
     }
 
-    /// One group for the voters, or two groups in a joint configuration. Returns no groups if every server is a voter anyway.
+    /// One group for the voters, or in a joint configuration a tally of the running servers for each list. Returns no groups if every
+    /// server is a voter anyway.
     fn members(&self) -> Vec<Group> {
         let members = membership(self.world());
-        let list = |voters: ServerSet, words: String| Group {
-            servers: voters.intersection(all_servers(self.world())),
+        if members.is_joint() {
+            return self.groups(&focus::Group::new(Members::Running, None), &tr!("{} running", COUNT), true);
+        }
+        let servers = members.voters.intersection(all_servers(self.world()));
+        let group = Group {
+            servers,
+            counted: servers,
             is_majority: None,
-            words: vec![words],
+            words: vec![tr!("Members")],
             dots: None,
             entry: None,
         };
-        if members.is_joint() {
-            vec![list(members.outgoing, tr!("Old members")), list(members.voters, tr!("New members"))]
-        } else if members.voters.is_empty() || members.voters == all_servers(self.world()) {
-            Vec::new()
-        } else {
-            vec![list(members.voters, tr!("Members"))]
+        Vec::from_iter((!servers.is_empty() && servers != all_servers(self.world())).then_some(group))
+    }
+
+    /// The outlines for a `# focus group` comment. A joint configuration needs two majorities (§6), so a count is drawn once for each list.
+    fn groups(&self, group: &focus::Group, words: &str, has_sign: bool) -> Vec<Group> {
+        if !words.contains(COUNT) || !group.count(self.world()).is_some_and(|count| count.among.is_joint()) {
+            return Vec::from_iter(self.group(group, words, has_sign));
         }
+        let tally = |half| {
+            let mut list = group.clone();
+            list.half = Some(half);
+            let words = if self.waits_for_answer() { COUNT } else { words };
+            self.group(&list, &words.replace(COUNT, &of_list(COUNT, Some(half))), has_sign)
+        };
+        [Half::Old, Half::New].into_iter().filter_map(tally).collect()
     }
 
     /// Builds the outline around a group of servers. `words` is the outline's label, in which [`COUNT`] is replaced by a count
@@ -259,16 +274,14 @@ impl Player {
         let count = group.count(self.world())?;
         let is_hidden = self.waits_for_answer();
         let is_counted = words.contains(COUNT);
-        let servers =
+        let counted =
             if is_counted || group.half == Some(Half::Old) { count.voters() } else { count.servers };
+        let servers = if is_counted && group.half.is_some() { count.among.voters } else { counted };
         let dots = (count.voters().len(), count.among.voters.len());
-        let share = match halves(servers, count.among) {
-            Some(both) => text::halves(both).join(translated(", ")),
-            None => tr!("{} of {}", dots.0, dots.1),
-        };
+        let share = tr!("{} of {}", dots.0, dots.1);
         let mut forms = match (is_counted, is_hidden) {
             (false, _) => vec![words.to_owned()],
-            (true, false) => vec![words.replace(COUNT, &share), share],
+            (true, false) => vec![words.replace(COUNT, &share), of_list(&share, group.half)],
             (true, true) => {
                 vec![text::capitalize(words.replace(COUNT, "").trim_matches([' ', ':', ',', '：', '，']))]
             }
@@ -277,9 +290,10 @@ impl Player {
         forms.dedup();
         (!servers.is_empty()).then(|| Group {
             servers,
+            counted,
             is_majority: (has_sign && !is_hidden).then(|| count.is_majority()),
             words: forms,
-            dots: (is_counted && !is_hidden && !count.among.is_joint()).then_some(dots),
+            dots: (is_counted && !is_hidden).then_some(dots),
             entry: if let Members::Holders(index, _) = group.members { Some(index) } else { None },
         })
     }
@@ -342,11 +356,15 @@ impl Player {
         let names = self.names();
         let is_hidden = self.hides_commits() && self.asks_about_now();
         let name = key_name(key);
+        let writes_key = |entry: &Entry| matches!(operation_in(&entry.command), Some(Operation::Set { key: written, .. }) if written == key);
         let value = |host: &Host| {
             let (words, short) = match host.key_value().get(key) {
                 _ if is_hidden => (format!("{name} = ?"), "?".to_owned()),
                 Some(value) if let Some(short) = names.value(key, value) => (names.state(key, value), short),
                 Some(value) => (format!("{name} = {value}"), value.to_string()),
+                None if host.log().iter().any(writes_key) => {
+                    (tr!("{} not applied yet", name), tr!("not yet"))
+                }
                 None => (tr!("no {}", name), tr!("none")),
             };
             Value { server: host.id(), words, short }
@@ -386,6 +404,15 @@ impl Player {
     }
 }
 
+/// A count such as *2 of 3*, with the list of a joint configuration that it refers to.
+fn of_list(count: &str, half: Option<Half>) -> String {
+    match half {
+        Some(Half::Old) => tr!("{count} old"),
+        Some(_) => tr!("{count} new"),
+        None => count.to_owned(),
+    }
+}
+
 /// Builds the row that shows the log that `host` should end up with.
 fn target(host: &Host, terms: &[Term], words: Option<String>) -> Ghost {
     let cell = |(index, &term): (u64, &Term)| GhostCell {
@@ -418,7 +445,7 @@ fn refused_for_log<'a>(news: Marks<'_>, world: &'a World) -> Option<[&'a Host; 2
 impl Argument {
     /// The log indexes that the annotations refer to, each with the servers in whose logs that entry is highlighted.
     pub fn cells(&self) -> Vec<(ServerSet, u64)> {
-        let of_groups = self.groups.iter().filter_map(|group| Some((group.servers, group.entry?)));
+        let of_groups = self.groups.iter().filter_map(|group| Some((group.counted, group.entry?)));
         let sides = self.comparison.iter().flat_map(|comparison| &comparison.sides);
         of_groups
             .chain(sides.filter_map(|side| Some((ServerSet::from_iter([side.server]), side.index?))))

@@ -107,7 +107,11 @@ impl Player {
     /// The steps whose text determines what the picture focuses on, the most important first.
     fn steps_in_focus(&self, prompt: Prompt) -> Vec<&Line> {
         if self.solved_task().is_some() {
-            return Vec::from_iter(self.line_of_replay_offer().or_else(|| self.line_of_outcome()));
+            return Vec::from_iter(
+                self.line_of_replay_offer()
+                    .or_else(|| self.line_of_outcome())
+                    .filter(|_| !self.has_own_move()),
+            );
         }
         let Some(here) = self.current_line() else { return Vec::new() };
         let steps = match here.statement {

@@ -21,6 +21,28 @@ pub enum ReviewItem {
     Practice(Practice),
 }
 
+impl ReviewItem {
+    /// The question as it is stored, such as `log-you-sell 1`.
+    pub(crate) fn words(self) -> String {
+        match self {
+            ReviewItem::Question(lesson, index) => format!("{} {index}", lesson.name),
+            ReviewItem::Practice(kind) => format!("{PRACTICE} {}", kind as usize),
+        }
+    }
+
+    /// Reads what [`ReviewItem::words`] has written from the start of `words`. Returns `None` if the question no longer exists.
+    pub(crate) fn read(words: &mut std::str::Split<'_, char>) -> Option<ReviewItem> {
+        let name = words.next()?;
+        let index = words.next()?.parse::<u32>().ok()? as usize;
+        Some(match name {
+            PRACTICE => ReviewItem::Practice(Practice::ALL.into_iter().find(|kind| *kind as usize == index)?),
+            _ => {
+                ReviewItem::Question(Lesson::named(name).filter(|lesson| index < lesson.questions())?, index)
+            }
+        })
+    }
+}
+
 /// The questions that the visitor has answered, and when each one is due.
 #[derive(Clone, Default)]
 pub struct Reviews {
@@ -72,8 +94,17 @@ impl Card {
 impl Reviews {
     /// The questions that are due, the longest overdue first, up to the limit for one round.
     pub fn due(&self) -> Vec<ReviewItem> {
+        if self.is_off { Vec::new() } else { self.due_by(self.today) }
+    }
+
+    /// A round of the questions that are due first, even if that is in the future.
+    pub fn soonest(&self) -> Vec<ReviewItem> {
+        self.due_by(u32::MAX)
+    }
+
+    fn due_by(&self, day: u32) -> Vec<ReviewItem> {
         let mut due: Vec<&Card> = Vec::new();
-        for card in self.cards.iter().filter(|card| !self.is_off && card.due() <= self.today) {
+        for card in self.cards.iter().filter(|card| card.due() <= day) {
             due.insert(due.partition_point(|earlier| earlier.due() <= card.due()), card);
         }
         due.into_iter().take(MAX_AT_A_TIME).map(|card| card.question).collect()
@@ -105,11 +136,7 @@ impl Reviews {
     /// The stored form, with a line for each question.
     pub(super) fn lines(&self) -> String {
         let line = |Card { question, answered, interval, repetitions, ease }: &Card| {
-            let (name, number) = match question {
-                ReviewItem::Question(lesson, number) => (lesson.name, *number),
-                ReviewItem::Practice(kind) => (PRACTICE, *kind as usize),
-            };
-            format!("{PREFIX}{name} {number} {answered} {interval} {repetitions} {ease}\n")
+            format!("{PREFIX}{} {answered} {interval} {repetitions} {ease}\n", question.words())
         };
         self.cards.iter().map(line).chain(self.is_off.then(|| format!("{OFF}\n"))).collect()
     }
@@ -129,13 +156,8 @@ impl Reviews {
 
 fn read(line: &str) -> Option<Card> {
     let mut words = line.trim().strip_prefix(PREFIX)?.split(' ');
-    let name = words.next()?;
+    let question = ReviewItem::read(&mut words)?;
     let mut number = || words.next()?.parse::<u32>().ok();
-    let index = number()? as usize;
-    let question = match name {
-        PRACTICE => ReviewItem::Practice(Practice::ALL.into_iter().find(|kind| *kind as usize == index)?),
-        _ => ReviewItem::Question(Lesson::named(name).filter(|lesson| index < lesson.questions())?, index),
-    };
     Some(Card { question, answered: number()?, interval: number()?, repetitions: number()?, ease: number()? })
 }
 

@@ -1,7 +1,7 @@
 //! Queries about two kinds of side run: a detour that plays out a wrong answer, and a replay of the reader's actions (see `lesson/aside.rs`
 //! and `branches/without.rs`).
 
-use language::lesson_line;
+use language::{lesson_line, tr};
 use scenario::{Line, Statement};
 use sim::Moment;
 
@@ -12,7 +12,14 @@ use crate::replay::{Replay, Rerun, TurningPoint};
 impl Player {
     /// The sentence that invites the reader to replay their actions, once they have solved a task that has an `again` block.
     pub fn replay_offer(&self) -> Option<String> {
-        Some(lesson_line(self.line_of_replay_offer()?.statement.prose()?.as_str()))
+        let offer = self.line_of_replay_offer()?.statement.prose()?;
+        Some(if self.has_own_move() {
+            tr!(
+                "You found a way of your own. Now watch the lesson's solution, and the rule that prevents it."
+            )
+        } else {
+            lesson_line(offer.as_str())
+        })
     }
 
     pub(crate) fn line_of_replay_offer(&self) -> Option<&Line> {

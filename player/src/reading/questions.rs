@@ -47,17 +47,7 @@ impl Player {
     }
 
     pub(crate) fn has_missed(&self) -> bool {
-        self.run.director().questions().any(|question| self.is_missed(&question))
-    }
-
-    /// Whether the reader's first answer counts as a mistake. Some wrong answers have a detour: an `if` block that plays out the answer's
-    /// consequences. In a lesson, such an answer doesn't count, because the lesson invites it in order to teach the rule. In a later review
-    /// it does count, because the reader should know the rule by then.
-    pub(crate) fn is_missed(&self, question: &QuizQuestion) -> bool {
-        let given = self.reading.answers.to(question.line).flatten();
-        let is_guess = question.detours.iter().any(|(_, answer)| Some(*answer) == given)
-            && self.reading.opened.as_ref().is_some_and(|opened| opened.reviewed.is_empty());
-        given != question.answer && !is_guess
+        self.run.director().questions().any(|question| self.reading.answers.is_missed(&question))
     }
 
     /// Whether the reader answers the current question in the role of a server. If so, the picture of the cluster takes its focus only from
@@ -101,9 +91,11 @@ impl Player {
     }
 
     /// Whether the answer at the current line is hidden from beginners. This applies to an answer that is known right after the question,
-    /// before anything has happened in the cluster. Beginners see such an answer together with the next step instead.
+    /// before anything has happened in the cluster. Beginners see such an answer together with the next step instead. A review has no next step.
     pub(crate) fn withholds_answer(&self) -> bool {
-        self.is_for_beginners() && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
+        self.is_for_beginners()
+            && !self.is_review()
+            && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
     }
 
     /// The question whose answer is shown at `step`, if there is one. This only applies to beginners, who see some answers one step late;

@@ -62,11 +62,29 @@ impl Player {
         self.dead_end_in(self.run.director().failure()?.line)
     }
 
+    /// Whether the open task has buttons, but none of them does just these `actions`.
+    pub(crate) fn lacks_button_for(&self, actions: &[sim::Action]) -> bool {
+        let Some(whole) = self.whole_scenario().filter(|_| self.is_at_task()) else { return false };
+        let does_them = |(_, statements): (_, Vec<Statement>)| match &statements[..] {
+            [Statement::Do(only)] | [Statement::Do(only), Statement::Wait(_)] => {
+                only.whole(self.world()).is_ok_and(|own| own == actions)
+            }
+            _ => false,
+        };
+        whole.all_buttons().next().is_some() && !whole.all_buttons().any(does_them)
+    }
+
+    /// Whether the reader has made a move that the task has no button for. An author can only foresee the buttons, so the task's hints, its
+    /// dead ends and its closing words may not fit such a run.
+    pub fn has_own_move(&self) -> bool {
+        self.reading.first_own_move.is_some_and(|first| self.manual_actions().any(|moment| moment == first))
+    }
+
     /// Describes what the reader achieved in a task, using the translated last sentence of the lesson's solution. Returns `None` unless the
-    /// `expect` lines after that sentence also hold in the reader's own run.
+    /// reader kept to the task's buttons, and the `expect` lines after that sentence also hold in their run.
     pub fn outcome_of_task(&self) -> Option<String> {
         let mut is_proven = false;
-        for line in self.solution().iter().rev() {
+        for line in self.solution().iter().rev().filter(|_| !self.has_own_move()) {
             match &line.statement {
                 Statement::Expect(claim)
                     if self.run.director().holds(claim, self.world(), self.run.judges()) =>

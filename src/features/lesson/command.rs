@@ -147,7 +147,10 @@ impl CommandHandler<State> for Command {
             }
             // This lesson is still open behind the list of lessons, so return to it instead of restarting it.
             Command::Open(name)
-                if player.scene.is_list() && player.lesson() == Some(name) && player.has_next_step() =>
+                if player.scene.is_list()
+                    && player.lesson() == Some(name)
+                    && player.has_next_step()
+                    && !player.is_review() =>
             {
                 player.scene = Scene::Frame;
             }

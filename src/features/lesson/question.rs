@@ -205,7 +205,7 @@ fn quoted(player: &Player, question: &QuizQuestion, answer: QuizAnswer) -> Strin
     let words = words(player, question, answer);
     match answer {
         QuizAnswer::Number(_) | QuizAnswer::Servers(_) => words,
-        _ => ["“", words.trim_end_matches(['.', '。']), "”"].concat(),
+        _ => ["“", &words.trim_end_matches(['.', '。']).replace('“', "‘").replace('”', "’"), "”"].concat(),
     }
 }
 

@@ -167,6 +167,9 @@ pub(crate) fn heading(player: &Player, phase: Phase) -> String {
     if matches!(phase, Phase::Detour | Phase::Refuted) {
         return tr!("What happens next") + translated(": ");
     }
+    if player.is_review() {
+        return as_sentence(translated("Review question"));
+    }
     let here = index + 1;
     let count = player.sentences().count();
     let title = player.scenario_title().filter(|_| index == 0).map(|title| as_sentence(&lesson_line(title)));
@@ -190,7 +193,8 @@ pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -
     let note = if is_crowded && names_flaws(cx) { flaws_in_words(cx) } else { None };
     let label = match phase {
         Phase::Detour | Phase::Refuted => tr!("What happens next"),
-        Phase::Replaying => tr!("Replaying your moves"),
+        Phase::Replaying => tr!("With the rule"),
+        _ if cx.player.is_review() => tr!("Review"),
         Phase::Finished => tr!("The end"),
         Phase::Reading
         | Phase::Asked

@@ -7,7 +7,7 @@ use crate::features::catch;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 use crate::ui::announcement::{Due, announcement};
-use crate::words::unmarked;
+use crate::words::{direction, unmarked};
 
 /// Why a student gets no point for a task.
 pub(crate) const GIVEN_UP: &str = translatable("You have seen the solution, so this task earns no point. ");
@@ -40,7 +40,7 @@ pub(crate) fn progress(player: &Player) -> Html {
         };
         // The item's symbol already shows sighted readers whether a goal or rule is met. So the text for that state, such as *done*, is
         // only for screen readers. If the text is a count, it is visible to everyone.
-        html! { <li {class}><span>{ words }</span>{ " " }<b class={(!is_count).then_some("unseen")}>{ state }</b></li> }
+        html! { <li {class}><span dir={direction(&words)}>{ words }</span>{ " " }<b class={(!is_count).then_some("unseen")}>{ state }</b></li> }
     };
     let is_shown = |line: &TaskLine| {
         !player.is_for_beginners() || matches!(line.state, TaskState::Open(_) | TaskState::Reached)
@@ -74,11 +74,29 @@ pub(crate) fn announcements(player: &Player) -> Html {
     html! { <>{ for lines.iter().enumerate().map(line) }{ announcement(player, "progress", Due::WhenChanged, &progress) }</> }
 }
 
+/// The warning for a reader who has made a move that the task has no button for. The task's own dead ends don't cover such moves.
+fn after_own_move(player: &Player) -> Option<&'static str> {
+    let world = player.world();
+    let running = world.servers_where(&|host| host.server().is_some());
+    let warning = if player::servers::membership(world).is_quorum(running) {
+        translatable(
+            "This task has no button for a move that you made, so you may be at a dead end. If you get stuck, choose Undo.",
+        )
+    } else {
+        translatable(
+            "Too few servers are running to form a majority. Restart one from its menu, or choose Undo.",
+        )
+    };
+    player.has_own_move().then(|| translated(warning))
+}
+
 /// Draws the latest hint that the reader asked for. In homework, looking at the solution (*Show me how*) gives up the task's point.
-/// Without a hint, this then draws a reminder of that.
+/// Without a hint, this then draws a reminder of that. After a move without a button, a warning takes the place of the hints.
 pub(crate) fn hint(player: &Player) -> Html {
     html! {
-        if let Some(hint) = player.hint() {
+        if let Some(warning) = after_own_move(player) {
+            <p class="task-hint">{ warning }</p>
+        } else if let Some(hint) = player.hint() {
             <p class="task-hint"><b>{ translated("Hint: ") }</b>{ unmarked(&lesson_line(hint.as_str())) }</p>
         } else if player.has_given_up_task() && !player.shows_solution() {
             <p class="task-hint">{ translated(GIVEN_UP) }</p>

@@ -31,7 +31,11 @@ fn make(player: &Player) -> Option<Plan> {
         logs::include(&mut logs, step);
     });
     let summary = player.reading().text().map(|text| lessons::translated_known(text)).unwrap_or_default();
-    let text =
+    let mut text =
         lesson::text_plan(&scenario, &summary, !player.has_own_buttons() && !player.is_for_beginners());
+    // A review opens at its question, so the reader hasn't seen the sentence before it.
+    if player.is_review() {
+        text.needed = text.wanted;
+    }
     Some(Plan { text, desk: lesson::desk::kind(player), scenario, stage, logs })
 }

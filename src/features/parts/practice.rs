@@ -18,7 +18,7 @@ impl Feature for State {
 
 commands! {
     "scenario", "Lessons" {
-        /// Ask the questions of a finished lesson again.
+        /// Ask earlier questions again, even if they aren't due.
         AskAgain = button("ask-again", "Ask me again", "Ask me again")
             .help("Repeat a question with different servers").always();
         /// Ask the next question that is due for review.
@@ -29,6 +29,12 @@ commands! {
 }
 
 impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        Availability::visible_if(
+            *self != Command::AskAgain || !cx.player.progress.reviews.soonest().is_empty(),
+        )
+    }
+
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
         vec![Need::Views(Views::Lesson)]
     }

@@ -22,7 +22,7 @@ pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Co
         // `title` says why the button is disabled, and the click would sound as if it had failed.
         Some(html! {
             <button type="button" class="offer" title={refusal.map(Unavailable::sentence)} aria-disabled={refusal.map(|_| "true")}
-                aria-description={label.clone()} onclick={click(command, on)}>{ label }</button>
+                dir={crate::words::direction(&label)} aria-description={label.clone()} onclick={click(command, on)}>{ label }</button>
         })
     };
     cx.player.task_buttons().into_iter().filter_map(button).collect()

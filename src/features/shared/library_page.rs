@@ -36,7 +36,7 @@ impl LibraryPage {
             LibraryPage::Recap(chapter) => return tr!("Recap: {}", translated(chapter.title())),
             LibraryPage::Recaps => translatable("Raft on one sheet"),
             LibraryPage::Paper => translatable("The paper"),
-            LibraryPage::End => translatable("You know Raft"),
+            LibraryPage::End => translatable("What you have learned"),
             LibraryPage::Map => translatable("Learn Raft"),
             LibraryPage::Chapter(chapter) => chapter.title(),
             LibraryPage::Practice => translatable("Practice"),

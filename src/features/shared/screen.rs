@@ -177,7 +177,7 @@ impl Screen {
             PlayerEvent::GuestActionsRequested(statements) => {
                 self.effects.push(SideEffect::ActOnGuests(statements.clone()))
             }
-            PlayerEvent::LessonFinished => self.save_progress(),
+            PlayerEvent::ProgressChanged => self.save_progress(),
             _ => {}
         }
     }

@@ -170,7 +170,7 @@ fn a_task_whose_solution_was_shown_stays_undone_but_is_not_the_next_lesson() {
     let mut reloaded = LearningProgress::default();
     reloaded.add(&player.progress.text());
     for progress in [&player.progress, &reloaded] {
-        let next = LESSONS.iter().find(|lesson| !lesson.is_basic());
+        let next = LESSONS.first();
         assert_eq!((progress.has_done(task), progress.left(), progress.next()), (false, None, next));
     }
 }

@@ -30,19 +30,49 @@ fn finished(path: Path) -> String {
 fn the_start_page_offers_the_story_and_then_says_continue() {
     assert!(shown(&reader("", "")).contains("|Learn Raft|a story in 10 minutes|"));
     assert!(shown(&reader("done story-1-one-server", "")).contains("|Continue|Sold twice|"));
-    assert!(shown(&reader("done story-6-raft", "")).contains("|Continue|The silent leader|"));
+    assert!(
+        shown(&reader("done story-1-one-server\ndone election-leader-crash", ""))
+            .contains("|Continue|Sold twice|")
+    );
 }
 
 #[test]
-fn progress_counts_within_the_chosen_path_and_the_rest_is_folded() {
-    let mut page = reader("done election-you-terms\ndone basics-1-crash", "learn/");
+fn progress_counts_within_the_chosen_path() {
+    let story = finished(Path::Story).replace("path 10", "");
+    let mut page = reader(&format!("{story}\ndone election-you-terms\ndone basics-1-crash"), "learn/");
     assert!(shown(&page).contains("90-minute path: 1 of 21 lessons done"));
     let saved = update(&mut page, scenarios::Command::ChoosePath(Path::Short));
     assert!(saved == [SideEffect::SaveProgress] && page.player.progress.text().contains("\npath 30\n"));
     assert!(shown(&page).contains("30-minute path: 1 of 5 lessons done"));
-    assert!(shown(&page).contains("|Go deeper (14)|The silent leader|"));
     update(&mut page, Route::parse("learn/log-you-sell/").unwrap().command());
     assert!(shown(&page).contains("30-minute path, 2 of 5"));
+}
+
+#[test]
+fn learn_shows_the_main_lessons_of_each_chapter_and_then_one_control_whichever_path_is_chosen() {
+    for path in Path::ALL {
+        let text = shown(&reader(&format!("path {}", path.minutes()), "learn/"));
+        assert!(
+            text.contains("|The silent leader|You are S3: one vote|A tie, every time|Optional lessons (14)|"),
+            "{text}"
+        );
+        assert_eq!(text.matches("|Optional lessons (").count(), 10);
+    }
+}
+
+#[test]
+fn ask_me_again_is_only_offered_once_there_is_a_question() {
+    assert!(!shown(&reader(&finished(Path::Story), "learn/")).contains("Ask me again"));
+    assert!(shown(&reader("done basics-1-crash", "learn/")).contains("Ask me again"));
+}
+
+#[test]
+fn the_end_of_the_short_path_claims_nothing_from_the_long_one() {
+    let text = shown(&reader(&finished(Path::Short), "finish/"));
+    assert!(
+        text.contains("voters refuse a candidate that is behind") && !text.contains("Figure 8"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -104,7 +134,7 @@ fn a_recap_has_the_missed_questions_and_the_exercises_of_its_chapter() {
 fn the_end_of_a_short_path_leads_into_a_longer_one() {
     let mut page = reader(&finished(Path::Story), "finish/");
     assert!(
-        shown(&page).contains("What you can do now")
+        shown(&page).contains("Explain what consensus is")
             && shown(&page).contains("Continue with the 30-minute path")
     );
     update(&mut page, scenarios::Command::Extend(Path::Short));

@@ -66,13 +66,13 @@ fn a_wrong_vote_really_loses_the_ticket_and_then_the_question_returns() {
 }
 
 #[test]
-fn a_guess_that_plays_on_is_not_missed_but_homework_keeps_the_first_answer() {
+fn a_wrong_answer_that_plays_on_is_missed_and_homework_keeps_it() {
     let mut page = at_question("safety-you-vote-longer&for=4711");
     for command in [Answer(A), Back, Answer(B)] {
         tap(&mut page, command);
     }
     read_until(&mut page, |player| !player.has_next_step());
-    assert!(page.player.progress.was_right(Lesson::named("safety-you-vote-longer").unwrap()));
+    assert!(!page.player.progress.was_right(Lesson::named("safety-you-vote-longer").unwrap()));
     let (_, code) = page.player.completion_code().expect("it is over");
     assert_eq!(homework::check(&code.parse().expect(code)).expect(code).replies.len(), 1);
     assert_eq!(page.player.first_answers(), (0, 1));

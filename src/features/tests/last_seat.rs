@@ -63,7 +63,7 @@ fn story() -> impl Iterator<Item = &'static Lesson> {
 }
 
 /// Whether the page shows `sentence`. Whitespace is ignored, because links to the glossary split a sentence into several text nodes.
-pub(super) fn has_sentence(page: &Page, sentence: &str) -> bool {
+pub(crate) fn has_sentence(page: &Page, sentence: &str) -> bool {
     let letters = |text: &str| text.replace(char::is_whitespace, "");
     letters(&shown(page)).contains(&letters(sentence))
 }

@@ -54,7 +54,7 @@ fn replay(player: &Player) -> Option<Words> {
     if let Some(point) = player.turning_point() {
         return Some(Words::Sentence(tr!("Here the rule makes a difference. {}.", point.sentence.headline)));
     }
-    Some(Words::Event(tr!("Replaying your moves with the rule: {}", player.latest_moves()?)))
+    Some(Words::Event(tr!("Replaying the moves with the rule: {}", player.latest_moves()?)))
 }
 
 /// The caption for an ordinary step. A lesson's sentence stays visible while the cluster plays to the next step. Events are described only

@@ -5,7 +5,7 @@ use lessons::{Lesson, Stop};
 use crate::features::lesson::{self, step, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
-use crate::features::{exam, practice};
+use crate::features::{catch, exam, practice};
 use crate::ui::memo;
 use crate::words::Explained;
 
@@ -16,6 +16,10 @@ const SHOWN: &str = translatable("That's one solution. The task stays open until
 pub(super) fn credit(player: &Player) -> &'static str {
     if player.has_given_up_task() {
         translated(task::GIVEN_UP)
+    } else if player.shows_solution()
+        && player.current_lesson().is_some_and(|task| player.progress.has_done(task))
+    {
+        translated("That's the lesson's own solution. ")
     } else if player.shows_solution() {
         translated(SHOWN)
     } else {
@@ -34,7 +38,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let up_next = up_next(cx).map(|title| html! { <span class="hint">{ title }</span> });
     html! {
         <>
-            if !known.is_empty() && player.practice().is_none() {
+            if !known.is_empty() && player.practice().is_none() && !player.is_review() {
                 if has_credit {
                     <p class="credit">{ credit(player) }</p>
                 }
@@ -73,7 +77,7 @@ fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Sto
         return None;
     }
     let (words, stop) = if player.is_review() {
-        (translated("Continue the course"), Stop::Lesson(progress.next()?))
+        (translated("Continue the course"), progress.next_stop())
     } else if is_on_path {
         match progress.path.after(Stop::Lesson(lesson))? {
             stop @ Stop::Lesson(_) => (translated("Next lesson"), stop),
@@ -96,6 +100,9 @@ pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     }
     if cx.player.reviews_left() != 0 {
         return Some(cx.button(practice::Command::Review, on));
+    }
+    if cx.screen.route(cx.player) == Route::Catch {
+        return Some(cx.button(catch::Command::Play, on));
     }
     if let Some(practice) = cx.player.practice() {
         return Some(labeled_button(

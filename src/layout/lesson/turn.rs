@@ -132,7 +132,7 @@ fn has_toolbar(cx: &ViewContext) -> bool {
 fn state(cx: &ViewContext) -> String {
     let (player, world) = (cx.player, cx.player.world());
     let timers_wait = world.hosts().iter().any(|host| timers::is_long(world, host));
-    if player.hint().is_some() {
+    if player.hint().is_some() || player.has_own_move() {
         String::new()
     } else if player.has_own_buttons() {
         if timers_wait && !player.is_for_beginners() { about_timers(player) } else { String::new() }
@@ -151,8 +151,8 @@ fn about_timers(player: &Player) -> String {
     let times_out =
         |action: &Statement| matches!(action, Statement::Do(Instruction::Servers(ServerAction::TimeOut, _)));
     let is_button =
-        |line: &Statement| matches!(line, Statement::Button(_, actions) if actions.iter().any(times_out));
-    if player.run.scenario().statements().any(is_button) {
+        |line: &&Statement| matches!(line, Statement::Button(_, actions) if actions.iter().any(times_out));
+    if player.run.scenario().statements().filter(is_button).count() > 1 {
         tr!("In this task, you choose which server asks for votes.")
     } else if player.world().hosts().iter().all(|host| timers::is_long(player.world(), host)) {
         tr!("Here, no server asks for votes by itself.")

@@ -25,7 +25,7 @@ fn give_up(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Option<Htm
     let button = match phase {
         _ if !cx.player.has_open_homework() || cx.player.shows.to_class => None,
         Phase::Asked => Some(cx.button(ShowMe, on)),
-        Phase::Task if !cx.player.has_hint_left() => solve(cx, on),
+        Phase::Task if !cx.player.has_hint_left() || cx.player.has_own_move() => solve(cx, on),
         Phase::Failed => solve(cx, on),
         _ => None,
     };
@@ -46,6 +46,7 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
             let undo = labeled_button(UndoMove, translatable("Undo last move"), on);
             ways_back(cx, undo, on).into_iter().chain([solve_for_free(cx, on)]).flatten().collect()
         }
+        Phase::Solved if cx.player.has_own_move() => vec![cx.button(Next, on)],
         Phase::Solved => vec![labeled_button(Next, translatable("Replay with the rule"), on)],
         Phase::Finished if cx.player.origin().is_drawn_logs() => end::after_drawn_logs(cx, on),
         Phase::Finished => with_trial(end::onward(cx, on).unwrap_or_else(|| cx.button(Next, on))),
@@ -62,7 +63,11 @@ fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
         && (player.has_own_buttons() || turn::is_guided(player))
         && player.run.is_at_end()
         && !has_moved;
-    let advice = if player.has_hint_left() { Some(cx.button(Hint, on)) } else { solve_for_free(cx, on) };
+    let advice = if player.has_hint_left() && !player.has_own_move() {
+        Some(cx.button(Hint, on))
+    } else {
+        solve_for_free(cx, on)
+    };
     let [undo, start_over] =
         if has_moved { ways_back(cx, cx.button(UndoMove, on), on) } else { [None, None] };
     [advice, (!awaits_move).then(|| play_or_pause(player, on)), undo, start_over]

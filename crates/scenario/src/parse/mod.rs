@@ -70,6 +70,8 @@ impl Scenario {
         for (number, line) in (1..).zip(text.split('\n')) {
             if let Err(error) = reader.read(number, line) {
                 reader.errors.push(error);
+                reader.rejected_blocks +=
+                    usize::from(matches!(line.split_whitespace().next(), Some("repeat" | "if")));
             }
             if reader.is_full() {
                 break;
@@ -180,6 +182,8 @@ struct Parser {
     block: Option<OpenBlock>,
     /// The number of `if` and `again` lines so far.
     blocks: usize,
+    /// The number of `repeat` and `if` lines that had an error, and whose `end` is still to come. Such an `end` is no second error.
+    rejected_blocks: usize,
     errors: Vec<ScenarioError>,
 }
 
@@ -221,6 +225,7 @@ impl Parser {
                     words.error_at(first, translatable("a solution can't begin inside a “repeat” block"))
                 );
             }
+            Statement::End if self.open.is_empty() && self.rejected_blocks > 0 => self.rejected_blocks -= 1,
             Statement::End if self.open.pop().is_none() => {
                 return Err(words.error_at(first, translatable("this “end” has no “repeat”")));
             }

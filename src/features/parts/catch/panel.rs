@@ -9,6 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draft_bar;
 use crate::features::shared::draw::{labeled_button, switch};
 use crate::features::shared::editor::{Editor, text_errors};
+use crate::features::shared::route::page_href;
 use crate::ui::input_value;
 
 pub(crate) fn catch(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -96,6 +97,12 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
             <p>
                 { translated("Describe what happens, and end with what you expect. The test must pass on correct Raft and fail on the broken servers. ") }
                 { translated("New leaders add an empty entry (§8) only if your test needs it.") }
+            </p>
+            <p>
+                { with_code_spans(translated("Write one statement per line, such as `elect S1`, `request set x 1`, `wait 100ms`, `crash S1` and `expect S2 log 1`. ")) }
+                if let Some(root) = cx.screen.root() {
+                    <a href={page_href("manual/scenario-language/", root, &cx.screen.location.address)} target="_blank">{ translated("All statements") }</a>
+                }
             </p>
             { draft_bars(cx, on) }
             <Editor label={translated("Your test")} text={cx.state.test_text(cx.player, cx.screen)} {errors}

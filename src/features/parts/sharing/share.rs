@@ -3,10 +3,12 @@
 mod command;
 pub(crate) mod dialog;
 
-use experiment::SessionError;
-use player::Spotlight;
+use experiment::{Session, SessionError};
+use player::{AS_LESSON, Spotlight, comments_for_view};
+use scenario::Scenario;
 use sim::Setup;
 
+use crate::drafts::Editor;
 use crate::features::prelude::*;
 use crate::features::shared::route::page_href;
 
@@ -33,6 +35,8 @@ pub struct State {
     packing: Option<String>,
     /// Whether the session that is being shared was exported from *Make a figure*.
     is_figure: bool,
+    /// Whether the link opens an author's lesson at its first step, instead of the current moment.
+    is_lesson: bool,
     /// Whether to copy the share link to the clipboard as soon as the link is ready.
     copies: bool,
 }
@@ -55,14 +59,9 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
     let (setup, branches) = (player.world().setup(), player.run.history().branches());
     let actions =
         branches.iter().flat_map(|branch| branch.actions()).filter(|timed| !timed.was_wanted).count();
-    let inspection = &player.inspection;
-    let is_inspecting = player.selection().is_some()
-        || inspection.cell.is_some()
-        || inspection.asked.is_some()
-        || !matches!(inspection.spotlight, Spotlight::Off);
     let is_same = match route {
         Route::Scene(_) | Route::Library(_) => true,
-        _ if is_inspecting => false,
+        _ if is_inspecting(player) => false,
         Route::Lesson(_) => actions == 0 && player.has_lessons_seed() && player.student().is_none(),
         // A practice question is random, so the short URL would open a different question.
         Route::Practice(_) => false,
@@ -90,12 +89,43 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
     (is_same && screen.location.site.is_some()).then(link)
 }
 
+fn is_inspecting(player: &Player) -> bool {
+    let inspection = &player.inspection;
+    player.selection().is_some()
+        || inspection.cell.is_some()
+        || inspection.asked.is_some()
+        || !matches!(inspection.spotlight, Spotlight::Off)
+}
+
+/// Whether the run is a lesson that the visitor has written, and they have neither changed the run nor are looking at something in it.
+fn is_own_lesson(player: &Player, screen: &Screen) -> bool {
+    let is_in_editor = |text| {
+        screen.route(player) == Route::Tool(Tab::Scenario)
+            || screen.drafts.text(Editor::Scenario) == Some(text)
+    };
+    player.reading().own_text().is_some_and(is_in_editor)
+        && player.sentences().next().is_some()
+        && !player.has_changed_run()
+        && !is_inspecting(player)
+}
+
+/// The session of an author's whole lesson. It has the solution, from which a task gets its buttons, and nothing of the author's view.
+fn lesson_session(note: Option<String>, player: &Player) -> Option<Result<String, SessionError>> {
+    let whole = player.whole_scenario()?;
+    let mut view = vec![AS_LESSON.to_owned(), format!("scene {}", Scene::Frame.name())];
+    view.extend(comments_for_view(player.reading().text()?, whole).into_iter().chain(note));
+    let run = Experiment::new(Scenario::clone(whole)).ok()?;
+    Some(Session::of(&run, view).map(|session| session.to_string()))
+}
+
 impl State {
     /// Captures the session, including the note, and asks the browser to encode it as a link.
     fn pack(&mut self, player: &Player, screen: &mut Screen) {
-        let (mut view, note) = (screen.view(player), self.note.trim());
-        view.extend((!note.is_empty()).then(|| format!("note {note}")));
-        let session = screen.session_with(view, player);
+        let note = Some(self.note.trim()).filter(|note| !note.is_empty()).map(|note| format!("note {note}"));
+        let lesson = self.is_lesson.then(|| lesson_session(note.clone(), player)).flatten();
+        let session = lesson.unwrap_or_else(|| {
+            screen.session_with(screen.view(player).into_iter().chain(note).collect(), player)
+        });
         if self.packing.is_none() {
             self.packing = session.clone().ok();
             screen.effects.extend(self.packing.clone().map(SideEffect::Pack));

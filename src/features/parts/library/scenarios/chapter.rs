@@ -35,9 +35,7 @@ pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>
                 if chapter.next().is_some() {
                     <p class="also">{ cx.link(recap, recap.name(), on) }</p>
                 }
-                for (heading, lessons) in way::off_path(&deeper) {
-                    <details><summary>{ heading }</summary>{ list(&lessons) }</details>
-                }
+                { way::optional(&deeper, &list) }
                 if cx.screen.root().is_some() {
                     <p class="also">{ translated("Print this page to get the chapter as a handout with pictures. The answers are at the end.") }</p>
                 }

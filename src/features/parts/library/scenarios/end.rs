@@ -1,6 +1,7 @@
-//! The last page of a learning path: the skills that the reader has learned, and suggestions for what to do next.
+//! The last page of a learning path: what this reader has learned, and suggestions for what to do next.
 
 use lessons::{Chapter, LESSONS, Lesson, Path, chapters};
+use player::LearningProgress;
 
 use super::way;
 use crate::features::prelude::*;
@@ -10,23 +11,21 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, progress) = (cx.player, &cx.player.progress);
     let is_finished = progress.path.among(LESSONS).all(|lesson| !progress.is_ahead(lesson));
     let longer = Path::ALL.into_iter().filter(|path| progress.path < *path);
-    let skill = |chapter: Chapter| {
-        let mut lessons: Vec<&Lesson> = progress.path.among(chapter.lessons).collect();
-        let is_on_path = !lessons.is_empty();
-        lessons.extend(chapter.lessons.iter().filter(|_| !is_on_path));
-        let is_learned = lessons.iter().all(|lesson| !progress.is_ahead(lesson));
-        (is_on_path || is_learned).then(|| html! {
-            <li class={is_learned.then_some("done")}>
-                { translated(chapter.notes().skill) }<span class="unseen">{ is_learned.then_some(translated(" (finished)")) }</span>
-            </li>
-        })
-    };
+    let shown: Vec<&Lesson> = progress
+        .path
+        .among(LESSONS)
+        .filter(|task| !progress.is_ahead(task) && !progress.has_done(task))
+        .collect();
+    let learned: Vec<String> = chapters().flat_map(|chapter| learned(chapter, progress)).collect();
     let summary = match progress.path {
         _ if !is_finished => {
             tr!(
                 "This is the last page of the {}-minute learning path. You still have lessons to finish.",
                 progress.path.minutes()
             )
+        }
+        path if !shown.is_empty() => {
+            tr!("You have reached the end of the {}-minute learning path.", path.minutes())
         }
         Path::Story => tr!("You know the idea. The longer paths add the rules that make it work."),
         Path::Short => {
@@ -44,15 +43,24 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let chapter_link = |chapter: Chapter| {
         cx.link(Route::Library(LibraryPage::Chapter(chapter)), translated(chapter.title()), on)
     };
-    let has_replay = player.current_lesson().is_some_and(Lesson::is_task) && player.has_reached_goals();
+    let has_replay = player.current_lesson() == LESSONS.last()
+        && player.is_hands_on_task()
+        && player.has_reached_goals()
+        && !player.shows_solution();
     let share = has_replay.then(|| action(scenarios::Command::ShareReplay, tr!("Share your replay"), on));
     let is_complete = is_finished && progress.path == Path::Core;
     html! {
         <div class="spread">
             <div class="notes">
                 <p class="problem">{ summary }</p>
-                <h3>{ if is_finished { translated("What you can do now") } else { translated("What you will be able to do") } }</h3>
-                <ul class="skills">{ for chapters().filter_map(skill) }</ul>
+                if !learned.is_empty() {
+                    <h3>{ translated("From the lessons that you finished") }</h3>
+                    <ul class="skills">{ for learned.into_iter().map(|words| html! { <li class="done">{ words }</li> }) }</ul>
+                }
+                if !shown.is_empty() {
+                    <h3>{ translated("Tasks that you haven't solved yourself yet") }</h3>
+                    <p class="also">{ for shown.into_iter().map(|task| way::lesson_link(task, cx, on)) }</p>
+                }
             </div>
             if !is_finished {
                 { way::onward(Some(progress.next_stop()), cx, on) }
@@ -71,7 +79,7 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
                         <p>{ share }</p>
                     }
                 } else if let Some(challenge) = LESSONS.last() {
-                    <p>{ translated("Solve the last challenge to get a replay that you can share.") }</p>
+                    <p>{ translated("When you solve the last challenge, you get a replay that you can share.") }</p>
                     <p class="also">{ way::lesson_link(challenge, cx, on) }</p>
                 }
                 <h3>{ translated("Read on") }</h3>
@@ -88,6 +96,23 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
             </div>
         </div>
     }
+}
+
+/// What the reader has learned in a chapter. The chapter's skill takes all its lessons on the longest path, or all its lessons if it is
+/// on no path. Until then, each finished one of those lessons counts by itself.
+fn learned(chapter: Chapter, progress: &LearningProgress) -> Vec<String> {
+    let mut needed: Vec<&Lesson> = Path::Core.among(chapter.lessons).collect();
+    if needed.is_empty() {
+        needed.extend(chapter.lessons);
+    }
+    if needed.iter().all(|lesson| progress.has_done(lesson)) {
+        return vec![translated(chapter.notes().skill).to_owned()];
+    }
+    needed
+        .into_iter()
+        .filter(|lesson| progress.has_done(lesson))
+        .map(|lesson| lessons::translated_known(lesson.text()))
+        .collect()
 }
 
 fn action(command: scenarios::Command, words: String, on: &Callback<Command>) -> Html {

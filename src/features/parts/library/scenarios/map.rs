@@ -47,15 +47,12 @@ pub(super) fn paths(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 /// Draws the course map, which is below the library's heading and search field.
 pub(super) fn map(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Command>) -> Html {
-    let progress = &cx.player.progress;
     let path = shown_path(cx);
     let others = [LibraryPage::Recaps, LibraryPage::Practice, LibraryPage::Questions, LibraryPage::Study];
     html! {
         <>
             { cx.slot(Slot::DueReviews, on) }
-            if progress.has_begun() {
-                { way::resume(cx, on) }
-            }
+            { way::resume(cx, on) }
             <ol class="river" aria-label={translated("Chapters")}>
                 { for chapters().map(|chapter| station(chapter, path, cx, on)) }
             </ol>
@@ -77,46 +74,38 @@ pub(super) fn map(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Command>)
     }
 }
 
-/// Draws a chapter on the map. The lessons on `path` are listed, and the other lessons are in collapsed groups.
+/// Draws a chapter on the map, with its main lessons. Those on `path` stand out.
 fn station(chapter: Chapter, path: Path, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
-    let (on_path, deeper): (Vec<&Lesson>, Vec<&Lesson>) =
-        chapter.lessons.iter().partition(|lesson| path.has(Stop::Lesson(lesson)));
+    let (main, optional) = chapter.main_and_optional();
     let ends_path = path.among(LESSONS).last().and_then(Lesson::chapter) == Some(chapter);
     let is_here = progress.next().map_or(ends_path, |next| chapter.lessons.contains(next));
-    let list = |lessons: &[&'static Lesson]| {
-        let item = |lesson: &&'static Lesson| {
-            let adds = deeper.contains(lesson) && !lesson.repeats_path();
-            let about = if adds { lesson.preview() } else { None };
-            let about = about.map(|about| html! { <small>{ about }</small> });
-            html! { <li class={progress.has_done(lesson).then_some("done")}><div>{ way::lesson_link(lesson, cx, on) }{ about }</div></li> }
-        };
-        html! { <ul>{ for lessons.iter().map(item) }</ul> }
+    let item = |lesson: &'static Lesson| {
+        let about = lesson.preview().filter(|_| optional.contains(lesson) && !lesson.repeats_path());
+        let class = classes!(
+            progress.has_done(lesson).then_some("done"),
+            path.has(Stop::Lesson(lesson)).then_some("on-path")
+        );
+        html! { <li {class}><div>{ way::lesson_link(lesson, cx, on) }{ about.map(|about| html! { <small>{ about }</small> }) }</div></li> }
     };
+    let list = |lessons: &[&'static Lesson]| html! { <ul>{ for lessons.iter().copied().map(item) }</ul> };
     html! {
-        <li class={on_path.is_empty().then_some("aside")} aria-current={is_here.then_some("step")}>
+        <li aria-current={is_here.then_some("step")}>
             <div class="bank">
                 { art::picture(chapter) }
                 if is_here {
                     <span class="here">{ art::raft() }<span>{ translated("You are here") }</span></span>
                 }
             </div>
-            <h3><span aria-hidden="true">{ chapter.number }</span>{ page_link(LibraryPage::Chapter(chapter), cx, on) }</h3>
-            if is_here && !progress.has_begun() {
+            <div class="station">
+                <h3><span aria-hidden="true">{ chapter.number }</span>{ page_link(LibraryPage::Chapter(chapter), cx, on) }</h3>
                 <p>{ translated(chapter.about()) }</p>
-                <p class="onward">{ cx.link(progress.next_stop().into(), translated("Start the story"), on) }</p>
-            } else if on_path.is_empty() || chapter.next().is_none() {
-                <p>{ translated(chapter.about()) }</p>
-            } else {
-                { list(&on_path) }
-            }
-            if chapter.next().is_none() {
-                <p class="mouth">{ page_link(LibraryPage::End, cx, on) }</p>
-            } else {
-                for (heading, lessons) in way::off_path(&deeper) {
-                    <details><summary>{ heading }</summary>{ list(&lessons) }</details>
+                { list(&Vec::from_iter(main)) }
+                { way::optional(&Vec::from_iter(optional), &list) }
+                if chapter.next().is_none() {
+                    <p class="mouth">{ page_link(LibraryPage::End, cx, on) }</p>
                 }
-            }
+            </div>
         </li>
     }
 }
@@ -139,7 +128,7 @@ fn for_experts(cx: &ViewContext, on: &Callback<Command>) -> Html {
 /// The buttons to review, save, load and reset progress.
 fn progress_controls(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Command>) -> Html {
     let is_off = cx.player.progress.reviews.is_off;
-    let has_progress = cx.player.progress.has_any() || is_off;
+    let has_progress = cx.player.progress.has_begun() || is_off;
     let reminders = if is_off {
         translatable("Turn on questions from last time")
     } else {
@@ -153,7 +142,7 @@ fn progress_controls(cx: &ViewContext, asks_to_reset: bool, on: &Callback<Comman
     html! {
         <div class="progress">
             if has_progress {
-                { button(practice::Command::AskAgain, None, on) }
+                { cx.visible_buttons([practice::Command::AskAgain], on) }
                 { labeled_button(lesson::Command::RemindMe(is_off), reminders, on) }
             }
             <p>{ storage }</p>

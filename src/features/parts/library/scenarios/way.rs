@@ -4,7 +4,7 @@ use lessons::{LESSONS, Lesson, Path, Stop};
 
 use crate::features::prelude::*;
 
-/// Draws the reader's progress on their learning path, and the *Continue* button.
+/// Draws the reader's progress on their learning path, and the button that starts or continues it.
 pub(super) fn resume(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     // The course begins with a few lessons about a ticket shop, called the story. Count the progress in those lessons separately from the
@@ -18,7 +18,11 @@ pub(super) fn resume(cx: &ViewContext, on: &Callback<Command>) -> Html {
     };
     let done = lessons().filter(|lesson| progress.has_done(lesson)).count();
     let next = Route::from(progress.next_stop());
-    let words = html! { <>{ translated("Continue") }<span class="unseen">{ translated(": ") }{ next.name() }</span></> };
+    let words = if progress.has_begun() {
+        html! { <>{ translated("Continue") }<span class="unseen">{ translated(": ") }{ next.name() }</span></> }
+    } else {
+        translated("Start the story").into()
+    };
     html! {
         <div class="resume">
             <p>
@@ -59,13 +63,22 @@ pub(super) fn lesson_link(lesson: &'static Lesson, cx: &ViewContext, on: &Callba
     )
 }
 
-/// Splits lessons that aren't on the learning path into two groups with headings: lessons that teach something new, and lessons that repeat
-/// material from the path. Empty groups are left out.
-pub(super) fn off_path(lessons: &[&'static Lesson]) -> impl Iterator<Item = (String, Vec<&'static Lesson>)> {
+/// Draws a chapter's optional lessons behind one control. Lessons that teach something new come before those that repeat the learning path.
+pub(super) fn optional(lessons: &[&'static Lesson], list: &dyn Fn(&[&'static Lesson]) -> Html) -> Html {
     let (repeats, deeper): (Vec<&Lesson>, Vec<_>) = lessons.iter().partition(|lesson| lesson.repeats_path());
-    let groups =
-        [(tr!("Go deeper ({})", deeper.len()), deeper), (tr!("More practice ({})", repeats.len()), repeats)];
-    groups.into_iter().filter(|(_, lessons)| !lessons.is_empty())
+    html! {
+        if !lessons.is_empty() {
+            <details>
+                <summary>{ tr!("Optional lessons ({})", lessons.len()) }</summary>
+                for (heading, lessons) in [(translated("Go deeper"), deeper), (translated("More practice"), repeats)] {
+                    if !lessons.is_empty() {
+                        <h4>{ heading }</h4>
+                        { list(&lessons) }
+                    }
+                }
+            </details>
+        }
+    }
 }
 
 /// A link to an exercise in *Write Raft*. Draws nothing outside the playground's own site, because only the site has *Write Raft*.

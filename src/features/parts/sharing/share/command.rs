@@ -39,9 +39,9 @@ commands! {
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Moment => {
-                Availability::visible_if(cx.state.place.is_some() && cx.player.scene == Scene::Frame)
-            }
+            Command::Moment => Availability::visible_if(
+                (cx.state.place.is_some() || cx.state.is_lesson) && cx.player.scene == Scene::Frame,
+            ),
             Command::ReplaceAddress if !cx.screen.location.has_address || cx.state.place.is_some() => {
                 Availability::Hidden
             }
@@ -70,12 +70,17 @@ impl CommandHandler<State> for Command {
                 screen.open_dialog(DIALOG, player);
             }
             Command::Open => {
-                *state = State { place: super::place(player, screen), ..State::default() };
+                let is_lesson = super::is_own_lesson(player, screen);
+                *state = State { place: super::place(player, screen), is_lesson, ..State::default() };
                 state.pack(player, screen);
                 screen.open_dialog(DIALOG, player);
             }
             Command::Moment => {
                 state.place = None;
+                if std::mem::take(&mut state.is_lesson) {
+                    state.link = None;
+                    state.pack(player, screen);
+                }
                 screen.focus(Focus::Control("copy-link"));
             }
             Command::Note(note) => {

@@ -24,7 +24,7 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     let is_useless = |link: &String| MAX_LINK_LENGTH < link.len() || link.starts_with('#');
     let has_cluster = !cx.player.scene.is_list();
     let is_moment = cx.state.place.is_none() && !cx.state.is_figure;
-    let title = if is_moment { "Share this moment" } else { "Share" };
+    let title = if is_moment && !cx.state.is_lesson { "Share this moment" } else { "Share" };
     let figure = (has_cluster && cx.screen.offers_figure(cx.player)).then_some(figure::Command::Open);
     let has_no_link =
         session.is_err() || cx.state.link.as_ref().is_some_and(is_useless) || cx.view.is_locked(CopyLink);
@@ -77,6 +77,7 @@ fn link(session: &Result<String, SessionError>, state: &State) -> Html {
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     let summary = match state.place {
         Some(_) => Some("The link opens this page without your progress.".to_owned()),
+        None if state.is_lesson => Some("The link opens your lesson at its first step.".to_owned()),
         None if state.is_figure => {
             Some("The link opens your figure at its first step. Keep it to edit the figure later.".to_owned())
         }
