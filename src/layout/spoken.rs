@@ -62,6 +62,8 @@ fn committed(run: &Experiment) -> String {
         // Say "marked", because a majority may have stored an entry before any server knows that it is committed.
         0 if has_entries => tr!("No entry is marked committed."),
         0 => tr!("No entry is committed."),
+        // Without one of Raft's rules, a server may mark an entry that can still be lost.
+        last if !run.judges().violations().is_empty() => tr!("Entry {last} has been marked committed."),
         1 => tr!("One entry is committed."),
         many => tr!("{} entries are committed.", text::thousands(many)),
     }

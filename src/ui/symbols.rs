@@ -52,7 +52,11 @@ fn first_symbol(text: &str) -> Option<Symbol<'_>> {
             tr!("change {key} from {expected} to {value}")
         }
         '→' if before.ends_with(' ') && !is_server(before.trim_end()) && !after.starts_with(" S") => {
-            tr!("becomes")
+            if after.starts_with(' ') {
+                tr!("becomes")
+            } else {
+                tr!("becomes") + language::gap()
+            }
         }
         '→' => tr!(" to "),
         '·' => {

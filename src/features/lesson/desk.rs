@@ -156,11 +156,13 @@ fn confirmations(decisions: &[Decision], leader: &Host, names: Names<'_>) -> Sho
 }
 
 /// Describes the term and the vote of `you`, the server that the reader plays.
-fn own_state(you: &Host) -> String {
+fn own_state(player: &Player, you: &Host) -> String {
     let (id, term) = (you.id(), you.term());
     match you.vote() {
         _ if you.leading().is_some() => tr!("You ({id}) are the leader of term {term}"),
         Some(vote) => tr!("You ({id}) voted for {vote} in term {term}"),
+        // A detour may make the server forget its vote.
+        None if player.is_on_detour() => tr!("You ({id}) remember no vote in term {term}"),
         None => tr!("You ({id}) haven't voted in term {term}"),
     }
 }
@@ -176,7 +178,7 @@ pub(crate) fn in_words(player: &Player) -> Option<String> {
     let cells: Vec<String> = cells.iter().map(quoted).collect();
     let details =
         if cells.is_empty() { String::new() } else { format!(" ({})", cells.join(translated("; "))) };
-    Some(tr!("{}.", own_state(you)) + language::gap() + &words + &details)
+    Some(tr!("{}.", own_state(player, you)) + language::gap() + &words + &details)
 }
 
 /// Draws the desk, which is the view in which the reader makes a server's decision. It shows that server's log above the incoming message.
@@ -215,7 +217,7 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
     let span = indexes().count().to_string();
     Some(html! {
         <div class="board"><div class="desk"><table>
-            <caption>{ own_state(you) }</caption>
+            <caption>{ own_state(player, you) }</caption>
             <tbody>
                 <tr><td class="side" />for index in indexes() { <th scope="col">{ tr!("entry {index}") }</th> }</tr>
                 <tr>{ row_header(translated("Your log")) }{ snapshot }{ for indexes().skip(covered).map(own) }</tr>
@@ -240,7 +242,7 @@ fn without_log(player: &Player) -> Option<Html> {
     let words = deciding(player).map(|you| shown_message(player, you).words);
     Some(html! {
         <div class={classes!("board", words.is_none().then_some("idle"))}><div class="desk brief">
-            <p>{ own_state(you) }</p>
+            <p>{ own_state(player, you) }</p>
             if let Some(words) = words {
                 <p class="letter">{ words }</p>
             }

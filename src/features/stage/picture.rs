@@ -7,7 +7,7 @@ use super::clients;
 use super::focus::StageFocus;
 use super::geometry::{Layout, Shape, Space, rectangle};
 use super::inputs::{MotionStyle, StageInputs};
-use super::label::{self, Placed, Reliance};
+use super::label::{self, Placed, Reliance, Tone};
 use super::marks::{self, DrawnMarks};
 use super::messages::arrow::arrow;
 use super::messages::causes;
@@ -258,6 +258,9 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
         (view.has_arcs || message.plate().is_some())
             .then(|| arrow(class, layout.arrow(packet.from(), packet.to())))
     };
+    let arrow_of_loss = |LossView { ends: [from, to], .. }: &LossView| {
+        view.has_arcs.then(|| arrow(Tone::No.class(), layout.arrow(*from, *to)))
+    };
     let message = |(message, at): &(MessageView, Placement)| {
         let drawing = memo(draw_message, (message.clone(), on.clone()));
         moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), drawing)
@@ -278,7 +281,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
             <svg viewBox={layout.view.to_string()} preserveAspectRatio={is_column.then_some("xMinYMin")} font-size={px(layout.font_size)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                <g>{ for view.messages.iter().filter_map(arrow_of) }</g>
+                <g>{ for view.messages.iter().filter_map(arrow_of).chain(view.losses.iter().filter_map(arrow_of_loss)) }</g>
                 { messages(|look| *look == Look::Quiet) }
                 { messages(|look| matches!(look, Look::Dot { .. })) }
                 <g>{ for view.timers.iter().map(timer) }</g>

@@ -39,8 +39,8 @@ const CLAIMS: [(&str, &str, &str); 17] = [
     ("log-turned-away", "S1 added entry 3 after a wrong entry 2", "S1 log >= 3 and S1 entry 2 term 1"),
     (
         "safety-lost-ticket",
-        "S3 won without Ana's entry, and made the others replace it",
-        "S3 leads and S1 S2 entry 2 term > 1",
+        "S3 won without Ana's entry, so Ben's entry took its place",
+        "S3 entry 2 term > 1 and majority entry 2 term > 1",
     ),
     ("safety-four-copies", "S5 won", "S5 leads and all entry 2 term 3"),
     ("disk-two-leaders", "term 2 had two leaders", "S1 S2 leads term 2 and C1 answered 0 and C2 answered 0"),

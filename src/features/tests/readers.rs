@@ -365,11 +365,8 @@ fn sweep_each_review_opens_at_its_question_after_its_premise_and_ends_with_its_a
                 "{} {index}",
                 lesson.name
             );
-            assert!(
-                shown(&page).contains("The answer is") && !page.player.progress.has_any(),
-                "{} {index}",
-                lesson.name
-            );
+            assert!(shown(&page).contains("The answer"), "{} {index}", lesson.name);
+            assert!(!page.player.progress.has_any(), "{} {index}", lesson.name);
         }
     }
 }

@@ -83,7 +83,8 @@ fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Sto
             stop @ Stop::Lesson(_) => (translated("Next lesson"), stop),
             stop @ Stop::End => (translated("Finish"), stop),
             stop @ Stop::Recap(_) => (translated("Finish the chapter"), stop),
-            stop => (translated("Next chapter"), stop),
+            stop @ Stop::Opening(_) => (translated("Next chapter"), stop),
+            stop @ Stop::Paper => (translated("Continue"), stop),
         }
     } else if let Some(next) = lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
         (translated("Next lesson"), Stop::Lesson(next))

@@ -98,7 +98,7 @@ impl Layout {
         const STEPS: u32 = 16;
         const MARGIN: f64 = 8.0;
         let cells = self.cells(server);
-        let height = self.gap().clamp(size.y + 1.0, size.y + MARGIN);
+        let height = size.y + (self.gap() - size.y).clamp(1.0, MARGIN);
         let first =
             vector(cells.min().x + size.x / 2.0, cells.center.y + side * (cells.size.y + height) / 2.0);
         let step = (cells.size.x - size.x - MARGIN) / f64::from(STEPS);

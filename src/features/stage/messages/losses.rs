@@ -17,6 +17,8 @@ use crate::ui::point::Vector;
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct LossView {
     pub(crate) id: MessageId,
+    /// The sender and the receiver.
+    pub(crate) ends: [Endpoint; 2],
     at: Vector,
     plate: Plate,
     /// The age of the cross, in tenths of `FADE_US`.
@@ -89,7 +91,7 @@ pub(crate) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView
             layout.has_way(packet.from(), packet.to()).then(|| layout.way(packet.from(), packet.to()))?;
         let plate = Plate::cross(layout);
         let at = way.at(space.take_along(way, plate.size, reached)?);
-        Some(LossView { id, at, plate, age: if fades { age } else { 0 } })
+        Some(LossView { id, ends: [packet.from(), packet.to()], at, plate, age: if fades { age } else { 0 } })
     };
     recent(inputs).into_iter().filter_map(place).collect()
 }
@@ -146,6 +148,6 @@ fn where_lost(cause: LossCause) -> u64 {
 }
 
 pub(crate) fn draw_losses(losses: &[LossView]) -> Html {
-    let loss = |LossView { id, at, plate, age }: &LossView| html! { <g key={id.0} opacity={(0 < *age).then(|| format!("0.{}", 10 - age))}>{ plate.label("fault lost bare", *at) }</g> };
+    let loss = |LossView { id, at, plate, age, .. }: &LossView| html! { <g key={id.0} opacity={(0 < *age).then(|| format!("0.{}", 10 - age))}>{ plate.label("fault lost bare", *at) }</g> };
     html! { <g>{ for losses.iter().map(loss) }</g> }
 }
