@@ -12,6 +12,8 @@ const WORD_US: u64 = 350_000;
 const SENTENCE_US: u64 = 1_200_000;
 /// If the next step hasn't been reached after this much wall-clock time, auto-play jumps to it.
 const MAX_STEP_US: u64 = 12_000_000;
+/// Playback that hurries jumps to the next step after this much wall-clock time, so that no reader waits for six seconds.
+const MAX_HURRIED_STEP_US: u64 = 5_500_000;
 
 impl Player {
     /// Plays to the next step. If playback is already running, skips directly to that step.
@@ -98,6 +100,10 @@ impl Player {
         let may_never_come = self.can_undo() && !self.is_over();
         let is_driven = self.reading.is_auto_playing() || self.playback.plays_to_answer || may_never_come;
         self.playback.waited_us += elapsed_us;
+        if MAX_HURRIED_STEP_US <= self.playback.waited_us && self.hurries() {
+            self.jump_to_next_step(self.reading.is_auto_playing());
+            return true;
+        }
         if !is_driven || !self.has_scenario() {
             return false;
         }
