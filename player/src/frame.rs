@@ -121,6 +121,7 @@ impl Player {
         self.record_verdicts();
         self.record_finish();
         self.sync_homework();
+        self.warn_if_outgrown();
     }
 
     /// Removes and returns the events that were emitted since the previous call, oldest first.

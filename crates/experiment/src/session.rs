@@ -83,6 +83,15 @@ impl Session {
     /// The maximum number of manual actions on a branch. Each action is saved as two scenario lines.
     pub const MAX_DEEDS: usize = Scenario::MAX_STATEMENTS / 2 - 1;
 
+    /// Whether the run has outgrown what a session can store and open again. This is quick enough to ask after each change.
+    #[must_use]
+    pub fn is_outgrown_by(experiment: &Experiment) -> bool {
+        let (history, branch) = (experiment.history(), experiment.branch());
+        let has_too_many_actions = Session::MAX_DEEDS < branch.actions().len()
+            && Session::MAX_DEEDS < branch.actions().iter().filter(|timed| !timed.was_wanted).count();
+        has_too_many_actions || history.begins_at().events != 0 || Session::MAX_EVENTS < branch.end().events
+    }
+
     /// Saves the experiment at the cursor.
     ///
     /// # Errors
