@@ -13,6 +13,11 @@ const MAX_STEPS: usize = 26;
 /// The maximum number of steps that the editor proposes. Eight steps fill two pages with four steps each.
 pub(super) const MAX_PROPOSED: usize = 8;
 
+/// Whether the open scenario has more captions than a figure. This is known before its run is recorded, which can take seconds.
+pub(super) fn has_too_many_steps(player: &Player) -> bool {
+    MAX_STEPS < player.stops().filter(|line| matches!(line.statement, scenario::Statement::Say(_))).count()
+}
+
 /// The figure being edited, and the run that it shows. The figure always has at least one step.
 pub(super) struct Editor {
     pub(super) recording: Recording,

@@ -133,3 +133,15 @@ fn the_editor_warns_of_a_mistake_in_a_comment_and_runs_the_text_anyway() {
     update(&mut page, scenarios::Command::Run);
     assert!(page.player.has_scenario() && page.player.run.failures().is_empty());
 }
+
+#[test]
+fn a_scenario_with_more_steps_than_a_figure_is_refused_without_being_recorded() {
+    for (steps, is_refused) in [(26, false), (27, true)] {
+        let mut page = opened(&format!("servers 1\n{}", "say A step.\nwait 1ms\n".repeat(steps)));
+        update(&mut page, Command::Open);
+        assert_eq!(
+            crate::features::tests::last_seat::shown(&page).contains("and this scenario has more"),
+            is_refused
+        );
+    }
+}
