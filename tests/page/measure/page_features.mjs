@@ -185,7 +185,8 @@ export const PAGE_FEATURES = {
   "share-link": { ...LONG_RUN, act: shareLink, shown: "dialog" },
   "open-link": {
     ...LONG_RUN,
-    usual: 4,
+    // A run of 40 minutes would be too long for a link.
+    usual: 2,
     async prepare(page, input) {
       await playLong(page, input);
       const { hash } = new URL(await shareLink(page));
@@ -224,8 +225,16 @@ export const PAGE_FEATURES = {
   compare: tool("compare"),
   "my-actions": tool("scenario"),
   measure: { ...EXPERIMENT, act: (page) => experiment(page, "measure"), shown: ".values" },
-  "find-moment": { ...EXPERIMENT, act: (page) => experiment(page, "decide"), shown: "section .acts ~ p" },
-  "every-order": { ...EXPERIMENT, act: (page) => experiment(page, "explore"), shown: "section:last-child .acts ~ p", isExhaustive: true },
+  "find-moment": { ...EXPERIMENT, act: (page) => experiment(page, "decide"), shown: ".track .chances" },
+  "every-order": {
+    ...EXPERIMENT,
+    // The search refuses a cluster with a snapshot, so this run has no requests.
+    path: `${FREE_PLAY}&load=0`,
+    input: (dice, minutes) => `until a leader\nwait ${60 * minutes + dice.number(0, 5)}s`,
+    act: (page) => experiment(page, "explore"),
+    shown: "section:last-child .acts ~ p + p",
+    isExhaustive: true,
+  },
   trace: { usual: 10_000, unit: "events", input: inputs.trace, ...DROP, shown: ".app", says: /[Ee]very decision follows Raft|Can't/ },
   incident: { usual: 5, unit: "MB", input: inputs.incidentLogs, ...DROP, shown: "h1, h2, .notice", says: /No leader|Can't/ },
   plan: {
@@ -239,7 +248,7 @@ export const PAGE_FEATURES = {
       await shows(page, (root) => root.querySelector(".plan progress").value < 100);
       await isSharp(page);
     },
-    shown: ".compared table",
+    shown: ".plan",
   },
   catch: {
     usual: 5,
