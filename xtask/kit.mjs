@@ -22,8 +22,9 @@ const MISSING = [...Object.keys(FOR_TEACHERS), "manual/translating/index.html"];
 /**
  * @param {string} siteVersion
  * @param {Record<string, string | Buffer>} program its files, by the names that the scripts know
+ * @param {Record<string, string>} openings the titles and first steps of the lessons, by their paths in the folder of the version
  */
-export async function kit(siteVersion, program) {
+export async function kit(siteVersion, program, openings) {
   // A version of its own, so that cached scripts notice when the kit replaces a copy of dist/, or the other way round.
   const version = `app-${digestOfFiles([siteVersion, KIT]).slice(0, 12)}`;
   const names = Object.keys(program).filter((name) => !UNUSED_PARTS.test(name));
@@ -31,6 +32,7 @@ export async function kit(siteVersion, program) {
   // Site generators would turn a file in Markdown into a page.
   const files = {
     ...Object.fromEntries(names.map((name) => [`${version}/${name}`, program[name]])),
+    ...Object.fromEntries(Object.entries(openings).map(([path, content]) => [`${version}/${path}`, content])),
     ...(await scripts(layout)),
     ...Object.fromEntries(MISSING.map((path) => [path, read("www/kit/missing.html").replaceAll('href="./', `href="${rootOf(path)}`)])),
     "index.html": render({ hasFolders: false, program: `${version}/` }, startPage()),

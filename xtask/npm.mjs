@@ -50,6 +50,8 @@ async function createPackage() {
   writeAll(folder, await scripts(layout));
   // Bundlers wouldn't find the file of each lesson, so the program takes the part with all of them (www/element/program/addresses.js).
   rmSync(join(folder, "lessons"), { recursive: true });
+  // They wouldn't find the openings either, so a lesson shows only its name while it loads.
+  rmSync(join(folder, "openings"), { recursive: true });
   // The package has no folder for each place of the site.
   rmSync(join(folder, "write/index.html"));
   const site = { url, hasFolders: false };

@@ -14,6 +14,7 @@ import { oneFile } from "./one_file.mjs";
 import { compactPython } from "./python.mjs";
 import { scripts, standaloneScript } from "./scripts/bundles.mjs";
 import { catalogs, programStyles, publicFiles, toolFiles } from "./scripts/files.mjs";
+import { openingFiles } from "./scripts/openings.mjs";
 import { programIn } from "./scripts/program.mjs";
 import { writeAll } from "./site/html.mjs";
 import { digestOfFiles, LAYOUT_FILE } from "./version.mjs";
@@ -49,6 +50,7 @@ const versioned = {
   "python/python.wasm": await compactPython(),
   ...Object.fromEntries(LESSONS.map((name) => [`lessons/${name}`, readFileSync(join("scenarios", name))])),
   ...Object.fromEntries(pieces.flatMap(({ lessons }) => lessons.map(([name, texts]) => [`lessons/${name}`, texts]))),
+  ...openingFiles(LESSONS, { hasSite: true }),
 };
 
 // The scripts contain the version, so its digest is of scripts that are built without one.
@@ -63,7 +65,7 @@ writeAll(dist, {
   ...unversioned,
   ...(await scripts({ ...layout, version })),
   "raft-playground.html": await oneFile(singleFile),
-  [KIT]: await kit(version, { ...inline, ...styles }),
+  [KIT]: await kit(version, { ...inline, ...styles }, openingFiles(LESSONS, { hasSite: false })),
   "version.txt": `${version}\n`,
   [LAYOUT_FILE]: JSON.stringify(layout),
 });

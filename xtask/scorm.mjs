@@ -92,7 +92,8 @@ export function lessonOf(name) {
   const text = source(`scenarios/${name}.raft`);
   const title = text.match(/^title +(.*)/m);
   if (!title) throw new Error(`scenarios/${name}.raft has no title.`);
-  return { name, title: title[1], points: (text.match(/^ask /gm) ?? []).length + Number(/^goal /m.test(text)) };
+  const firstStep = text.match(/^ *(?:say|ask) +(.*)/m)?.[1] ?? "";
+  return { name, title: title[1], firstStep, points: (text.match(/^ask /gm) ?? []).length + Number(/^goal /m.test(text)) };
 }
 
 /** @param {{ name: string, title: string }} item the package's only learning object @param {string[]} paths those of its files */

@@ -270,6 +270,12 @@ for (const [how, hide, show] of [
   ["scrolled away", () => scrollTo(0, 3000), () => scrollTo(0, 0)],
   ["not displayed", () => (slide().style.display = "none"), () => (slide().style.display = "")],
   ["made invisible above it", () => (slide().style.visibility = "hidden"), () => (slide().style.visibility = "")],
+  ["made transparent above it", () => (slide().style.opacity = 0), () => (slide().style.opacity = "")],
+  [
+    "faded out above it",
+    () => Object.assign(slide().style, { transition: "opacity 100ms", opacity: 0 }),
+    () => (slide().style.opacity = ""),
+  ],
   ["hidden as an element", () => (slide().firstElementChild.hidden = true), () => (slide().firstElementChild.hidden = false)],
 ]) {
   test(`${how}, it pauses and requests no frames; and it continues when it is visible again`, async () => {
@@ -315,10 +321,19 @@ test("a playground that is folded or hidden at first loads or continues when it 
   assert.deepEqual(errors, []);
 });
 
-test("a playground that fades in counts as visible", async () => {
-  const { page, errors } = await openPage(`<div id=fading style="opacity:0">${playground()}</div>`);
+test("on a transparent slide, it works only when the host page calls it, also after a move to another slide", async () => {
+  const { page, errors } = await openPage(`<div style="opacity:0">${playground()}</div><div id=other style="opacity:0"></div>`);
   await allThere(page);
-  await page.evaluate(() => (document.getElementById("fading").style.opacity = 1));
+  await isStill(page);
+  await standsStill(page);
+  await page.evaluate(() => document.querySelector("raft-playground").run("until a leader within 2s"));
+  await holds(page, ({ leader }) => leader);
+  await page.evaluate(async () => {
+    await document.querySelector("raft-playground").play();
+    document.getElementById("other").append(document.querySelector("raft-playground"));
+  });
+  await isStill(page);
+  await page.evaluate(() => (document.getElementById("other").style.opacity = 1));
   await goesOn(page);
   assert.deepEqual(errors, []);
 });

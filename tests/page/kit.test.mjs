@@ -114,6 +114,16 @@ test("if a download for the HTML file fails, the dialog says so, and the next cl
 
 const SCRIPT = '<script type="module" src="raft-playground/raft-playground.js"></script>';
 
+test("a lesson can be read in either language while the program is on its way", async () => {
+  const { page } = await newPage(browser);
+  await page.route("**/*.wasm", () => {});
+  const lesson = (lang) => `<raft-playground loading="eager" lang="${lang}" scenario="log-figure-8"></raft-playground>`;
+  course.pages.set("/reading.html", SCRIPT + lesson("en") + lesson("zh"));
+  await page.goto(`${course.url}reading.html`);
+  for (const words of ["Figure 8, with the rule", "This is Figure 8 (b)", "遵守提交规则", "这是 Raft 论文"])
+    await page.getByText(words).waitFor();
+});
+
 test("a scenario that Markdown has moved out of its element is reported", async () => {
   const { page, errors } = await coursePage(`${SCRIPT}<p><raft-playground></p><script type="text/raft">servers 3</script>`);
   await ready(page);

@@ -1,12 +1,12 @@
-// The memory that removed playgrounds leave behind: Yew never frees its root listeners, one for each kind of event and
-// each mount. Nothing else may be left.
+// What removed playgrounds leave behind. Yew never frees the empty container of a mount, or the closures of its listeners.
+// Nothing else may be left.
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { PROGRAM } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { start } from "./visit.mjs";
+import { control, ready, start } from "./visit.mjs";
 
-const { open, stop } = await start();
+const { open, openPage, stop } = await start();
 after(stop);
 
 /** The memory of wasm grows by 64 KB at a time, which must count little beside the limit. */
@@ -15,7 +15,7 @@ const MOUNTS = 100;
 const WARM_UP = 40;
 const MOST_BYTES_EACH = 12 * 1024;
 
-test("removed playgrounds leave at most 12 KB each behind", async () => {
+test("removed playgrounds leave no listeners and at most 12 KB each behind", async () => {
   const { page } = await open("course.html");
   await page.evaluate(() => {
     for (const one of document.querySelectorAll("raft-playground")) one.remove();
@@ -33,6 +33,16 @@ test("removed playgrounds leave at most 12 KB each behind", async () => {
       `${each("listeners").toFixed(1)} listeners`,
   );
   assert.ok(each("heap") + each("wasm") <= MOST_BYTES_EACH, JSON.stringify({ before, later }));
+  assert.equal(later.listeners, before.listeners);
+});
+
+test("a removed playground leaves no timers", async () => {
+  const { page } = await openPage("<raft-playground scenario=log-figure-8></raft-playground>", { prefetches: true });
+  await ready(page);
+  await control(page, "next-sentence").click();
+  assert.ok(0 < (await page.evaluate(() => window.testTimers.count())));
+  await page.evaluate(() => document.querySelector("raft-playground").remove());
+  assert.equal(await page.evaluate(() => window.testTimers.count()), 0);
 });
 
 /** Adds and removes playgrounds one after the other, each after it has drawn a busy cluster. */

@@ -22,6 +22,8 @@ export function installTimers() {
   }
 
   window.testTimers = {
+    /** How many timers are running. */
+    count: () => timers.size,
     /** As if the page had stood still for this long: an interval ends once, however many of its periods have passed. */
     holdUp(ms) {
       now += ms;

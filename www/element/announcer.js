@@ -86,6 +86,9 @@ export class Announcer {
     signal.addEventListener("abort", () => {
       observer.disconnect();
       this.#isOn = false;
+      clearTimeout(this.#pause);
+      this.#pause = 0;
+      this.#region.replaceChildren();
     });
   }
 

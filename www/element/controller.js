@@ -16,6 +16,7 @@ import { loadFonts } from "./own-page.js";
 import { PlaygroundRun } from "./playground-run.js";
 import { PrintLink } from "./print-link.js";
 import { prepareLessonForPrint } from "./printed-steps.js";
+import { unlessStalled } from "./program/stalls.js";
 import { newerVersion, renewPage, successorIn } from "./program/version.js";
 import { documentParsed, INTERFACE_VERSION, show, shownSeed } from "./run.js";
 import { SavedSessions } from "./saved-sessions.js";
@@ -330,7 +331,7 @@ class Controller {
     if (outer) return hasFailed && #run in outer ? outer.#upgrade(outer.#run, true) : undefined;
     const newer = await newerVersion(hasFailed);
     if (this.#context.settings.site) await renewPage(newer);
-    const successor = await successorIn(newer).catch(() => undefined);
+    const successor = await unlessStalled(successorIn(newer)).catch(() => undefined);
     if (!successor || !run || run.signal.aborted) return;
     this.#leave();
     this.#context.root.adoptedStyleSheets = [];

@@ -1,6 +1,7 @@
 // Saves the kit, the single file, or a page with the whole program in it (src/features/parts/sharing/embed/download.rs).
 import { ADDRESSES, HAS_SITE } from "./program/addresses.js";
 import { fetchFile, fileNames, panels, style } from "./program/load.js";
+import { fetchUnlessStalled } from "./program/stalls.js";
 import { save } from "./screens.js";
 
 /**
@@ -18,7 +19,7 @@ export async function download(name, page) {
 /** @param {string} name */
 async function fileOfSite(name) {
   if (!HAS_SITE) return undefined;
-  const response = await fetch(new URL(`../${name}`, ADDRESSES["playground.js"]), { cache: "no-cache" });
+  const response = await fetchUnlessStalled(new URL(`../${name}`, ADDRESSES["playground.js"]), { cache: "no-cache" });
   return response.status === 404 ? undefined : checked(response, name.endsWith(".html")).blob();
 }
 
@@ -26,8 +27,8 @@ async function fileOfSite(name) {
 async function withProgram(page) {
   const names = fileNames().filter((name) => !/sandbox|^(playground|panels)\.css$/.test(name));
   const scripts = await Promise.all([
-    textScript('type="text/css" id="playground.css"', fetch(style)),
-    textScript('type="text/css" id="panels.css"', fetch(panels)),
+    textScript('type="text/css" id="playground.css"', fetchUnlessStalled(style)),
+    textScript('type="text/css" id="panels.css"', fetchUnlessStalled(panels)),
     ...names.map(async (name) => `<script type="application/gzip;base64" id="${name}">${await packed(name)}</script>\n`),
     textScript('type="module"', fetchFile("standalone.js")),
   ]);

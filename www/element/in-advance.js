@@ -16,5 +16,6 @@ export function inAdvance(signal, download) {
   const begin = () => signal.aborted || download();
   // Safari has no requestIdleCallback.
   const whenIdle = () => ("requestIdleCallback" in globalThis ? requestIdleCallback(begin, { timeout: MAX_WAIT_MS }) : begin());
-  setTimeout(whenIdle, DELAY_MS);
+  const timer = setTimeout(whenIdle, DELAY_MS);
+  signal.addEventListener("abort", () => clearTimeout(timer));
 }

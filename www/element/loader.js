@@ -1,5 +1,6 @@
 // Loads the program and its style sheets, once for all playgrounds on a page.
 import { LANGUAGES } from "../language/translated.js";
+import { fetchUnlessStalled } from "./program/stalls.js";
 /** @import { ProgramFiles } from "./types.js" */
 
 /**
@@ -82,7 +83,7 @@ export class Loader {
 /** @param {string | URL | undefined} address */
 async function fetchSheet(address) {
   if (!address) return new CSSStyleSheet();
-  const response = await fetch(address);
+  const response = await fetchUnlessStalled(address);
   if (!response.ok) throw new Error(`${address}: ${response.status} ${response.statusText}`);
   return new CSSStyleSheet().replace(await response.text());
 }

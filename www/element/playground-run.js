@@ -9,9 +9,10 @@ import { actAsOwnPage } from "./own-page.js";
 import { followPrinting, prepareLessonForPrint } from "./printed-steps.js";
 import { isPrinting } from "./printing.js";
 import { createWorker } from "./program/addresses.js";
+import { STALLED, stalls, unlessStalled } from "./program/stalls.js";
 import { reload } from "./program/version.js";
 import { documentParsed, INTERFACE_VERSION, Run, shownSeed } from "./run.js";
-import { element, loading, sheetsHiding } from "./screens.js";
+import { element, loading, sheetsHiding, showOpening } from "./screens.js";
 import { SETTINGS } from "./setting-names.js";
 import { watchSight } from "./sight.js";
 import { draftHome } from "./storage.js";
@@ -30,13 +31,29 @@ const SAVE_PICTURE = "raft-playground-save-picture";
 const ACTIONS = ["pointerdown", "click", "keydown", "change", "drop", "paste"];
 /** The timeline, a diagram or a drawing, while the pointer is down on it. */
 const DRAGGED = ":is(.track, .diagram, svg):active";
+/** The status of a download that the visitor is waiting for (src/features/loading.rs). */
+const AWAITED = ".coming";
 /** A running playground adapts to a change of these settings, and keeps its cluster. */
 const ADAPTABLE = ["speed", "panels", "controls"];
 
 /** @param {Event} event */
 function savePicture(event) {
   const { detail } = /** @type {CustomEvent} */ (event);
-  detail.resolve(import("../picture/save.js").then(({ save }) => save(detail)));
+  detail.resolve(unlessStalled(import("../picture/save.js")).then(({ save }) => save(detail)));
+}
+
+/**
+ * Gives each listener that is added to the container this signal. Yew never removes its own.
+ *
+ * @param {HTMLElement} container
+ * @param {AbortSignal} signal
+ */
+function removeListenersOnAbort(container, signal) {
+  const add = container.addEventListener.bind(container);
+  container.addEventListener = (/** @type {string} */ type, /** @type {EventListener} */ listener, /** @type {object} */ options) =>
+    add(type, listener, { signal, ...options });
+  // Yew also keeps the container, and the signal would keep the whole element in memory with it.
+  signal.addEventListener("abort", () => Reflect.deleteProperty(container, "addEventListener"));
 }
 
 export class PlaygroundRun extends Run {
@@ -57,12 +74,24 @@ export class PlaygroundRun extends Run {
   /** @param {RunContext} context @param {StartOptions} options */
   constructor(context, options) {
     super(context);
-    const { root, settings } = context;
+    const { root } = context;
     this.#options = options;
     this.#hadFocus = root.activeElement !== null;
     // A picture needs no loading message. The fallback content would be wrong while the program is loading.
     if (root.early?.picture.isConnected) root.querySelector("slot")?.remove();
-    else this.show([loading(this.language, settings.title)], []);
+    else this.#showLoading();
+  }
+
+  /** Shows that the program is loading. If the run begins at a lesson's first step, the visitor can read that step meanwhile. */
+  async #showLoading() {
+    const { loader, settings } = this.context;
+    const screen = loading(this.language, settings.title);
+    this.show([screen], []);
+    const beginsElsewhere = this.#options.restore || ["for", "start", "link"].some((name) => settings.get(name));
+    // The site's own pages have prerendered pictures instead.
+    if (!settings.lesson || beginsElsewhere || settings.site) return;
+    const opening = await loader.files.fetchOpening?.(settings.lesson, this.language, this.signal);
+    if (opening) showOpening(screen, opening);
   }
 
   /** The playground, while the run is ready. */
@@ -87,7 +116,16 @@ export class PlaygroundRun extends Run {
     const { root } = this.context;
     const cached = this.context.loader.programs[this.language];
     const { attempt } = cached;
-    const { program, sheets } = await this.#download().catch(async (error) => {
+    /** @type {Error | undefined} The browser and the program each replace this error with a vaguer one. */
+    let stall;
+    const onStall = () => {
+      stall = new Error(STALLED);
+      // A running program offers to try again, but doesn't tell the host page. Downloads in advance have no status, and aren't reported.
+      if (root.querySelector(AWAITED)) this.#report("error", { message: STALLED });
+    };
+    stalls.addEventListener("error", onStall, { signal: this.signal });
+    const { program, sheets } = await this.#download().catch(async (failure) => {
+      const error = stall ?? failure;
       await this.showLoadFailure(error, false);
       throw error;
     });
@@ -148,6 +186,7 @@ export class PlaygroundRun extends Run {
     const { host, settings } = this.context;
     const { container, signal } = this;
     this.applyTheme();
+    removeListenersOnAbort(container, signal);
     this.#listen(attempt);
     outliveTranslation(container, signal);
     settings.observe(program.settings(), (attributes, hasNewScenario) => this.#onChange(program, attributes, hasNewScenario), signal);
@@ -185,7 +224,7 @@ export class PlaygroundRun extends Run {
     for (const target of [root, document]) target.addEventListener("selectstart", keepDragging, { signal });
     const onDownload = (/** @type {Event} */ event) => {
       const { detail } = /** @type {CustomEvent} */ (event);
-      detail.push(import("./downloads.js").then(({ download }) => download(detail[0], detail[1])));
+      detail.push(unlessStalled(import("./downloads.js")).then(({ download }) => download(detail[0], detail[1])));
     };
     root.addEventListener(DOWNLOAD, onDownload, { signal, capture: true });
     root.addEventListener(SAVE_PICTURE, savePicture, { signal, capture: true });
@@ -247,9 +286,14 @@ export class PlaygroundRun extends Run {
     if (this.signal.aborted) return;
     const detail = JSON.parse(json);
     if (type === "change") this.#updatePrintLink(detail.playing);
+    this.#report(type, detail);
+  };
+
+  /** Sends an event to the host page, but not before `ready`. @param {string} type @param {unknown} detail */
+  #report(type, detail) {
     if (this.#earlyEvents) this.#earlyEvents.push([type, detail]);
     else this.emit(type, detail);
-  };
+  }
 
   /** @param {boolean} isPlaying */
   #updatePrintLink(isPlaying) {

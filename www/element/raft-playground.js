@@ -8,7 +8,7 @@
 
 import { controllerClass, define } from "./controller.js";
 import { VERSION } from "./program/addresses.js";
-import { load, panels, preload, style, tools } from "./program/load.js";
+import { fetchOpening, load, panels, preload, style, tools } from "./program/load.js";
 import { followLanguage, followLanguageInPlace } from "../language/languages.js";
 import { keepOffline } from "../site/navigation.js";
 import { newerVersion, successorIn } from "./program/version.js";
@@ -18,7 +18,7 @@ export { forOthers } from "./facade.js";
 /** What the script of an earlier version needs of this one, when its own files are gone. */
 export const successor = {
   version: VERSION,
-  Controller: controllerClass({ load, preload, panels, style, tools }),
+  Controller: controllerClass({ load, preload, fetchOpening, panels, style, tools }),
   /** @param {Element | null} own the playground of the site's own page, which has no text that controls it */
   accompany: (own) =>
     own ? import("../embed/frame.js").then(({ listen }) => listen(own)) : import("../embed/prose.js").then(({ watch }) => watch(document)),

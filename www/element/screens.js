@@ -32,6 +32,9 @@ export function baseSheet() {
     }
     .waiting svg { flex: 0 1 88px; min-height: 0; max-width: 60%; }
     .waiting p { margin: 0; }
+    .waiting .first-step { max-width: 34em; text-align: start; }
+    .waiting progress { flex: none; accent-color: GrayText; }
+    @media (prefers-reduced-motion) { .waiting progress { display: none; } }
     .waiting strong { overflow-wrap: anywhere; }
     .waiting button, .screen button {
       min-height: 44px; padding: .4em 1.4em; border: 1px solid; border-radius: 99px; cursor: pointer;
@@ -42,12 +45,14 @@ export function baseSheet() {
       :host { break-inside: avoid; }
       .waiting { flex: none; height: auto; border: 1px solid; }
       .mount, .waiting { min-height: 0; }
-      .waiting :is(button, svg, p) { display: none; }
+      .waiting :is(button, svg, p, progress) { display: none; }
       .waiting::after { content: attr(data-printed); }
       .printed { display: block; }
     }
     .mistake { margin: 0; padding: .5em .8em; border: 2px solid #c33; font: small/1.4 system-ui, sans-serif; }
     .screen { margin: auto; padding: 2em 1.2em; max-width: 44em; }
+    /* The host page may have the other theme. */
+    :host([theme]) .screen { background: Canvas; }
     .screen pre { white-space: pre-wrap; overflow-wrap: anywhere; }
     .screen p { margin: .6em 0; }
     .screen .choices { display: flex; flex-wrap: wrap; gap: .6em; margin: 1em 0; }
@@ -88,7 +93,18 @@ export function poster(language, title, start) {
 /** The mark while the playground is loading. @param {string} language @param {string} title */
 export function loading(language, title) {
   const tr = translatorFor(language);
-  return waiting(language, title, element("p", { role: "status", textContent: tr("Loading Raft Playground …") }));
+  const status = element("p", { role: "status", textContent: tr("Loading Raft Playground …") });
+  return waiting(language, title, element("progress", { ariaHidden: "true" }), status);
+}
+
+/**
+ * Adds a lesson's title and first step to the screen from `loading`.
+ *
+ * @param {HTMLElement} screen
+ * @param {import("./program/openings.js").Opening} opening
+ */
+export function showOpening(screen, [title, step]) {
+  screen.querySelector("strong")?.replaceWith(element("strong", {}, [title]), element("p", { className: "first-step" }, [step]));
 }
 
 /** @param {string} textContent */
@@ -117,13 +133,13 @@ export function element(name, properties, children = []) {
   return made;
 }
 
-/** @param {string} lang @param {string} title @param {Node} below */
-function waiting(lang, title, below) {
+/** @param {string} lang @param {string} title @param {Node[]} below */
+function waiting(lang, title, ...below) {
   const tr = translatorFor(lang);
   const mark = svgElement("svg", { viewBox: "0 0 32 32", "aria-hidden": "true" });
   mark.append(...MARK.map((path) => svgElement("path", path)));
   // Our languages are written from left to right, whatever the direction of the host page is.
-  const box = element("div", { className: "waiting", dir: "ltr", lang }, [mark, element("strong", {}, [title]), below]);
+  const box = element("div", { className: "waiting", dir: "ltr", lang }, [mark, element("strong", {}, [title]), ...below]);
   box.dataset.printed = tr("This playground was still loading. Print again to include it.");
   return box;
 }

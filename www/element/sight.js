@@ -2,6 +2,11 @@
 
 /** The distance from the viewport at which an element counts as near. */
 const NEAR = "400px";
+/**
+ * After these events, an ancestor may have another opacity although no attribute has changed. The last two catch what a script has
+ * animated, once the visitor turns to the page.
+ */
+const RESTYLING = ["transitionend", "animationend", "change", "pointerover", "focusin"];
 
 /**
  * Calls `onNear` once when the element is near the viewport, unless `signal` aborts before.
@@ -39,28 +44,51 @@ export function watchSight(element, sentinel, onChange, signal) {
   /** @type {boolean | undefined} */
   let wasVisible;
   const check = () => {
+    if (signal.aborted) return;
+    watchAncestors();
     const isVisible = isInWindow && isDrawn(element);
-    if (isVisible === wasVisible || signal.aborted) return;
+    if (isVisible === wasVisible) return;
     wasVisible = isVisible;
     onChange(isVisible);
   };
+  // No event reports a change of opacity, and polling would keep a hidden playground busy. So this watches what can cause one. It
+  // starts over at each check, because the element may have been moved.
+  const changes = new MutationObserver(check);
+  const watchAncestors = () => {
+    changes.disconnect();
+    if (!isInWindow) return;
+    for (const node of pathOf(element)) {
+      changes.observe(node, { attributes: true, childList: true });
+      const isRoot = !node.parentNode;
+      if (isRoot) for (const type of RESTYLING) node.addEventListener(type, check, { capture: true, signal });
+    }
+  };
+  addEventListener("hashchange", check, { signal });
   const observer = new IntersectionObserver((entries) => {
     isInWindow = entries[entries.length - 1].isIntersecting;
     check();
   });
   observer.observe(element);
-  signal.addEventListener("abort", () => observer.disconnect());
+  signal.addEventListener("abort", () => {
+    observer.disconnect();
+    changes.disconnect();
+  });
   // There is no event when an ancestor becomes invisible, as on a slide that has passed. But the visibility is
   // inherited, and a transition on it, however short, causes an event.
   sentinel.style.transition = "visibility 1ms";
-  // Yew keeps a reference to its root element for ever, so this listener must go.
   sentinel.addEventListener("transitionend", ({ target }) => target === sentinel && check(), { signal });
 }
 
+/** A node and all that it is drawn in, across shadow roots. @param {Node & Partial<Slottable>} node @returns {Node[]} */
+function pathOf(node) {
+  const parent = node instanceof ShadowRoot ? node.host : (node.assignedSlot ?? node.parentNode);
+  return parent ? [node, ...pathOf(parent)] : [node];
+}
+
 /**
- * Whether the element is displayed, wherever it is. Old browsers cannot tell, so it counts as visible there. An
- * element that is fading in counts as visible. Chrome before 121 knows the option only by its older name.
+ * Whether the element is displayed and not fully transparent, wherever it is. Old browsers cannot tell, so it counts as visible there.
+ * Chrome before 121 knows the options only by their older names, which all browsers accept.
  *
  * @param {Element} element
  */
-const isDrawn = (element) => element.checkVisibility?.({ visibilityProperty: true, checkVisibilityCSS: true }) ?? true;
+const isDrawn = (element) => element.checkVisibility?.({ checkVisibilityCSS: true, checkOpacity: true }) ?? true;

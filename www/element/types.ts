@@ -2,6 +2,7 @@
 import type { Announcer } from "./announcer.js";
 import type { Loader } from "./loader.js";
 import type { PrintLink } from "./print-link.js";
+import type { Opening } from "./program/openings.js";
 import type { Run } from "./run.js";
 import type { SavedSessions } from "./saved-sessions.js";
 import type { Settings } from "./settings.js";
@@ -28,7 +29,14 @@ export interface Program {
   course(): Promise<string>;
   workload(link: string): Promise<string>;
   review(text: string): Promise<string>;
-  check_codes(file: Uint8Array, past: string, passes: Uint8Array, separator: string, link: string): Promise<string>;
+  check_codes(
+    file: Uint8Array,
+    past: string,
+    passes: Uint8Array,
+    separator: string,
+    link: string,
+    onProgress: (done: number, all: number) => void,
+  ): Promise<string>;
   unfinished_code(lesson: string, number: string, answers: string): Promise<string | undefined>;
   written_code(task: string, number: string, text: string): Promise<string | undefined>;
   transfer_progress(file?: string, student?: string): Promise<string>;
@@ -89,6 +97,8 @@ export interface ProgramFiles {
   load(attempt: number, language: string): Promise<Program>;
   /** Begins to download the views and the text of a lesson that the program is going to ask for. */
   preload?(views: string[], lesson: string | undefined, language: string): void;
+  /** Downloads the title and the first step of a lesson, if this copy has them. */
+  fetchOpening?(lesson: string, language: string, signal: AbortSignal): Promise<Opening | undefined>;
   /** The style of the prerendered picture. */
   style: string | URL;
   /** The style of the rest of the main bundle. */

@@ -3,6 +3,8 @@
 import { WRITE_IN } from "../language/translated.js";
 import { controllerOf } from "./facade.js";
 import { withoutWriteRaftScreen } from "./failure-screens.js";
+import { ADDRESSES, WRITE_SCRIPTS } from "./program/addresses.js";
+import { unlessScriptStalled, unlessStalled } from "./program/stalls.js";
 import { documentParsed, INTERFACE_VERSION, Run } from "./run.js";
 import { loading, translatorFor } from "./screens.js";
 import { SETTINGS_WITH_LANG } from "./setting-names.js";
@@ -56,10 +58,10 @@ export class WriteRun extends Run {
     const { language, signal } = this;
     await upgrade(this, false);
     signal.throwIfAborted();
-    const view = await WRITE_IN[language]();
+    const view = await unlessScriptStalled(WRITE_IN[language](), () => new URL(WRITE_SCRIPTS[language], ADDRESSES["playground.js"]));
     // The element with the learner's servers needs the same style, and would otherwise download it again.
     if (pictureStyle) loader.style.provide(pictureStyle);
-    const [style, ownStyle] = await Promise.all([loader.style.get(), view.sheet(), documentParsed()]);
+    const [style, ownStyle] = await Promise.all([loader.style.get(), unlessStalled(view.sheet()), documentParsed()]);
     // Nothing has observed the attribute so far.
     if (!signal.aborted && this.#task !== settings.get("write")) restart();
     signal.throwIfAborted();

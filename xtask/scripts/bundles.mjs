@@ -35,9 +35,11 @@ const INNER = {
   "write/tasks/tasks.js": "write/tasks.js",
   "write/sandbox/grading.js": "write/grading.js",
 };
+/** The main script of Write Raft. */
+const WRITE_SCRIPT = "view.js";
 /** The scripts of Write Raft that each language has, in a folder of its own. */
 const OF_LANGUAGE = {
-  "write/view/view.js": "view.js",
+  "write/view/view.js": WRITE_SCRIPT,
   "write/tasks/lazy-tasks.js": "later.js",
   "write/python/dialect.js": "python.js",
 };
@@ -148,6 +150,7 @@ export function addressesModule({ version, program, sandbox, url, isKit }, addre
     HAS_SITE: String(Boolean(version) && !isKit),
     PUBLISHED_AT: JSON.stringify(url ?? ""),
     PAST_LESSONS: inVersion("past-lessons.txt"),
+    WRITE_SCRIPTS: JSON.stringify(Object.fromEntries(LANGUAGE_TAGS.map((tag) => [tag, `${writeFolderOf(tag)}/${WRITE_SCRIPT}`]))),
     createWorker: `() => new Worker(${inVersion("worker.js")}, { type: "module" })`,
   });
 }

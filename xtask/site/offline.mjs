@@ -17,8 +17,9 @@ import { LANGUAGES, render } from "./template.mjs";
 Object(globalThis).crypto ??= webcrypto;
 
 const ICONS = [192, 512].map((size) => ({ src: `site/icon-${size}.png`, sizes: `${size}x${size}`, type: "image/png" }));
-/** They are for others, say which version the server has, or are spares. */
-const NEVER = /^(raft-playground(\.html|-kit\.zip)|404\.html|version\.txt|host\.js|service-worker\.js|npm\/|\.)|\bshell-\d\.txt$/;
+/** They are for others, such as host pages, say which version the server has, or are spares. */
+const NEVER =
+  /^(raft-playground(\.html|-kit\.zip)|404\.html|version\.txt|host\.js|service-worker\.js|npm\/|\.)|\bshell-\d\.txt$|\/openings\//;
 /** In a language's folder. A chapter's text only repeats its lessons. */
 const WHOLE = /^(site\/|(glossary|paxos)\/$|(learn|recap|paper)\/.*text\.html$)/;
 const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.css|\w+\.js))$/;

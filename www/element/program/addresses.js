@@ -19,5 +19,8 @@ export const PUBLISHED_AT = "";
 /** @type {URL | string} The earlier texts of the lessons, which old completion codes need. */
 export const PAST_LESSONS = "";
 
+/** @type {Record<string, string>} The main script of Write Raft in each language, as a path in the folder of the version. */
+export const WRITE_SCRIPTS = {};
+
 /** Starts background-worker.js. */
 export const createWorker = () => new Worker("worker.js", { type: "module" });

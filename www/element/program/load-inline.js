@@ -18,6 +18,7 @@ export const panels = css(textOf("panels.css"));
 export const tools = undefined;
 /** The views and the lessons are in the file. */
 export const preload = undefined;
+export const fetchOpening = undefined;
 
 export const fileNames = () => [...document.querySelectorAll('script[type="application/gzip;base64"]')].map(({ id }) => id);
 

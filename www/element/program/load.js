@@ -2,8 +2,11 @@
 
 import { isPrinting } from "../printing.js";
 import { isFileOfViews } from "../views.js";
-import { ADDRESSES, HAS_SITE } from "./addresses.js";
+import { ADDRESSES, HAS_SITE, VERSION } from "./addresses.js";
 import { importFrom } from "./import.js";
+import { openingsFile } from "./openings.js";
+import { fetchUnlessStalled, stalls, unlessStalled } from "./stalls.js";
+/** @import { Opening } from "./openings.js" */
 /** @import { Program } from "../types.js" */
 
 export { SANDBOX } from "./addresses.js";
@@ -16,7 +19,7 @@ export const tools = ADDRESSES["tools.css"];
 export const fileNames = () => Object.keys(ADDRESSES);
 
 /** @param {string} name a file of the program */
-export const fetchFile = (name) => fetch(ADDRESSES[name]);
+export const fetchFile = (name) => fetchUnlessStalled(ADDRESSES[name]);
 
 /** A short text, before the browser lays out the page for print. It doesn't wait for `fetch`. @param {URL} address */
 async function fetchAtOnce(address) {
@@ -39,8 +42,25 @@ export async function fetchCatalog(language) {
   return answer.text();
 }
 
+/**
+ * Downloads a lesson's opening. Undefined if that fails, or if this copy has no openings.
+ *
+ * @param {string} lesson
+ * @param {string} language
+ * @param {AbortSignal} signal
+ * @returns {Promise<Opening | undefined>}
+ */
+export async function fetchOpening(lesson, language, signal) {
+  if (!VERSION) return undefined;
+  return fetch(new URL(openingsFile(lesson, language, HAS_SITE), ADDRESSES["playground.js"]), { signal })
+    .then(async (response) => new Map(await response.json()).get(lesson))
+    .catch(() => undefined);
+}
+
 /** @type {Map<string, Promise<Response>>} The files that were requested before the program asked for them, by their addresses. */
 const preloaded = new Map();
+// A response that has stalled in its body looks fine until it is read.
+stalls.addEventListener("error", () => preloaded.clear());
 
 /** The address of a lesson, and that of its translations. @param {string} name @param {string} language */
 const lessonFiles = (name, language) =>
@@ -58,7 +78,7 @@ export function preload(views, lesson, language) {
   const texts = HAS_SITE && lesson ? lessonFiles(lesson, language) : [];
   for (const { href } of [...parts.map((name) => ADDRESSES[name]), ...texts]) {
     if (preloaded.has(href)) continue;
-    const response = fetch(href);
+    const response = fetchUnlessStalled(href);
     preloaded.set(href, response);
     // After a failure, the program's own request tries again.
     response.then(
@@ -76,7 +96,7 @@ function takePreloaded(address) {
 }
 
 /** @param {URL} address */
-const fetchLesson = (address) => takePreloaded(address) ?? (isPrinting() ? fetchAtOnce(address) : fetch(address));
+const fetchLesson = (address) => takePreloaded(address) ?? (isPrinting() ? fetchAtOnce(address) : fetchUnlessStalled(address));
 
 /** @param {string} name */
 const fetchPart = (name) => takePreloaded(ADDRESSES[name]) ?? fetchFile(name);
@@ -107,7 +127,7 @@ export async function load(attempt = 0, language = "en") {
   const [first, catalog] = [fetchFile("playground_bg.wasm"), fetchCatalog(language)];
   for (const download of [first, catalog]) download.catch(() => {});
   /** @type {Program} */
-  const program = await importFrom(ADDRESSES["playground.js"].href + (query && `?${query}`));
+  const program = await unlessStalled(importFrom(ADDRESSES["playground.js"].href + (query && `?${query}`)));
   /** A part or a lesson arrives with its translations, or not at all. @param {Promise<Response>[]} downloads */
   const withTexts = async (downloads) => {
     const [file, texts] = await Promise.all(downloads);
