@@ -128,7 +128,7 @@ export function followRoutes(app, site) {
     here = Date.now() + Math.random();
     history.pushState({ entry: here, path, session: now() }, "", path === earlier ? location.href : addressOf(path));
   });
-  observer.observe(app, { attributeFilter: ["data-path", "data-editing", "data-presenting"] });
+  observer.observe(app, { attributeFilter: ["data-path", "data-title", "data-editing", "data-presenting"] });
   const passTwin = followOverlays(app, () => ({ entry: here, path }), site.dismiss);
 
   /** @param {PopStateEvent} event */

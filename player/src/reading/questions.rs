@@ -139,6 +139,15 @@ impl Player {
         self.waits_for_answer() || self.owes_answer()
     }
 
+    /// The last index of a server's log to show as written to disk. In most lessons, a disk write finishes before it matters, so the whole
+    /// log counts as on disk.
+    pub fn last_on_disk(&self, host: &sim::Host, has_tools: bool) -> u64 {
+        let is_shown = has_tools
+            || host.disk_latency().is_some()
+            || self.current_lesson().is_some_and(|lesson| lesson.flaw().is_some()) && !self.has_own_buttons();
+        host.server().filter(|_| is_shown).map_or(u64::MAX, |server| server.state().log().durable_index().0)
+    }
+
     /// Whether the page must hide which entries are committed, because the open question asks about them. Nothing is hidden in a figure (a
     /// recorded run with captions), because a figure's questions are only about its next step.
     pub fn hides_commits(&self) -> bool {

@@ -176,7 +176,7 @@ impl Cell {
                 .entry(&entry.command)
                 .unwrap_or_else(|| text::entry_label(&entry.command)),
             committed: known(host, player).map(|known| column.to <= known),
-            on_disk: column.to <= on_disk(host, player, has_tools),
+            on_disk: column.to <= player.last_on_disk(host, has_tools),
             // Changed entries are only highlighted while the tools are open.
             changed: has_tools && !column.is_fold() && player.changed().entry(host, entry.index),
         })
@@ -194,8 +194,11 @@ pub(super) fn marked<'a>(
     has_tools: bool,
 ) -> MarkedLog<'a> {
     let matched = progress.map(|progress| progress.matched);
-    let marks =
-        matched.into_iter().chain(known(host, player)).chain([on_disk(host, player, has_tools)]).collect();
+    let marks = matched
+        .into_iter()
+        .chain(known(host, player))
+        .chain([player.last_on_disk(host, has_tools)])
+        .collect();
     MarkedLog { host, base: player.world().snapshot_index(host).0, marks }
 }
 
@@ -228,15 +231,6 @@ pub(super) fn harmed(host: &Host, player: &Player) -> Option<u64> {
         _ => None,
     };
     player.is_free_play().then_some(entry?.index.0)
-}
-
-/// The last index to draw as written to disk. In most lessons, a disk write finishes before it matters, so the whole log is drawn as on
-/// disk.
-fn on_disk(host: &Host, player: &Player, has_tools: bool) -> u64 {
-    let is_shown = has_tools
-        || host.disk_latency().is_some()
-        || player.current_lesson().is_some_and(|lesson| lesson.flaw().is_some()) && !player.has_own_buttons();
-    host.server().filter(|_| is_shown).map_or(u64::MAX, |server| server.state().log().durable_index().0)
 }
 
 pub(super) fn cell_label(entry: &Entry, host: &Host, player: &Player) -> String {

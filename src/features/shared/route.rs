@@ -135,7 +135,11 @@ impl Route {
 
     /// The title of the browser tab for this route.
     pub fn title(self) -> String {
-        let title = self.name();
+        Route::titled(&self.name())
+    }
+
+    /// The title of the browser tab for a page with this name.
+    pub(crate) fn titled(title: &str) -> String {
         format!("{title}{}Raft Playground", if title.is_empty() { "" } else { " · " })
     }
 

@@ -68,17 +68,19 @@ pub(super) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
     }
 }
 
-/// Whether the leader's state machine says that the seat is sold. This is false until the leader has applied its whole log. The seat can be
-/// sold although nobody holds a ticket, for example if the buyer got no answer.
+/// Whether the leader's state machine says that the seat is sold. Until a leader has applied its whole log, all running servers must say
+/// so. The seat can be sold although nobody holds a ticket, for example if the buyer got no answer.
 fn is_taken(inputs: StageInputs<'_>) -> bool {
     let (player, world) = (inputs.player, inputs.run.world());
-    let leader = world.leader().and_then(|leader| world.host(leader));
-    let owner = leader
-        .filter(|leader| {
-            leader.leading().is_some_and(|(state, _)| state.last_applied() == leader.log().last_index())
-        })
-        .and_then(|leader| leader.key_value().get(player.names().key()?));
-    !player.hides_commits() && !player.waits_for_answer() && owner.is_some_and(|owner| owner != FREE)
+    let has_sold = |host: &sim::Host| {
+        player.names().key().and_then(|seat| host.key_value().get(seat)).is_some_and(|owner| owner != FREE)
+    };
+    let leader = world.leader().and_then(|leader| world.host(leader)).filter(|leader| {
+        leader.leading().is_some_and(|(state, _)| state.last_applied() == leader.log().last_index())
+    });
+    let mut running = world.hosts().iter().filter(|host| host.server().is_some()).peekable();
+    let is_sold = leader.map_or_else(|| running.peek().is_some() && running.all(has_sold), has_sold);
+    is_sold && !player.hides_commits() && !player.waits_for_answer()
 }
 
 fn placed(at: Vector, unit: f64) -> String {

@@ -173,9 +173,8 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
     parts.extend((!numbers.is_empty()).then(|| tr!("evidence {numbers}")));
     parts.extend(notes(host, inputs));
     parts.push(tr!("log {}", text::entries(host.log().last_index().0)));
-    let durable =
-        host.server().map_or(host.log().last_index(), |server| server.state().log().durable_index());
-    let unsynced = host.log().last_index().0.saturating_sub(durable.0);
+    let unsynced =
+        host.log().last_index().0.saturating_sub(inputs.player.last_on_disk(host, inputs.has_tools()));
     parts.extend((unsynced != 0).then(|| tr!("{unsynced} not on disk yet")));
     if let Some(server) = host.server()
         && !inputs.player.hides_commits()
