@@ -163,6 +163,24 @@ test("codes of a lecturer's own scenario need its file", async () => {
   assert.deepEqual(errors, []);
 });
 
+test("the check of a large class shows its progress and can be canceled, and its long tables are drawn piece by piece", async () => {
+  const { page, errors } = await newPage(browser, { realFrames: true });
+  await page.goto(`${site.url}check.html`);
+  const check = (rows) => {
+    const buffer = Buffer.from("4711,raft1.log-three-of-five.4711.b3c81e78.5.191b22c7\n".repeat(rows));
+    return page.locator("#file").setInputFiles({ name: "a.csv", mimeType: "text/csv", buffer });
+  };
+  await check(50_000);
+  await page.locator("progress[max='50000']").waitFor();
+  await page.getByRole("button", { name: "Cancel" }).click();
+  await page.getByRole("status").filter({ hasText: "You canceled the check." }).waitFor();
+  await check(130);
+  await page.getByRole("status").filter({ hasText: "130 codes" }).waitFor();
+  assert.deepEqual([await page.locator("#each tr").count(), await page.locator("#checking").isVisible()], [101, false]);
+  await page.getByRole("button", { name: "Show more (30 rows left)" }).click();
+  assert.deepEqual([await page.locator("#each tr").count(), errors], [131, []]);
+});
+
 test("a warning stands above the points if the codes are in the wrong rows", async () => {
   const { page, errors } = await newPage(browser, { realFrames: true });
   await page.goto(`${site.url}check.html`);

@@ -1,7 +1,9 @@
 // The page for lecturers that checks completion codes (docs/homework.md).
 import { newerVersion, renewPage } from "../element/program/version.js";
 import { byId } from "./by-id.js";
-import { asPastLesson, loadChecker } from "./checker.js";
+import { checkInBackground } from "./check-in-background.js";
+import { asPastLesson, fetchPastLessons } from "./checker.js";
+import { LongTable } from "./long-table.js";
 /** @import { CheckedCodes } from "./types.js" */
 
 /** @typedef {{ bytes: Uint8Array, file?: string }} Table The students and their codes. A pasted table has no file name. */
@@ -20,62 +22,83 @@ const BYTE_ORDER_MARK = "\ufeff";
 
 /** The lecturer's own scenarios, in the format of past-lessons.txt. */
 let ownScenarios = "";
-/** @type {Table | null} The table of the latest check. A check of an earlier one shows no results. */
+/** @type {string | undefined} */
+let pastLessons;
+/** @type {Table | null} The table of the latest check. */
 let latestTable = null;
+/** Cancels the latest check. */
+let checking = new AbortController();
 /** Whether a table was chosen after the last change to the pasted text. */
 let isFileNewer = false;
 
+const pointsTable = new LongTable(byId("points"), 400);
+const codesTable = new LongTable(byId("each"), 100);
+
+function cancel() {
+  checking.abort();
+  byId("checking").hidden = true;
+}
+
+/** @param {number} done @param {number} all */
+const showProgress = (done, all) => Object.assign(byId("progress"), { max: all, value: done });
+
 /** Checks the codes in a table, and shows the results. @param {Table} table */
 async function check(table) {
+  cancel();
   latestTable = table;
+  checking = new AbortController();
+  const { signal } = checking;
   const { bytes, file } = table;
   showStatus("Checking …");
+  byId("progress").removeAttribute("value");
+  byId("checking").hidden = false;
   byId("results").hidden = true;
   try {
-    const [{ check_codes }, pastLessons] = await loadChecker();
-    // The check blocks the page, so the browser has to paint the status first.
-    await new Promise((resolve) => setTimeout(resolve, 20));
-    /** @type {(verdicts: number[]) => Promise<CheckedCodes>} */
-    const checkWith = async (verdicts) =>
-      JSON.parse(await check_codes(bytes, pastLessons + ownScenarios, Uint8Array.from(verdicts), SEPARATOR, byId("link").value));
+    pastLessons ??= await fetchPastLessons();
+    const texts = pastLessons + ownScenarios;
+    /** @param {number[]} verdicts */
+    const checkWith = (verdicts) =>
+      checkInBackground([bytes, texts, Uint8Array.from(verdicts), SEPARATOR, byId("link").value], showProgress, signal);
     // The first pass finds the solutions for Write Raft. If there are any, a second pass counts their verdicts.
     const firstPass = await checkWith([]);
     const solutions = firstPass[3];
     const [summary, grades, results, , csvLines, completeness, , warning] = solutions.length
-      ? await checkWith(await runSolutions(solutions, table))
+      ? await checkWith(await runSolutions(solutions, signal))
       : firstPass;
-    if (latestTable !== table) return;
     // The warning stands above the points.
     const summaryLines = summary.split("\n").filter((line) => line && !(warning && line.endsWith(warning)));
     byId("summary").replaceChildren(...summaryLines.map(summaryLine));
     showGrades(grades);
     byId("completeness").textContent = completeness;
-    fillTable("each", results);
+    codesTable.fill(results);
     byId("download").href = URL.createObjectURL(new Blob([BYTE_ORDER_MARK, csvLines.join("\r\n")], { type: "text/csv" }));
     byId("results").hidden = !results[1];
     byId("warning").textContent = warning;
     if (results[1]) showStatus(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
     else showError(`There are no codes in ${file ?? "this text"}.`);
   } catch (error) {
+    if (signal.aborted) return;
     // The program rejects an unreadable file or link with a string.
     if (typeof error === "string") showError(`Can't check ${file ?? "the codes"}: ${error}.`);
     else showError(`Can't check the codes: ${/** @type {Error} */ (error).message}. Reload the page and try again.`);
   }
+  byId("checking").hidden = true;
 }
 
 /**
  * Runs the students' code in the sandbox of Write Raft, and returns a verdict on each solution.
  *
  * @param {CheckedCodes[3]} solutions
- * @param {Table} table the one that they are from
+ * @param {AbortSignal} signal
  */
-async function runSolutions(solutions, table) {
+async function runSolutions(solutions, signal) {
   const { framesIn, Sandbox, verdictOn } = await import("../write/sandbox/grading.js");
   const sandbox = new Sandbox(framesIn(document.body));
   const verdicts = [];
   try {
     for (const [task, code] of solutions) {
-      if (latestTable !== table) break;
+      signal.throwIfAborted();
+      showProgress(verdicts.length, solutions.length);
       showStatus(`Running the students' code: ${verdicts.length + 1} of ${solutions.length} …`);
       verdicts.push(await verdictOn(sandbox, task, code));
     }
@@ -94,22 +117,14 @@ function summaryLine(line) {
 /** The names are the last column of the CSV file, but readers look for them beside the numbers. @param {string[][]} grades */
 function showGrades(grades) {
   const hasNames = byId("points").classList.toggle("with-names", grades[0].at(-1) === "name");
-  fillTable("points", hasNames ? grades.map(([student, ...rest]) => [student, ...rest.slice(-1), ...rest.slice(0, -1)]) : grades);
+  pointsTable.fill(hasNames ? grades.map(([student, ...rest]) => [student, ...rest.slice(-1), ...rest.slice(0, -1)]) : grades);
 }
 
-/**
- * @param {string} id
- * @param {string[][]} rows the first one has the names of the columns
- */
-function fillTable(id, rows) {
-  byId(id).replaceChildren(
-    ...rows.map((cells, index) => {
-      const row = document.createElement("tr");
-      for (const text of cells) row.appendChild(document.createElement(index ? "td" : "th")).textContent = text;
-      return row;
-    }),
-  );
-}
+byId("cancel").addEventListener("click", () => {
+  cancel();
+  showStatus("You canceled the check.");
+  byId("check").focus();
+});
 
 document.querySelector("form")?.addEventListener("submit", (event) => {
   event.preventDefault();
@@ -122,7 +137,7 @@ document.querySelector("form")?.addEventListener("submit", (event) => {
 byId("codes").addEventListener("input", () => {
   isFileNewer = false;
 });
-byId("link").addEventListener("change", () => latestTable && check({ ...latestTable }));
+byId("link").addEventListener("change", () => latestTable && check(latestTable));
 
 const fileInput = byId("file");
 fileInput.addEventListener("change", async () => {
@@ -141,6 +156,7 @@ fileInput.addEventListener("change", async () => {
     fileInput.value = "";
   }
   if (1 < tables.length) {
+    cancel();
     latestTable = null;
     isFileNewer = false;
     byId("results").hidden = true;

@@ -11,7 +11,7 @@ export function loadChecker() {
   return loading;
 }
 
-async function fetchPastLessons() {
+export async function fetchPastLessons() {
   const response = await fetch(PAST_LESSONS);
   if (!response.ok) throw new Error(`past-lessons.txt is missing (${response.status})`);
   return response.text();

@@ -17,8 +17,9 @@ export async function pointsOf(codes, ownScenarios, link) {
   const [{ check_codes }, pastLessons] = await loadChecker();
   const table = new TextEncoder().encode(codes.join("+"));
   const verdicts = new Uint8Array(codes.length).fill(PASSES);
+  const texts = pastLessons + ownScenarios.map(asPastLesson).join("");
   /** @type {CheckedCodes} */
-  const checked = JSON.parse(await check_codes(table, pastLessons + ownScenarios.map(asPastLesson).join(""), verdicts, ",", link));
+  const checked = JSON.parse(await check_codes(table, texts, verdicts, ",", link, () => {}));
   const [[total], most] = checked[6];
   return `${total} of ${counted(most, "point")}`;
 }

@@ -71,8 +71,17 @@ impl Class {
     /// Replays all codes of a table, also those of earlier versions of the lessons.
     #[must_use]
     pub fn check_with(table: &[u8], past: Past<'_>) -> Class {
+        Class::check_with_progress(table, past, &mut |_, _| {})
+    }
+
+    /// Replays all codes of a table. Before each row, `progress` gets how many rows are done, and how many there are.
+    pub fn check_with_progress(
+        table: &[u8],
+        past: Past<'_>,
+        progress: &mut dyn FnMut(usize, usize),
+    ) -> Class {
         let table = ClassTable::read(table);
-        let (rows, owners) = read::rows(&table.rows, past);
+        let (rows, owners) = read::rows(&table.rows, past, progress);
         Class { table, rows, owners, assignment: None, titles: Titles::default() }
     }
 

@@ -16,7 +16,8 @@ pub(crate) struct HomeworkCode {
     pub(crate) written_code: fn(&str, &str, &str) -> Option<String>,
 }
 
-type CheckCodes = fn(Vec<u8>, &str, &[u8], char, &str) -> Result<String, String>;
+type CheckCodes =
+    fn(Vec<u8>, &str, &[u8], char, &str, &mut dyn FnMut(usize, usize)) -> Result<String, String>;
 
 entry! {
     pub(crate) fn functions() -> &'static HomeworkCode, in homework {
@@ -30,10 +31,11 @@ fn check_codes(
     passes: &[u8],
     separator: char,
     link: &str,
+    progress: &mut dyn FnMut(usize, usize),
 ) -> Result<String, String> {
     let assignment = (!link.trim().is_empty()).then(|| Assignment::of_link(link)).transpose()?;
     let texts = [past, assignment.as_ref().map_or("", Assignment::own_texts)].concat();
-    let mut class = Class::check_with(&homework::table_of(file)?, Past::new(&texts));
+    let mut class = Class::check_with_progress(&homework::table_of(file)?, Past::new(&texts), progress);
     if let Some(assignment) = assignment {
         class.set_assignment(assignment);
     }

@@ -29,7 +29,11 @@ struct RowContent<'a> {
 }
 
 /// All codes of a table, and the students who have none.
-pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> (Vec<ClassRow>, Owners) {
+pub(super) fn rows(
+    table: &[Vec<String>],
+    past: Past<'_>,
+    progress: &mut dyn FnMut(usize, usize),
+) -> (Vec<ClassRow>, Owners) {
     let found: Vec<RowContent<'_>> =
         (1..).zip(table).map(|(row_number, cells)| RowContent::read(row_number, cells)).collect();
     let (column, owners) = number_column(&found);
@@ -62,7 +66,8 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> (Vec<ClassRow>, Own
         };
 
     let mut rows = Vec::new();
-    for row in students {
+    for (done, row) in students.iter().enumerate() {
+        progress(done, students.len());
         let codes = if row.codes.is_empty() { vec![Err(Problem::NotACode)] } else { row.codes.clone() };
         for code in codes {
             let (student, fit) = row.owner(column, code.as_ref().ok());
