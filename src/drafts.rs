@@ -202,9 +202,17 @@ impl Drafts {
         }
     }
 
-    fn unsaved(&self) -> BTreeSet<String> {
-        let keys = self.texts.keys().chain(self.stored.keys());
-        keys.filter(|key| self.texts.get(*key) != self.stored.get(*key)).cloned().collect()
+    /// The keys that differ from the storage, in order.
+    fn unsaved(&self) -> Vec<String> {
+        let mut unsaved = Vec::new();
+        for key in self.texts.keys().chain(self.stored.keys()) {
+            if self.texts.get(key) != self.stored.get(key)
+                && let Err(place) = unsaved.binary_search(key)
+            {
+                unsaved.insert(place, key.clone());
+            }
+        }
+        unsaved
     }
 
     /// Records whether other work, such as a figure or a finished lesson, has reached the storage.

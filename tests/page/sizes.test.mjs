@@ -143,6 +143,10 @@ test("the main bundle has no code of a part", () => {
     "the names can be read",
   );
   assert.deepEqual(foreign(functions), []);
+  assert.ok(
+    !functions.some(([, name]) => name.includes("flt2dec")),
+    "formatting a float costs 7 KB, and f64::clamp does that in its panic message unless its limits are constants",
+  );
   assert.equal(foreign([[900, "incident::infer::incident"]]).length, 1, "a part's function would be found");
 });
 
