@@ -59,6 +59,8 @@ const TURNS: [&[PaneSlot]; 3] = [
 
 /// The wall-clock time in which every group in `TURNS` gets one turn.
 const ROUND_US: u64 = 120_000;
+/// A drag has to rest this long before everything is drawn in full. A hand that moves slowly makes shorter pauses.
+const DRAG_REST_US: u64 = 400_000;
 
 impl PaneSlot {
     /// The pane that currently occupies this slot, and the pane's name.
@@ -198,7 +200,7 @@ impl Drawings {
             }
         }
         self.waited_us += elapsed_us;
-        if self.is_truncated() && round_us <= self.waited_us {
+        if self.is_truncated() && DRAG_REST_US <= self.waited_us {
             self.refresh(page, Redraw::All, Extent::Whole);
         } else if !self.is_truncated() && round_us <= self.waited_us * TURNS.len() as u64 {
             self.waited_us = 0;

@@ -61,14 +61,20 @@ pub(crate) fn release_after(event: &Event, root: &HtmlElement) -> Option<HtmlEle
 }
 
 fn release(root: &HtmlElement) -> Option<HtmlElement> {
-    let held = find(root, ":focus:not(:focus-visible, dialog *, div[tabindex='-1'])")?;
+    let held = focused_as(root, ":not(:focus-visible, dialog *, div[tabindex='-1'])")?;
     focus_without_scroll(root);
     Some(held)
 }
 
 /// The focused element, if it is the root or inside the root.
 fn focused(root: &HtmlElement) -> Option<HtmlElement> {
-    if root.matches(":focus").unwrap_or(false) { Some(root.clone()) } else { find(root, ":focus") }
+    let active = Reflect::get(&root.get_root_node(), &"activeElement".into()).ok()?;
+    is_within(root).then(|| active.unchecked_into())
+}
+
+/// The focused element, if it matches `selector`. This is much quicker than searching the playground for `:focus`.
+fn focused_as(root: &HtmlElement, selector: &str) -> Option<HtmlElement> {
+    focused(root).filter(|focused| focused.matches(selector).unwrap_or(false))
 }
 
 /// The button that has the keyboard focus, followed by its ancestors, innermost first. These elements are recorded before each render, so
@@ -78,7 +84,7 @@ pub(crate) struct Surroundings(Vec<Element>);
 
 impl Surroundings {
     pub(crate) fn of(root: &HtmlElement) -> Surroundings {
-        let button = find::<Element>(root, ":is(button, [role=button]):focus-visible");
+        let button = focused_as(root, ":is(button, [role=button]):focus-visible").map(Element::from);
         Surroundings(std::iter::successors(button, |inner| inner.parent_element()).collect())
     }
 

@@ -67,7 +67,7 @@ pub(super) struct Header<'a> {
 
 /// Draws the header row with the log indexes. `first` is the top row of logs.
 pub(super) fn indexes(layout: &Layout, first: Option<&Rc<Row>>, header: Header<'_>) -> Html {
-    let heading = |&column: &Column| {
+    let heading = |(place, &column): (usize, &Column)| {
         let is_spare = first.is_some_and(|row| row.shown < column.from);
         let is_emphasized = !column.is_fold() && header.emphasized.contains(&column.to);
         let class = classes!(
@@ -86,7 +86,7 @@ pub(super) fn indexes(layout: &Layout, first: Option<&Rc<Row>>, header: Header<'
         };
         let (width, prerendered) = percent(column);
         html! {
-            <th scope="col" key={from} {class} ~style={style(width)} data-style={prerendered} aria-colindex={(from + 1).to_string()}>{ words }</th>
+            <th scope="col" key={layout.key(place)} {class} ~style={style(width)} data-style={prerendered} aria-colindex={(from + 1).to_string()}>{ words }</th>
         }
     };
     let has_indexes = first.and_then(|row| row.known.as_ref()).is_some_and(|known| known.has_indexes);
@@ -100,7 +100,7 @@ pub(super) fn indexes(layout: &Layout, first: Option<&Rc<Row>>, header: Header<'
             <tr aria-rowindex="1">
                 <th scope="col"><span class="unseen">{ translated("Server") }</span>{ header.corner.clone() }</th>
                 // Yew matches children from the last one, so without this fragment, a new column would rebuild the corner.
-                <>{ for layout.columns.iter().map(heading) }</>
+                <>{ for layout.columns.iter().enumerate().map(heading) }</>
                 <th scope="col" class="kv">{ margin }</th>
             </tr>
         </thead>
@@ -164,7 +164,6 @@ fn cell(row: &Row, layout: &Layout, place: usize) -> Html {
     let index = column.to;
     let chosen = row.chosen.is_some_and(|cell| cell.index == Some(LogIndex(index)));
     let known = row.known.as_ref();
-    let unknown_to = known.filter(|known| !known.is_clear(column)).map(|known| known.seen_by);
     let next = row.next.filter(|next| column.has(next.index.0));
     let is_asked =
         row.next.is_some_and(|next| next.is_probing && next.index.0 == column.from + 1) && !column.is_fold();
@@ -176,7 +175,7 @@ fn cell(row: &Row, layout: &Layout, place: usize) -> Html {
         is("harmed", row.harmed.is_some_and(|index| column.has(index))),
         is("named", row.named.iter().any(|named| column.has(*named))),
         is("spare", row.shown < column.from),
-        is("unknown", unknown_to.is_some()),
+        is("unknown", known.is_some_and(|known| !known.is_clear(column))),
         is("weighed", known.is_some_and(|known| known.compared_at(index).is_some())),
     ];
     let was_next = known.is_some_and(|known| known.earlier_next == Some(column.from));
@@ -187,19 +186,9 @@ fn cell(row: &Row, layout: &Layout, place: usize) -> Html {
         None if was_next => html! { <u class="next old" /> },
         None => Html::default(),
     };
-    let (class, contents, mut words) = match cell {
-        None => {
-            let mark = is_asked.then(|| html! { <b aria-hidden="true">{ "?" }</b> });
-            let words = if column.from == 1 && known.is_none() {
-                tr!("no entries")
-            } else {
-                tr!("no entry {}", column.from)
-            };
-            (classes!("none"), mark.unwrap_or_default(), words)
-        }
-        Some(cell) if column.is_gap => {
-            (classes!("elided"), html! { <b aria-hidden="true">{ "…" }</b> }, describe(cell, column))
-        }
+    let (class, contents) = match cell {
+        None => (classes!("none"), html! { if is_asked { <b aria-hidden="true">{ "?" }</b> } }),
+        Some(_) if column.is_gap => (classes!("elided"), html! { <b aria-hidden="true">{ "…" }</b> }),
         Some(cell) => {
             let state = [
                 Some(committed_class(cell.committed)),
@@ -207,23 +196,35 @@ fn cell(row: &Row, layout: &Layout, place: usize) -> Html {
                 is("changed", cell.changed),
                 is("special", cell.is_special && !column.is_fold()),
             ];
-            let words = match cell.committed {
-                _ if !row.is_plain => describe(cell, column),
-                Some(false) => tr!("has saved the change “{}” but hasn't carried it out yet", cell.command),
-                _ => cell.command.clone(),
-            };
             let label = if column.is_fold() { "" } else { &cell.label };
             let contents = entry((!row.is_plain).then_some(cell.term), label, layout);
-            (classes!("cell", term_class(cell.term), state.to_vec()), contents, words)
+            (classes!("cell", term_class(cell.term), state.to_vec()), contents)
         }
     };
-    words.extend(unknown_to.filter(|_| cell.is_some()).map(|server| tr!(", unknown to {}", server)));
-    words.extend(next.map(|next| translated(", ").to_owned() + &tr!("{}'s nextIndex", next.leader)));
+    let words = (!layout.is_fleeting).then(|| only_spoken(spoken(&in_words(row, cell, column))));
     html! {
-        <td key={column.from} class={classes!(class, marks.to_vec())} id={is(CHOSEN_ID, chosen)} data-index={index.to_string()}>
-            { contents }{ pointer }{ only_spoken(spoken(&tr!("{}: {}", row.server, words))) }
+        <td key={layout.key(place)} class={classes!(class, marks.to_vec())} id={is(CHOSEN_ID, chosen)} data-index={index.to_string()}>
+            { contents }{ pointer }{ words }
         </td>
     }
+}
+
+/// What a screen reader says for a cell of this row.
+fn in_words(row: &Row, cell: Option<&Cell>, column: Column) -> String {
+    let mut words = match cell {
+        None if column.from == 1 && row.known.is_none() => tr!("no entries"),
+        None => tr!("no entry {}", column.from),
+        Some(cell) if column.is_gap || !row.is_plain => describe(cell, column),
+        Some(cell) if cell.committed == Some(false) => {
+            tr!("has saved the change “{}” but hasn't carried it out yet", cell.command)
+        }
+        Some(cell) => cell.command.clone(),
+    };
+    let unknown = row.known.as_ref().filter(|known| cell.is_some() && !known.is_clear(column));
+    words.extend(unknown.map(|known| tr!(", unknown to {}", known.seen_by)));
+    let next = row.next.filter(|next| column.has(next.index.0));
+    words.extend(next.map(|next| translated(", ").to_owned() + &tr!("{}'s nextIndex", next.leader)));
+    tr!("{}: {}", row.server, words)
 }
 
 /// A description of a cell for screen readers.

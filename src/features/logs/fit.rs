@@ -99,6 +99,8 @@ pub(crate) struct Layout {
     pub(super) state: Length,
     /// Whether a prerendered picture may have the same table, whose form `www/site/poster.js` then switches.
     pub(super) may_be_prerendered: bool,
+    /// Whether the visitor is dragging the timeline, so that the table will be replaced in the next frame.
+    pub(super) is_fleeting: bool,
 }
 
 /// Takes the widest form in which each entry has its own column. If not even the narrowest form fits, old columns fold.
@@ -128,7 +130,16 @@ pub(super) fn fit(contents: &Contents, room: Room) -> Layout {
     };
     let unit = (100 * width / percent_of(&columns)).min(MAX_UNIT.max(airy));
     let command = if chosen.form == Form::Narrow { 0 } else { unit - chosen.beside_command };
-    Layout { form: chosen.form, columns, least_unit: airy, unit, command, state, may_be_prerendered: false }
+    Layout {
+        form: chosen.form,
+        columns,
+        least_unit: airy,
+        unit,
+        command,
+        state,
+        may_be_prerendered: false,
+        is_fleeting: false,
+    }
 }
 
 impl Contents {
@@ -199,6 +210,12 @@ impl Contents {
 }
 
 impl Layout {
+    /// The key of the cells at this place of a row. A cell normally stays with its entry. But a drag shows other entries in each frame, and
+    /// the browser takes far longer to style a new cell than to change its text.
+    pub(super) fn key(&self, place: usize) -> u64 {
+        if self.is_fleeting { place as u64 } else { self.columns[place].from }
+    }
+
     /// The same layout, with columns that are no wider than necessary. A figure takes only the room that it needs.
     pub(super) fn compact(self, contents: &Contents) -> Layout {
         let spare = self.unit.saturating_sub(self.least_unit);

@@ -20,6 +20,7 @@ use super::sight::KnownLog;
 use super::steps::{matches, pointers, reason};
 use super::{State, subject};
 use crate::features::prelude::*;
+use crate::features::shared::classes::Extent;
 use crate::features::shared::plan::LogsPlan;
 
 /// The logs of all servers, aligned by index.
@@ -156,7 +157,9 @@ impl Table {
             let usual = texts.fold(width_of(USUAL_STATE), Length::max) + STATE_PADDING;
             contents.state = usual.max(sight.map_or(0, super::sight::margin_width));
         }
-        let layout = Rc::new(Layout { may_be_prerendered: planned.is_some(), ..fit(&contents, room) });
+        let is_fleeting = cx.view.extent == Extent::Visible;
+        let layout =
+            Rc::new(Layout { may_be_prerendered: planned.is_some(), is_fleeting, ..fit(&contents, room) });
         let columns = &layout.columns;
 
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {

@@ -65,8 +65,10 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
 
 fn draw(line: &str, error: Option<&TextError>, is_current: bool) -> Html {
     let class = classes!(error.map(|_| "wrong"), is_current.then_some("under-way"));
-    let (before, marked, after) = error.map_or((line, "", ""), |(_, column, _)| word_at(line, *column));
-    html! { <div {class}>{ before }<u>{ marked }</u>{ after }</div> }
+    match error.map(|(_, column, _)| word_at(line, *column)) {
+        Some((before, marked, after)) => html! { <div {class}>{ before }<u>{ marked }</u>{ after }</div> },
+        None => html! { <div {class}>{ line }</div> },
+    }
 }
 
 /// Splits a line into the text before the word at `column`, the word itself, and the text after it. If the line has no such column,
