@@ -32,7 +32,7 @@ impl Player {
             match std::mem::take(&mut self.playback.motion) {
                 Motion::Jumping(jump) => self.continue_jump(*jump),
                 Motion::Seeking => self.continue_seek(),
-                Motion::Running(running) => self.continue_statement(running),
+                Motion::Running(running) => self.continue_statement(running, MAX_EVENTS_PER_FRAME),
                 Motion::Repeating(repetition, go_on) => go_on(self, repetition),
                 rest => {
                     self.playback.motion = rest;
@@ -104,11 +104,17 @@ impl Player {
     /// Updates all state that depends on the run, and continues the host page's requests. Call this method after each change.
     pub fn settle(&mut self) {
         self.sync_selection();
+        // All statements share one frame's events. Otherwise a long request would block the page.
+        let last_event = self.world().events() + MAX_EVENTS_PER_FRAME;
         while !self.is_under_way()
             && !self.is_opening()
             && let Some(statement) = self.host_requests.next_statement()
         {
-            self.start_statement(statement, Recipient::HostRequest);
+            self.start_statement(
+                statement,
+                Recipient::HostRequest,
+                last_event.saturating_sub(self.world().events()).max(1),
+            );
             self.sync_selection();
         }
         self.events.append(&mut self.host_requests.replies);

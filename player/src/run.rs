@@ -10,8 +10,9 @@ use crate::Player;
 /// limit is just enough to get from a snapshot of the simulation to any moment before the next snapshot.
 pub(crate) const MAX_EVENTS_PER_FRAME: u64 = 4_200;
 /// The most events to simulate in one animation frame during loading. Loading means opening a session, jumping to a moment that the host
-/// page has requested, or preparing the first render. These operations show their progress, so a frame may take longer.
-pub(crate) const MAX_EVENTS_PER_LOADING_FRAME: u64 = 30_000;
+/// page has requested, or preparing the first render. These operations show their progress, so a frame may take longer. It must
+/// still leave time to draw the page within 200 ms.
+pub(crate) const MAX_EVENTS_PER_LOADING_FRAME: u64 = 10_000;
 
 /// A moment on a particular branch of the history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

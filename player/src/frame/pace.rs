@@ -10,7 +10,7 @@ use crate::{Player, Speed};
 /// around the servers, run down.
 const WAIT_US: u64 = 1_500_000;
 /// In a replay, the pause between two of the visitor's actions takes at most this much wall-clock time, however long it originally was.
-const MAX_MOVE_US: u64 = 1_000_000;
+const MAX_MOVE_US: u64 = 3_000_000;
 
 impl Player {
     /// How fast virtual time passes at the moment. The *auto* speed varies, but the speed never affects what happens in the run.

@@ -5,7 +5,9 @@ use experiment::Experiment;
 
 use crate::Player;
 use crate::reading::{Phase, Quiz, Reading, SuspendedLesson};
-use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
+
+/// The most events that are replayed to get to the question.
+const MAX_EVENTS: u64 = 30_000;
 
 impl Player {
     /// Starts *Try it*: suspends the lesson, and replays it in a new run up to the question in `quiz`. The new run starts paused, and
@@ -16,7 +18,7 @@ impl Player {
         let Ok(mut run) = Experiment::new(scenario) else {
             return;
         };
-        run.run(self.world().now(), MAX_EVENTS_PER_LOADING_FRAME, |run| run.director().has_ended());
+        run.run(self.world().now(), MAX_EVENTS, |run| run.director().has_ended());
         let lesson = self.suspend_for(run);
         self.reading.phase = Phase::Trying(Box::new((lesson, quiz)));
     }

@@ -17,24 +17,36 @@ const MAX_SENTENCES: usize = 4;
 impl Player {
     /// Runs a statement that the visitor has typed. [`PlayerEvent::StatementFinished`] reports the result.
     pub fn run_typed(&mut self, statement: Statement) {
-        self.start_statement(statement, Recipient::Console);
+        self.start_statement(statement, Recipient::Console, MAX_EVENTS_PER_FRAME);
     }
 
     /// Runs the statements that belong to a button in a lesson's task. A single undo reverts all of these statements.
     pub fn run_button(&mut self, statements: Vec<Statement>) {
         if let Some(last) = statements.last().cloned() {
             self.stop();
-            self.start_run(self.run.begin_statements(statements), last, Recipient::Button);
+            self.start_run(
+                self.run.begin_statements(statements),
+                last,
+                Recipient::Button,
+                MAX_EVENTS_PER_FRAME,
+            );
         }
     }
 
-    pub(crate) fn start_statement(&mut self, statement: Statement, recipient: Recipient) {
-        self.start_run(self.run.begin_statement(statement.clone()), statement, recipient);
+    /// Runs at most `max_events` of the statement now, and the rest in the next frames.
+    pub(crate) fn start_statement(&mut self, statement: Statement, recipient: Recipient, max_events: u64) {
+        self.start_run(self.run.begin_statement(statement.clone()), statement, recipient, max_events);
     }
 
-    fn start_run(&mut self, statement_run: StatementRun, statement: Statement, recipient: Recipient) {
+    fn start_run(
+        &mut self,
+        statement_run: StatementRun,
+        statement: Statement,
+        recipient: Recipient,
+        max_events: u64,
+    ) {
         let next_motion = std::mem::take(&mut self.playback.motion);
-        self.continue_statement(Box::new(Running {
+        let running = Running {
             statement_run,
             statement,
             recipient,
@@ -42,12 +54,13 @@ impl Player {
             feed_count: self.run.feed().count(),
             before: self.world().clone(),
             next_motion,
-        }));
+        };
+        self.continue_statement(Box::new(running), max_events);
     }
 
     /// Continues the running statement.
-    pub(crate) fn continue_statement(&mut self, mut running: Box<Running>) {
-        let result = self.run.carry_out(&mut running.statement_run, MAX_EVENTS_PER_FRAME, |now, action| {
+    pub(crate) fn continue_statement(&mut self, mut running: Box<Running>, max_events: u64) {
+        let result = self.run.carry_out(&mut running.statement_run, max_events, |now, action| {
             self.events.extend(Dropped::by(action, now.world()).map(PlayerEvent::Dropped));
         });
         let outcome = match result {

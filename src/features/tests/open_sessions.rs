@@ -23,7 +23,7 @@ fn open(page: &mut Page, source: SessionSource, text: &str) {
         },
     );
     while page.player.is_opening() {
-        assert!(page.player.is_moving(), "frames are asked for");
+        assert!(page.player.wants_frames(), "frames are asked for");
         update(page, FRAME);
     }
 }

@@ -1,11 +1,11 @@
-//! No step of a lesson keeps its reader waiting for long.
+//! Long runs and long steps neither block the page nor keep a visitor waiting in silence.
 
 use lessons::{LESSONS, Lesson};
 
 use super::last_seat::shown;
 use super::{update, visit};
 use crate::features::prelude::*;
-use crate::features::{lesson, server, time};
+use crate::features::{cluster, lesson, server, time};
 
 const FRAME_US: u64 = 50_000;
 const MAX_WAIT_US: u64 = 6_000_000;
@@ -61,4 +61,20 @@ fn free_play_says_once_when_its_run_has_become_too_long_to_share() {
         update(&mut page, server::Command::CrashOne(ServerId::new(other)));
         assert!(warnings(&page) == 1 && page.own_session().is_err());
     }
+}
+
+#[test]
+fn the_statements_of_a_long_request_share_the_events_of_each_frame() {
+    let mut page = visit("seed=1&paused");
+    let start = page.player.world().now();
+    let request = player::HostRequest::read(&"wait 5s\n".repeat(20), true).unwrap();
+    update(&mut page, cluster::Command::CarryOut(request));
+    let mut events = vec![0, page.player.world().events()];
+    while page.player.is_under_way() {
+        update(&mut page, time::Command::Pass(FRAME_US));
+        events.push(page.player.world().events());
+    }
+    assert_eq!(page.player.world().now().since(start).as_micros(), 100_000_000);
+    let all = page.player.world().events();
+    assert!(events.windows(2).all(|pair| pair[1] - pair[0] < all / 3), "{events:?}");
 }
