@@ -1,15 +1,18 @@
 // Measures the built page in Chromium, each figure beside its budget (after cargo xtask dist):
 //
-//     node tests/page/measure.mjs [--brief] [load] [again] [actions] [frames] [diagram] [hour] [share] [embed] [features]
+//     node tests/page/measure.mjs [--brief] [load] [again] [actions] [frames] [diagram] [hour] [share] [embed] [features] [drawing]
+//     node tests/page/measure.mjs --compare=FOLDER drawing
 //     node tests/page/measure.mjs [--seed=N] FEATURE…
 //
-// The second form measures only some rows of `features`. The rows of raft-lab need that program's path in RAFT_LAB.
+// The second form also measures the build in that folder. The third form measures only some rows of `features`. The rows of
+// raft-lab need that program's path in RAFT_LAB, which `cargo xtask measure` sets.
 //
 // The figures depend on the machine and its load. So a figure that is too high is marked, but is no failure. --brief
 // does everything once and for a moment, only to show that it still works.
 import { readdir } from "node:fs/promises";
 import { loadavg } from "node:os";
 import { harness } from "./harness.mjs";
+import { measureDrawing } from "./measure/drawing.mjs";
 import { FEATURE_NAMES, measureFeatures } from "./measure/features.mjs";
 import { DIST, PROGRAM, launch, serveDist } from "./serve.mjs";
 import { openPanel, until } from "./visit.mjs";
@@ -18,6 +21,7 @@ const IS_BRIEF = process.argv.includes("--brief");
 /** The seed for the inputs of the features. */
 const SEED_OPTION = /^--seed=(\d+)$/;
 const SEED = Number(process.argv.map((word) => SEED_OPTION.exec(word)?.[1]).findLast(Boolean) ?? 1);
+const COMPARE_OPTION = /^--compare=(.+)$/;
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
 /** A phone with a weak signal: 1.6 Mbit/s, 150 ms latency, and a quarter of this processor's speed. */
 const SLOW_NET = { offline: false, latency: 150, downloadThroughput: IS_BRIEF ? -1 : 1_600_000 / 8, uploadThroughput: 750_000 / 8 };
@@ -54,12 +58,12 @@ const EMBEDDED = IS_BRIEF ? { counts: [1], loads: 1 } : { counts: [1, 6], loads:
 /** How many playgrounds are added and removed before the first and the last memory measurement. */
 const MOUNTS = { few: 1, many: IS_BRIEF ? 2 : 100 };
 
-const PARTS = { load, again, actions, frames, diagram, hour, share, embed, features };
+const PARTS = { load, again, actions, frames, diagram, hour, share, embed, features, drawing };
 
 const quantile = (values, q) => [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(q * values.length))];
 const median = (values) => quantile(values, 0.5);
 
-const names = process.argv.slice(2).filter((word) => word !== "--brief" && !SEED_OPTION.test(word));
+const names = process.argv.slice(2).filter((word) => word !== "--brief" && !SEED_OPTION.test(word) && !COMPARE_OPTION.test(word));
 const featureNames = names.filter((name) => FEATURE_NAMES.includes(name));
 if (featureNames.length) names.push("features");
 const unknown = names.filter((name) => !(name in PARTS) && !featureNames.includes(name));
@@ -479,6 +483,11 @@ async function timeOpening(hash) {
 /** Every feature of the page and of raft-lab, on a usual input and on one that is ten times as large. */
 function features() {
   return measureFeatures(browser, weigh, { names: featureNames, seed: SEED, isBrief: IS_BRIEF });
+}
+
+function drawing() {
+  const other = process.argv.map((word) => COMPARE_OPTION.exec(word)?.[1]).findLast(Boolean);
+  return measureDrawing(browser, site.url, { other, isBrief: IS_BRIEF });
 }
 
 // ── On a host page ──

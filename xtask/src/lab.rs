@@ -3,7 +3,7 @@
 
 use std::env;
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode};
+use std::process::ExitCode;
 
 use crate::Result;
 use crate::run;
@@ -17,23 +17,23 @@ pub const BUILT: &str = "BUILT_LAB";
 /// Builds the lab program and runs `args` with it in the folder `caller`, so that relative file names work. Input,
 /// output and exit status are those of the lab program.
 pub fn forward(tools: &Toolbox, caller: &Path, args: &[&str]) -> Result<ExitCode> {
-    let mut lab = match env::var(BUILT) {
-        Ok(program) => tools.command(&program),
-        Err(_) => build(tools)?,
-    };
+    let mut lab = tools.command(&program(tools)?);
     system::exec(lab.current_dir(caller).args(args))
         .map_err(|error| format!("can't start the lab program: {error}."))
 }
 
-/// Builds the lab program.
-fn build(tools: &Toolbox) -> Result<Command> {
+/// The path of the lab program. Unless [`BUILT`] names one, it is built.
+pub fn program(tools: &Toolbox) -> Result<String> {
+    if let Ok(program) = env::var(BUILT) {
+        return Ok(program);
+    }
     let program = run::target_directory().join("release/raft-lab").with_extension(env::consts::EXE_EXTENSION);
     let mut cargo = tools.cargo();
     cargo.args(["build", "--release", "--package", "raft-lab"]);
     // The first build takes a while, so it shows its progress.
     cargo.args(program.exists().then_some("--quiet"));
     run::pass_through(&mut cargo)?;
-    Ok(tools.command(&program.to_string_lossy()))
+    Ok(program.to_string_lossy().into_owned())
 }
 
 /// Builds the lab program for Node.js, as the npm package has it, and returns its folder. For tests, it reuses the crates

@@ -95,7 +95,8 @@ Serve, test, measure and release Raft Playground
   cargo xtask release      write the site, the kit, the single file and the npm package to target/release-files/
   cargo xtask record [REV] record the latest commit, or REV, as a release that the tests keep working
   cargo xtask measure [--brief] [PART…]
-                           measure the built page in Chromium: load, again, actions, frames, diagram, hour, share, embed
+                           measure the built page in Chromium: load, again, actions, frames, diagram, hour, share, embed,
+                           drawing, and features, which also times raft-lab
   cargo xtask pictures [NAME…]
                            renew the pictures docs/NAME.png from the built page, all or these
   cargo xtask browsers [--brief]
@@ -159,7 +160,7 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
         ["release"] => exit_code(release::release(&mut Toolbox::new())),
         ["record"] => exit_code(record::record(&Toolbox::new(), "HEAD")),
         ["record", revision] => exit_code(record::record(&Toolbox::new(), revision)),
-        ["measure", parts @ ..] => with_page(needs::TO_OPEN, "tests/page/measure.mjs", parts),
+        ["measure", parts @ ..] => measure(parts),
         ["pictures", names @ ..] => with_page(needs::TO_OPEN, "tests/page/pictures.mjs", names),
         ["browsers", options @ ..] => with_page(needs::OTHER_BROWSERS, "tests/page/browsers.mjs", options),
         ["walk", options @ ..] => {
@@ -214,4 +215,16 @@ fn with_page(browser: &[Need], script: &str, args: &[&str]) -> Result<ExitCode> 
     let mut tools = Toolbox::new();
     dist::ensure_page(&mut tools, browser)?;
     exit_code(run::pass_through(tools.command("node").arg(script).args(args)))
+}
+
+/// Measures the built page, and a release build of the lab program.
+fn measure(parts: &[&str]) -> Result<ExitCode> {
+    let mut tools = Toolbox::new();
+    dist::ensure_page(&mut tools, needs::TO_OPEN)?;
+    let mut names = parts.iter().filter(|part| !part.starts_with("--")).peekable();
+    let has_lab = names.peek().is_none() || names.any(|name| *name == "features" || name.starts_with("lab-"));
+    let lab = if has_lab { lab::program(&tools)? } else { String::new() };
+    exit_code(run::pass_through(
+        tools.command("node").env("RAFT_LAB", lab).arg("tests/page/measure.mjs").args(parts),
+    ))
 }
