@@ -36,6 +36,14 @@ impl Player {
         self.only_watches() || is_recorded() == Some(true)
     }
 
+    /// Whether this client's latest request came from the open scenario, before the visitor did anything.
+    pub fn is_request_of_scenario(&self, client: raft::ClientId) -> bool {
+        let Some(asked) = self.run.operations().latest(client).filter(|_| self.has_scenario()) else {
+            return false;
+        };
+        self.manual_actions().all(|moment| asked.called.events < moment.events)
+    }
+
     /// Whether a class is shown anything other than free play. The page then has only the text, the picture and the remote's buttons.
     pub fn presents_lesson(&self) -> bool {
         self.shows.to_class && !self.is_free_play()

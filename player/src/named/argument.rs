@@ -240,7 +240,13 @@ impl Player {
     fn members(&self) -> Vec<Group> {
         let members = membership(self.world());
         if members.is_joint() {
-            return self.groups(&focus::Group::new(Members::Running, None), &tr!("{} running", COUNT), true);
+            // In a split network, running servers don't make a majority.
+            let has_sign = sides(self.world()).is_empty();
+            return self.groups(
+                &focus::Group::new(Members::Running, None),
+                &tr!("{} running", COUNT),
+                has_sign,
+            );
         }
         let servers = members.voters.intersection(all_servers(self.world()));
         let group = Group {

@@ -191,6 +191,7 @@ fn name(client: ClientId, inputs: StageInputs<'_>) -> String {
     } else if inputs.controls.visitor == Some(client)
         && inputs.player.scene == Scene::Frame
         && !inputs.player.shows_solution()
+        && !inputs.player.is_request_of_scenario(client)
     {
         tr!("You")
     } else if present::all(inputs).len() == 1 {

@@ -194,3 +194,12 @@ fn only_a_task_with_a_button_for_several_candidates_lets_the_reader_choose_one()
         assert_eq!(has_sentence(&at_task(name), "you choose which server"), has_choice, "{name}");
     }
 }
+
+#[test]
+fn a_task_does_not_credit_the_reader_with_a_write_of_the_lesson() {
+    let lesson = LESSONS.iter().find(|lesson| lesson.title() == "Your turn: three of five are dead").unwrap();
+    let mut page = at_task(lesson.name);
+    assert!(!shown(&page).contains("\nYou\n"), "{}", shown(&page));
+    page.change(|player| player.send(None));
+    assert!(shown(&page).contains("\nYou\n"), "{}", shown(&page));
+}

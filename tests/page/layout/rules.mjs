@@ -432,7 +432,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, numberFau
         arc.getPointAtLength((part / 100) * arc.getTotalLength()).matrixTransform(arc.getScreenCTM()),
       ).some((point) => Math.hypot(point.x - x, point.y - y) < 5);
     for (const dot of playground.state.playing ? [] : sight.shown(".in-rows :is(.msg > circle.box, .lost.bare)")) {
-      if (!all(".in-rows :is(path.trail, .trail > path)").some((arc) => isOn(arc, sight.middle(sight.boxOf(dot))))) add("without its arc: a message");
+      if (!all(".in-rows :is(path.trail, .trail > path)").some((arc) => isOn(arc, sight.middle(sight.boxOf(dot)))))
+        add("without its arc: a message");
     }
   }
 

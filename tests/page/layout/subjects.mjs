@@ -19,7 +19,7 @@ export function missingMarks() {
     [
       "a refusal",
       /\b(refuse[sd]?|rejects?|ignored|says no)\b/,
-      () => has(".plate", /^✕ (No|Ignored|Old term|Refused|Term \d)/) || has(".client.refused"),
+      () => has(".plate", /^(S\d: )?✕ (No|Ignored|Old term|Refused|Term \d)/) || has(".client.refused"),
     ],
     [
       "a deletion",
