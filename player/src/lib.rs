@@ -144,8 +144,6 @@ pub struct Player {
     /// The cluster and its history.
     pub run: Experiment,
     runs: u64,
-    /// The value of `runs` for the latest run that has become too long to share.
-    outgrown_run: Option<u64>,
     /// The moment at which the run starts for the visitor. The visitor can't go back further than this moment.
     start: Moment,
     origin: Origin,
@@ -202,7 +200,6 @@ impl Player {
             start: run.moment(),
             run,
             runs: 0,
-            outgrown_run: None,
             shows: LessonParts {
                 steps: true,
                 host_panels: false,

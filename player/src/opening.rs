@@ -26,6 +26,8 @@ pub use log::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, 
 /// The session or log file that is being opened, and the log file that is already open.
 #[derive(Default)]
 pub(crate) struct LoadState {
+    /// Whether the visitor has been told that this run couldn't be opened again.
+    is_outgrown: bool,
     /// The number of the run that this state belongs to.
     run_number: u64,
     /// The number of the run, if it was opened from a session whose card is to stay open.
@@ -102,6 +104,16 @@ impl Player {
     /// Whether the current run was opened from a session whose card is to stay open. Any other new run closes the card.
     pub fn keeps_card_of_session(&self) -> bool {
         self.opening.run_with_card == Some(self.runs)
+    }
+
+    /// Says once that the run has become too long for a session. Otherwise the visitor would only learn that from *Share* or from a reload.
+    pub(crate) fn warn_if_outgrown(&mut self) {
+        if !self.opening.is_outgrown && Session::is_outgrown_by(&self.run) {
+            self.opening.is_outgrown = true;
+            self.warn(tr!(
+                "This run has become too long to share, and a reload won't restore it. You can go on playing, or start a new run."
+            ));
+        }
     }
 
     /// Whether a log file is being opened.

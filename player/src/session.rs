@@ -153,16 +153,6 @@ impl Player {
         Some(())
     }
 
-    /// Says once that the run has become too long for a session. Otherwise the visitor would only learn that from *Share* or from a reload.
-    pub(crate) fn warn_if_outgrown(&mut self) {
-        if self.outgrown_run != Some(self.runs) && Session::is_outgrown_by(&self.run) {
-            self.outgrown_run = Some(self.runs);
-            self.warn(language::tr!(
-                "This run has become too long to share, and a reload won't restore it. You can go on playing, or start a new run."
-            ));
-        }
-    }
-
     /// Marks the restored scenario as the review of the question that `words` names.
     fn restore_review(&mut self, words: &str) -> Option<()> {
         let opened = self.reading.opened.as_mut()?;

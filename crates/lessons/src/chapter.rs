@@ -1,7 +1,7 @@
 //! The chapters of the course. Each has the lessons of one topic.
 
 use crate::notes::NOTES;
-use crate::{BASICS, LESSONS, Lesson, Notes, Path};
+use crate::{BASICS, LESSONS, Lesson, Notes};
 
 /// A chapter of the course.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -55,13 +55,6 @@ impl Chapter {
     #[must_use]
     pub fn is_story(self) -> bool {
         self.lessons[0].is_story()
-    }
-
-    /// Its main lessons, and then the optional ones. The main lessons are those on [`Path::Core`], but at least the first three.
-    #[must_use]
-    pub fn main_and_optional(self) -> (&'static [Lesson], &'static [Lesson]) {
-        const MIN_MAIN: usize = 3;
-        self.lessons.split_at(Path::Core.among(self.lessons).count().max(MIN_MAIN).min(self.lessons.len()))
     }
 
     /// The exercises of *Write Raft* for its rules, in their order.

@@ -29,6 +29,15 @@ pub enum Stop {
     End,
 }
 
+impl Chapter {
+    /// Its main lessons, and then the optional ones. The main lessons are those on [`Path::Core`], but at least the first three.
+    #[must_use]
+    pub fn main_and_optional(self) -> (&'static [Lesson], &'static [Lesson]) {
+        const MIN_MAIN: usize = 3;
+        self.lessons.split_at(Path::Core.among(self.lessons).count().max(MIN_MAIN).min(self.lessons.len()))
+    }
+}
+
 /// What [`Path::Short`] adds to the story.
 const KEY: [&str; 5] =
     ["election-you-terms", "log-you-sell", "log-turned-away", "log-you-append", "safety-lost-ticket"];

@@ -11,8 +11,6 @@ use crate::traffic::is_routine;
 const FAST_FORWARD_DELAY_US: u64 = 1_500_000;
 /// How many times faster virtual time passes during fast-forwarding.
 const FAST_FORWARD_FACTOR: u64 = 10;
-/// If the next step of a lesson hasn't come after this much wall-clock time, playback begins to hurry.
-const HURRY_DELAY_US: u64 = 3_500_000;
 /// While playback hurries, its speed doubles after each such period.
 const DOUBLING_US: u64 = 250_000;
 /// A task sets a timeout of at least this length to give the reader time to act. Fast-forwarding to such a timeout would make a slow
@@ -22,20 +20,7 @@ const LONG_TIMEOUT: Duration = Duration::from_millis(10_000);
 impl Player {
     /// Whether playback is fast-forwarding because nothing has happened for a while, or because the reader has waited long for a step.
     pub fn is_fast_forwarding(&self) -> bool {
-        FAST_FORWARD_DELAY_US < self.playback.quiet_us || self.hurries()
-    }
-
-    /// Whether the reader has waited long for the next step. A speed that they have chosen stays, and so does a run that they have changed.
-    pub(crate) fn hurries(&self) -> bool {
-        let has_step_ahead = || {
-            self.lesson().is_some()
-                || self.stops().nth(self.current_stop().map_or(0, |index| index + 1)).is_some()
-        };
-        HURRY_DELAY_US < self.playback.waited_us
-            && self.speed().is_auto()
-            && self.shows.steps
-            && !(self.is_over() || self.is_reading() || self.can_undo())
-            && has_step_ahead()
+        FAST_FORWARD_DELAY_US < self.playback.quiet_us || self.hurried_us().is_some()
     }
 
     /// Updates how long nothing has happened, and returns `elapsed_us`, multiplied by the factor of fast-forwarding.
@@ -48,8 +33,7 @@ impl Player {
         self.playback.quiet_us =
             if is_led && is_quiet(self.world()) { self.playback.quiet_us + elapsed_us } else { 0 };
         let factor = if FAST_FORWARD_DELAY_US < self.playback.quiet_us { FAST_FORWARD_FACTOR } else { 1 };
-        let doublings =
-            if self.hurries() { 1 + (self.playback.waited_us - HURRY_DELAY_US) / DOUBLING_US } else { 0 };
+        let doublings = self.hurried_us().map_or(0, |hurried_us| 1 + hurried_us / DOUBLING_US);
         (elapsed_us * factor) << doublings
     }
 }

@@ -31,16 +31,6 @@ impl Player {
         }
     }
 
-    /// The question that the open scenario asks, if it was opened for a review.
-    pub(crate) fn reviewed(&self) -> Option<ReviewItem> {
-        self.reading.opened.as_ref()?.reviewed
-    }
-
-    /// Whether the open scenario was opened to ask a review question.
-    pub fn is_review(&self) -> bool {
-        self.reviewed().is_some()
-    }
-
     /// How many questions are left in the current review round, not counting the open one.
     pub fn reviews_left(&self) -> usize {
         if self.is_review() { self.lesson.round.len() } else { 0 }

@@ -12,8 +12,10 @@ const WORD_US: u64 = 350_000;
 const SENTENCE_US: u64 = 1_200_000;
 /// If the next step hasn't been reached after this much wall-clock time, auto-play jumps to it.
 const MAX_STEP_US: u64 = 12_000_000;
-/// Playback that hurries jumps to the next step after this much wall-clock time, so that no reader waits for six seconds.
-const MAX_HURRIED_STEP_US: u64 = 5_500_000;
+/// If the next step of a lesson hasn't come after this much wall-clock time, playback begins to hurry.
+const HURRY_DELAY_US: u64 = 3_500_000;
+/// Playback that has hurried for this long jumps to the next step, so that no reader waits for six seconds.
+const MAX_HURRY_US: u64 = 2_000_000;
 
 impl Player {
     /// Plays to the next step. If playback is already running, skips directly to that step.
@@ -100,7 +102,7 @@ impl Player {
         let may_never_come = self.can_undo() && !self.is_over();
         let is_driven = self.reading.is_auto_playing() || self.playback.plays_to_answer || may_never_come;
         self.playback.waited_us += elapsed_us;
-        if MAX_HURRIED_STEP_US <= self.playback.waited_us && self.hurries() {
+        if Some(MAX_HURRY_US) <= self.hurried_us() {
             self.jump_to_next_step(self.reading.is_auto_playing());
             return true;
         }
@@ -128,6 +130,17 @@ impl Player {
             self.reading.finished_at = Some(self.run.moment());
         }
         true
+    }
+
+    /// For how long playback has hurried, because the reader has waited long for the next step. It doesn't hurry at a speed that they have
+    /// chosen, or in a run that they have changed.
+    pub(crate) fn hurried_us(&self) -> Option<u64> {
+        let hurried_us = self.playback.waited_us.checked_sub(HURRY_DELAY_US)?;
+        let next_stop = self.current_stop().map_or(0, |index| index + 1);
+        let is_on_way = self.shows.steps
+            && !(self.is_over() || self.is_reading())
+            && (self.lesson().is_some() || self.stops().nth(next_stop).is_some());
+        (is_on_way && self.speed().is_auto() && !self.can_undo()).then_some(hurried_us)
     }
 
     /// Ends auto-play and pauses. If the scenario has ended with a task, playback usually continues instead, so that the visitor can

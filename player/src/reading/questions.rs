@@ -139,6 +139,16 @@ impl Player {
         self.waits_for_answer() || self.owes_answer()
     }
 
+    /// The question that the open scenario asks, if it was opened for a review.
+    pub(crate) fn reviewed(&self) -> Option<crate::progress::ReviewItem> {
+        self.reading.opened.as_ref()?.reviewed
+    }
+
+    /// Whether the open scenario was opened to ask a review question.
+    pub fn is_review(&self) -> bool {
+        self.reviewed().is_some()
+    }
+
     /// The last index of a server's log to show as written to disk. In most lessons, a disk write finishes before it matters, so the whole
     /// log counts as on disk.
     pub fn last_on_disk(&self, host: &sim::Host, has_tools: bool) -> u64 {
