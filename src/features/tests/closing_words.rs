@@ -199,7 +199,8 @@ fn only_a_task_with_a_button_for_several_candidates_lets_the_reader_choose_one()
 fn a_task_does_not_credit_the_reader_with_a_write_of_the_lesson() {
     let lesson = LESSONS.iter().find(|lesson| lesson.title() == "Your turn: three of five are dead").unwrap();
     let mut page = at_task(lesson.name);
-    assert!(!shown(&page).contains("\nYou\n"), "{}", shown(&page));
-    page.change(|player| player.send(None));
-    assert!(shown(&page).contains("\nYou\n"), "{}", shown(&page));
+    assert!(shown(&page).contains("\nA client\n") && !shown(&page).contains("\nYou\n"), "{}", shown(&page));
+    let client = page.player.request.client;
+    page.change(|player| player.send_with_retries(None));
+    assert!(!page.player.is_request_of_scenario(client));
 }
