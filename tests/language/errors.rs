@@ -255,13 +255,7 @@ fn a_block_needs_a_repeat_and_an_end() {
     );
     check("end", &["line 1, column 1: “end”: this “end” has no “repeat”"]);
     check("repeat 2\nwait 1ms", &["line 1, column 1: “repeat”: this block has no end: add a line “end”"]);
-    check(
-        "repeat 0\nend",
-        &[
-            "line 1, column 8: “0”: expected the number of repetitions, from 1 to 1000",
-            "line 2, column 1: “end”: this “end” has no “repeat”",
-        ],
-    );
+    check("repeat 0\nend", &["line 1, column 8: “0”: expected the number of repetitions, from 1 to 1000"]);
     let deep = format!("{}{}", "repeat 2\n".repeat(5), "end\n".repeat(4));
     check(&deep, &["line 5, column 1: “repeat”: blocks can be at most 4 levels deep"]);
 }
