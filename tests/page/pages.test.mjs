@@ -138,7 +138,7 @@ test("a lesson prints whole, with its title and its pictures, however it was rea
   const sizes = [];
   for (const from of ["learn/log-figure-8/", "chapter/safety/"]) {
     const { page, close } = await open(from, FIRST);
-    if (from.startsWith("chapter")) await page.getByText("More practice").click();
+    if (from.startsWith("chapter")) await page.getByText("Optional lessons").first().click();
     if (from.startsWith("chapter")) await page.locator('raft-playground a[href$="learn/log-figure-8/"]').first().click();
     await page.locator("#text.lesson").waitFor();
     await page.waitForFunction(() => document.querySelector("#site .down"), null, { polling: 20 });

@@ -229,7 +229,7 @@ test("in a subfolder, the address and the title follow the place, and Back, Forw
     ["Figure 8, with the rule", "learn/log-figure-8/", "Figure 8, with the rule"],
   ];
   for (const [link, path, title] of places) {
-    if (path === "learn/log-figure-8/") await page.getByText("More practice").click();
+    if (path === "learn/log-figure-8/") await page.getByText("Optional lessons").first().click();
     assert.equal(await named(page, link).evaluate(({ href }) => href), root + path);
     await named(page, link).click();
     await isAt(page, path);

@@ -63,7 +63,7 @@ test("after a search, the map is back, and leads to the step at which the reader
   await readOn(page, page.locator(".quiz"));
   await inHeader(page, "lessons");
   await named(page, "Safety").click();
-  await page.getByText("More practice").click();
+  await page.getByText("Optional lessons").first().click();
   await page.locator('.lessons [data-lesson="log-figure-8"]').click();
   await page.locator(".quiz").waitFor();
 });
