@@ -84,7 +84,7 @@ test("wrong answers of another day are first on the start page, until the visito
   assert.equal(await first.locator(".turn button").first().innerText(), "3 questions from last time");
   assert.deepEqual(await first.evaluate(() => window.layoutCheck.faults()), []);
   await control(first, "review").click();
-  await readOn(first, first.locator(".known"));
+  await readOn(first, first.getByRole("button", { name: "Next question" }));
   await first.getByRole("button", { name: "Next question" }).click();
   await first.locator(".played", { hasText: "How many servers can fail?" }).waitFor();
 

@@ -120,12 +120,12 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   await again.getByRole("group", { name: /can't be undone/ }).waitFor();
   await again.keyboard.press("Enter");
   await control(again, "cancel-reset").waitFor({ state: "detached" });
-  assert.equal(await again.locator(".resume").count(), 1, "a second Enter cancels");
+  assert.equal(await again.locator(".resume", { hasText: "Continue" }).count(), 1, "a second Enter cancels");
   for (const key of ["Enter", "Tab", "Enter"]) {
     await again.keyboard.press(key);
     await settle(again);
   }
-  await again.locator(".resume").waitFor({ state: "detached" });
+  await again.locator(".resume", { hasText: "Start the story" }).waitFor();
   assert.deepEqual(errors, []);
 });
 
