@@ -155,7 +155,7 @@ impl Label {
             let dots = counter.width(layout.font_size);
             plates.extend(self.forms.iter().map(|words| Plate::line(words, layout).indented(dots)));
         }
-        let forms = self.forms.iter().cloned().chain(self.forms.last().and_then(|words| shortened(words)));
+        let forms = with_shortened(&self.forms);
         plates.extend(forms.map(|words| Plate::line([self.tone.sign(), &words].concat(), layout)));
         plates
     }
@@ -174,8 +174,13 @@ impl Label {
     }
 }
 
+/// The forms of a label, and then the shortened last one if that is too long.
+pub(super) fn with_shortened(forms: &[String]) -> impl Iterator<Item = String> {
+    forms.iter().cloned().chain(forms.last().and_then(|words| shortened(words)))
+}
+
 /// The beginning of an author's label that is longer than the manual allows, for a picture that has no room for all of it.
-pub(super) fn shortened(words: &str) -> Option<String> {
+fn shortened(words: &str) -> Option<String> {
     const KEPT: usize = 18;
     let starts = words.char_indices().map(|(end, _)| &words[..end]);
     let kept = starts.take_while(|start| language::width(start) <= KEPT).last()?;

@@ -7,7 +7,7 @@ use super::DrawnMarks;
 use super::outline::{self, Outline};
 use crate::features::prelude::*;
 use crate::features::stage::geometry::{Plate, Shape, Space};
-use crate::features::stage::label::{Counter, Tone, most_at_a_step, shortened};
+use crate::features::stage::label::{Counter, Tone, most_at_a_step, with_shortened};
 use crate::ui::point::{Rect, Vector, px, translate, vector};
 
 /// Draws an outline and a label for each group of servers. `written` is the number of other labels that the lesson's author wrote for the
@@ -66,8 +66,10 @@ fn label(group: &Group, look: Classes, outline: &Outline, own: ServerSet, space:
     let counter = group.dots.map(|(count, total)| Counter { term: Term::ZERO, count, total });
     let with_dots = |words: &String| Some(Plate::line(words, layout).indented(counter?.width(em)));
     let with_sign = |words: &String| Plate::line([tone.sign(), words].concat(), layout);
-    let forms = || group.words.iter().cloned().chain(group.words.last().and_then(|words| shortened(words)));
-    let plates = || forms().flat_map(|words| with_dots(&words).into_iter().chain([with_sign(&words)]));
+    let plates = || {
+        with_shortened(&group.words)
+            .flat_map(|words| with_dots(&words).into_iter().chain([with_sign(&words)]))
+    };
     // A label that is nearer to a server outside the group seems to describe that server, so prefer a shorter label in a better position.
     let distance = |area: Rect, servers: ServerSet| {
         servers.iter().map(|server| area.distance(layout.position(server))).fold(f64::MAX, f64::min)
