@@ -44,16 +44,19 @@ export function watchSight(element, sentinel, onChange, signal) {
   /** @type {boolean | undefined} */
   let wasVisible;
   const check = () => {
-    if (signal.aborted) return;
-    watchAncestors();
     const isVisible = isInWindow && isDrawn(element);
-    if (isVisible === wasVisible) return;
+    if (isVisible === wasVisible || signal.aborted) return;
     wasVisible = isVisible;
     onChange(isVisible);
   };
   // No event reports a change of opacity, and polling would keep a hidden playground busy. So this watches what can cause one. It
-  // starts over at each check, because the element may have been moved.
-  const changes = new MutationObserver(check);
+  // starts over whenever the element may have been moved.
+  const follow = () => {
+    if (signal.aborted) return;
+    watchAncestors();
+    check();
+  };
+  const changes = new MutationObserver(follow);
   const watchAncestors = () => {
     changes.disconnect();
     if (!isInWindow) return;
@@ -66,7 +69,7 @@ export function watchSight(element, sentinel, onChange, signal) {
   addEventListener("hashchange", check, { signal });
   const observer = new IntersectionObserver((entries) => {
     isInWindow = entries[entries.length - 1].isIntersecting;
-    check();
+    follow();
   });
   observer.observe(element);
   signal.addEventListener("abort", () => {
