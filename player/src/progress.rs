@@ -265,6 +265,11 @@ mod tests {
         let mut progress = LearningProgress::default();
         progress
             .add("done story-6-raft\ndone election-first\ndone log-replication missed\ndone log-next-index");
+        assert_eq!(
+            progress.next(),
+            Lesson::named("story-1-one-server"),
+            "the first unfinished lesson of the path"
+        );
         assert!(
             progress
                 .text()
