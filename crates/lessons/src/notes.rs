@@ -53,7 +53,7 @@ pub const PAPER: Paper = translatable(Paper {
         ],
         [
             "**Rules for Servers**",
-            "When does each server act? For example, a leader waits for a majority before it sells a seat.",
+            "When does each server act? Each waits for a condition. For example, a leader waits for a majority before it sells a seat.",
         ],
     ],
     after: [

@@ -15,7 +15,7 @@ impl Player {
         let offer = self.line_of_replay_offer()?.statement.prose()?;
         Some(if self.has_own_move() {
             tr!(
-                "You found a way of your own. Now watch the lesson's solution, and the rule that prevents it."
+                "You found a way of your own. Now watch how the lesson causes the failure, and which rule prevents it."
             )
         } else {
             lesson_line(offer.as_str())

@@ -162,7 +162,7 @@ fn own_state(player: &Player, you: &Host) -> String {
         _ if you.leading().is_some() => tr!("You ({id}) are the leader of term {term}"),
         Some(vote) => tr!("You ({id}) voted for {vote} in term {term}"),
         // A detour may make the server forget its vote.
-        None if player.is_on_detour() => tr!("You ({id}) remember no vote in term {term}"),
+        None if player.is_on_detour() => tr!("You ({id}) have no record of voting in term {term}"),
         None => tr!("You ({id}) haven't voted in term {term}"),
     }
 }

@@ -80,7 +80,7 @@ fn after_own_move(player: &Player) -> Option<&'static str> {
     let running = world.servers_where(&|host| host.server().is_some());
     let warning = if player::servers::membership(world).is_quorum(running) {
         translatable(
-            "This task has no button for a move that you made, so you may be at a dead end. If you get stuck, choose Undo.",
+            "You made a move that this task doesn't expect, so you may be at a dead end. If you get stuck, choose Undo.",
         )
     } else {
         translatable(

@@ -84,7 +84,7 @@ impl Feature for State {
             self.editor = Some(Err(translatable("This run can't be turned into a figure.")));
         } else if editor::has_too_many_steps(player) {
             self.editor = Some(Err(translatable(
-                "A figure can have 26 steps, and this scenario has more. Share it as a link instead.",
+                "A figure can have at most 26 steps, and this scenario has more. Share it as a link instead.",
             )));
         } else if self.editor.is_none() {
             self.editor = Some(Editor::open(player, &self.draft, std::mem::take(&mut self.has_frozen)));

@@ -50,7 +50,7 @@ const CLAIMS: [(&str, &str, &str); 17] = [
     ("membership-shop-grows", "The two majorities shared no server", "S2 S3 leads and S2 voters S1 S2 S3"),
     (
         "last-challenge",
-        "so the leader committed it, and Ana's with it",
+        "so the leader committed it. That also committed Ana's entry",
         "leader commit >= 3 and all value seat 1",
     ),
 ];

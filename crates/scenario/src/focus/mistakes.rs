@@ -53,7 +53,7 @@ fn too_long(Comment { line, focus, .. }: &Comment) -> Option<Failure> {
     };
     let message = || {
         tr!(
-            "a phone shortens this label: keep it to {} letters, and put the rest into the sentence",
+            "phones cut this label short: use at most {} letters, and move the rest into the step's text",
             MAX_LABEL
         )
     };
