@@ -127,7 +127,8 @@ test("homework can be handed in in Python, and each student's code in check.html
   await page.goto(`${site.url}check.html`);
   await page.locator("#codes").fill(`4711,${code}\n4712,${failing}${IS_WHOLE ? `\n4713,${other}` : ""}`);
   let interpreters = 0;
-  page.on("worker", () => (interpreters += 1));
+  // The worker that replays the codes is no interpreter.
+  page.on("worker", (worker) => (interpreters += worker.url().endsWith("/worker.js") ? 0 : 1));
   await named(page, "Check").click();
   await page.locator("#results").waitFor();
   const points = await page.locator("#points td:nth-child(2)").allTextContents();
