@@ -86,10 +86,22 @@ impl Session {
     /// Whether the run has outgrown what a session can store and open again. This is quick enough to ask after each change.
     #[must_use]
     pub fn is_outgrown_by(experiment: &Experiment) -> bool {
-        let (history, branch) = (experiment.history(), experiment.branch());
-        let has_too_many_actions = Session::MAX_DEEDS < branch.actions().len()
-            && Session::MAX_DEEDS < branch.actions().iter().filter(|timed| !timed.was_wanted).count();
-        has_too_many_actions || history.begins_at().events != 0 || Session::MAX_EVENTS < branch.end().events
+        Session::check_history(experiment).is_err() || Session::MAX_EVENTS < experiment.branch().end().events
+    }
+
+    /// Checks that a session can store the history with all its branches.
+    fn check_history(experiment: &Experiment) -> Result<(), SessionError> {
+        let history = experiment.history();
+        let has_too_many_actions = |branch: &Branch| {
+            Session::MAX_DEEDS < branch.actions().len() && Session::MAX_DEEDS < manual_actions(branch).count()
+        };
+        if history.begins_at().events != 0 {
+            Err(SessionError::Forgotten(BranchError::BeginningForgotten(history.begins_at())))
+        } else if history.branches().iter().any(has_too_many_actions) {
+            Err(SessionError::TooMuchDone)
+        } else {
+            Ok(())
+        }
     }
 
     /// Saves the experiment at the cursor.
@@ -99,30 +111,25 @@ impl Session {
     /// If the start of the history was dropped, a branch has more than [`Session::MAX_DEEDS`] actions, or the log of
     /// a trace is too long.
     pub fn of(experiment: &Experiment, view: Vec<String>) -> Result<Session, SessionError> {
-        let history = experiment.history();
-        if history.begins_at().events != 0 {
-            return Err(SessionError::Forgotten(BranchError::BeginningForgotten(history.begins_at())));
-        }
+        Session::check_history(experiment)?;
         let trace = experiment.scenario().setup.trace.as_ref();
         if trace.is_some_and(|trace| trace.lines().is_none()) {
             return Err(SessionError::LogTooLong);
         }
-        let all = history.branches();
+        let all = experiment.history().branches();
         let index = |id: BranchId| all.iter().position(|branch| branch.id() == id);
         let saved = |branch: &Branch| SavedBranch {
             name: branch.name().replace(char::is_control, " "),
             parent: branch.parent().and_then(index),
-            actions: manual_actions(branch),
+            actions: manual_actions(branch)
+                .map(|timed| (0, timed.moment, Instruction::from(&timed.action)))
+                .collect(),
             end: branch.end(),
         };
-        let branches: Vec<SavedBranch> = all.iter().map(saved).collect();
-        if branches.iter().any(|saved| Session::MAX_DEEDS < saved.actions.len()) {
-            return Err(SessionError::TooMuchDone);
-        }
         Ok(Session {
             scenario: experiment.scenario().clone(),
             view,
-            branches,
+            branches: all.iter().map(saved).collect(),
             shown: (index(experiment.branch().id()).unwrap_or_default(), experiment.moment()),
             digest: experiment.world().digest(),
             is_observed: true,
@@ -164,10 +171,10 @@ impl Session {
 
 /// The actions to save for a branch. The scenario's own actions are omitted, because running the scenario repeats them. But the
 /// action that creates a branch is always saved, because running the scenario would not create the branch.
-fn manual_actions(branch: &Branch) -> Vec<(u32, Moment, Instruction)> {
+fn manual_actions(branch: &Branch) -> impl Iterator<Item = &sim::TimedAction> {
     let recorded = branch.actions().iter().enumerate();
     let own = recorded.filter(|(index, timed)| !timed.was_wanted || *index == 0 && branch.parent().is_some());
-    own.map(|(_, timed)| (0, timed.moment, Instruction::from(&timed.action))).collect()
+    own.map(|(_, timed)| timed)
 }
 
 fn at(moment: Moment) -> String {
