@@ -89,3 +89,23 @@ for (const viewport of sampleOf(
     assert.deepEqual(await axeFindings(page, ONLY_COLOURS), []);
   });
 }
+
+test("a long ping is read whole, but its lines are folded so that the browser needn't lay them out", async () => {
+  const { page, errors } = await open("?plan=members:3");
+  const field = page.getByLabel("ping output");
+  const replies = Array.from({ length: 1_000 }, (_, index) => `64 bytes from db2: icmp_seq=${index} ttl=54 time=150 ms\r\n`).join("");
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.evaluate((text) => navigator.clipboard.writeText(text), replies);
+  await field.press("ControlOrMeta+v");
+  await says(page, "This field also has 1,000 pasted lines.");
+  await says(page, "has no summary");
+  assert.equal(await field.inputValue(), "");
+  await field.fill("rtt min/avg/max/mdev = 149.1/150.0/152.0/0.4 ms");
+  await says(page, "With etcd's tuning guide, the outage after a crash grows");
+  await says(page, "This field also has 1,000 pasted lines.");
+  await page.getByRole("button", { name: "Clear the field" }).click();
+  assert.deepEqual([await field.inputValue(), await page.locator(".plan-folded").count()], ["", 0]);
+  await control(page, "plan-restore").click();
+  await says(page, "This field also has 1,001 pasted lines.");
+  assert.deepEqual(errors, []);
+});

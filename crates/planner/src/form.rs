@@ -2,12 +2,14 @@
 
 mod whereabouts;
 
+use std::fmt;
+
 use crate::blueprint::{Blueprint, Reading};
 use crate::place::{Place, distinct};
 use crate::product::Product;
 use crate::times::{self, exact};
 use crate::{flags, loose, pairs, regions};
-use whereabouts::RoundTrips;
+use whereabouts::{ReadPing, RoundTrips};
 
 /// The limit of each field.
 const MAX_BYTES: usize = 1_000_000;
@@ -59,8 +61,25 @@ impl FormField {
 }
 
 /// The text of each field.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct PlanForm([String; FormField::ALL.len()]);
+#[derive(Clone, Default)]
+pub struct PlanForm {
+    texts: [String; FormField::ALL.len()],
+    ping: ReadPing,
+}
+
+impl PartialEq for PlanForm {
+    fn eq(&self, other: &PlanForm) -> bool {
+        self.texts == other.texts
+    }
+}
+
+impl Eq for PlanForm {}
+
+impl fmt::Debug for PlanForm {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.texts.fmt(out)
+    }
+}
 
 impl PlanForm {
     /// The maximum number of members.
@@ -71,7 +90,7 @@ impl PlanForm {
     /// What was entered.
     #[must_use]
     pub fn entered(&self, field: FormField) -> &str {
-        &self.0[field as usize]
+        &self.texts[field as usize]
     }
 
     /// The trimmed text of a field, or its example if it is empty.
@@ -83,7 +102,11 @@ impl PlanForm {
     /// The form with another text in a field.
     #[must_use]
     pub fn with(mut self, field: FormField, text: impl Into<String>) -> PlanForm {
-        self.0[field as usize] = text.into();
+        self.texts[field as usize] = text.into();
+        // The names of the members and the clients say how to read the names in the ping.
+        if matches!(field, FormField::Ping | FormField::Members | FormField::Clients) {
+            self.ping = ReadPing::default();
+        }
         self
     }
 

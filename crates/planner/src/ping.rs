@@ -19,12 +19,14 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
     let no_summary = |line| format!("the ping in {} has no summary. {ADVICE}", quoted(line));
     for numbered @ (_, line) in lines(text) {
         let line = line.trim_end();
+        // A long ping has thousands of replies, and searching each for a list of times would be slow.
+        let may_be_list = !line.contains("icmp_seq") && !line.contains("TTL=");
         if let Some(average) = average(line) {
             all.push(average);
             (unfinished, has_summary) = (None, true);
-        } else if let Some(times) = bare_times(line) {
+        } else if may_be_list && let Some(times) = bare_times(line) {
             all.extend(times?);
-        } else if let Some(times) = loose::times(line) {
+        } else if may_be_list && let Some(times) = loose::times(line) {
             for loose in times {
                 let time = micros(&loose.plain).unwrap_or(u64::MAX);
                 all.push(time);

@@ -2,6 +2,7 @@
 
 mod command;
 mod form;
+mod long_text;
 pub(crate) mod view;
 
 use std::collections::BTreeMap;
@@ -25,6 +26,8 @@ const OPEN_QUESTION: &str = "open-question";
 #[derive(Default)]
 pub struct State {
     form: PlanForm,
+    /// For each field, how many bytes at the start of its text aren't shown. See `long_text`.
+    folded: [usize; FormField::ALL.len()],
     /// Whether the form has been filled in, from a link or from an earlier visit.
     is_set: bool,
     /// The forecast for the most recent valid input in the form. It is kept while a field is invalid.
@@ -61,7 +64,13 @@ impl State {
                 None => self.error = Some(error),
             },
         }
+        self.folded =
+            FormField::ALL.map(|field| long_text::folded_bytes(form.entered(field), self.folded(field)));
         (self.what_ifs, self.form) = (form.what_ifs(), form);
+    }
+
+    fn folded(&self, field: FormField) -> &str {
+        &self.form.entered(field)[..self.folded[field as usize]]
     }
 
     /// Shows the visitor's draft, or else the plan that an older version has stored, or else the example.

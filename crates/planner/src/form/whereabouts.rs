@@ -1,5 +1,7 @@
 //! Reads the members, the clients and the ping of a form together, because each can say where the others are.
 
+use std::sync::{Arc, OnceLock};
+
 use super::{FormField, PlanForm};
 use crate::blueprint::{Blueprint, Reading, pairs_below};
 use crate::meaning::Meaning;
@@ -20,11 +22,16 @@ const ANSWERS: [&str; 6] = [
 ];
 
 /// What the field *ping* has.
+#[derive(Clone)]
 pub(crate) enum RoundTrips {
     /// Their order says what they connect.
     Plain(Vec<u64>),
     Named(Vec<Pair>),
 }
+
+/// The result of reading the field *ping*. It is kept, because a plan needs it many times, and a long ping has thousands of lines.
+#[derive(Clone, Default)]
+pub(super) struct ReadPing(Arc<OnceLock<Result<(RoundTrips, Reading), String>>>);
 
 impl PlanForm {
     /// Whether the names of the members say where they are. Beside a ping, neither the example nor a single name does.
@@ -56,6 +63,12 @@ impl PlanForm {
     }
 
     pub(crate) fn round_trips(&self, reading: &mut Reading) -> Result<RoundTrips, String> {
+        let (round_trips, notes) = self.ping.0.get_or_init(|| self.read_ping()).clone()?;
+        reading.extend(notes);
+        Ok(round_trips)
+    }
+
+    fn read_ping(&self) -> Result<(RoundTrips, Reading), String> {
         // Errors name a line, so empty lines at the start must stay.
         let text = self.entered(FormField::Ping);
         let known = [self.places(FormField::Members), self.places(FormField::Clients)].concat();
@@ -75,7 +88,7 @@ impl PlanForm {
             has_named_members: self.has_named_members(),
             reading: &mut of_named,
         };
-        let (round_trips, notes) = match reader.read(text).filter(is_meant) {
+        Ok(match reader.read(text).filter(is_meant) {
             Some(named) => (RoundTrips::Named(named?), of_named),
             None => {
                 let times = plain?;
@@ -85,9 +98,7 @@ impl PlanForm {
                 }
                 (RoundTrips::Plain(times), of_plain)
             }
-        };
-        reading.extend(notes);
-        Ok(round_trips)
+        })
     }
 
     /// If the ping has a column that we don't understand, what its numbers may be: a label, and the ping with that answer in it.

@@ -19,6 +19,8 @@ commands! {
         Restore = button("plan-restore", "Restore", "Restore your earlier plan").always();
         /// Set a field of the planning form to this text.
         Enter(FormField, String);
+        /// Empty a field whose text is too long to be shown.
+        Clear(FormField);
         /// Answer the question about an unknown column. The string is the ping with the answer in it, from `PlanForm::answers`.
         Answer(String);
         /// Compare the planned cluster with the alternative at this index. If that alternative is already selected, stop comparing.
@@ -92,6 +94,10 @@ impl CommandHandler<State> for Command {
                 } else {
                     state.edit(form, screen);
                 }
+            }
+            Command::Clear(field) => {
+                state.replace(state.form.clone().with(field, ""), screen);
+                screen.focus(Focus::Turn);
             }
             Command::Answer(ping) => {
                 state.edit(state.form.clone().with(FormField::Ping, ping), screen);

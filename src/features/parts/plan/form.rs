@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use planner::{FormField, PlanForm, Product, other_regions, regions};
 
-use super::State;
+use super::{State, long_text};
 use crate::features::plan;
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
@@ -138,18 +138,18 @@ fn field(
     on: &Callback<Command>,
 ) -> Html {
     let oninput = on.reform(move |event| plan::Command::Enter(field, input_value(event)).into());
-    let (value, placeholder) = (state.form.entered(field).to_owned(), example.to_owned());
     let is_wrong = state.error.as_ref().is_some_and(|(wrong, _)| *wrong == field).to_string();
     html! {
         <div>
             <label>
                 <span>{ label }</span>
                 if matches!(field, FormField::Ping | FormField::Flags) {
-                    <textarea rows={state.form.entered(field).lines().count().clamp(2, 8).to_string()} {value} {placeholder} spellcheck="false" aria-invalid={is_wrong} {oninput} />
+                    { long_text::text_area(state, field, example, is_wrong, on) }
                 } else {
-                    <input {value} {placeholder} autocomplete="off" spellcheck="false" aria-invalid={is_wrong} {oninput} />
+                    <input value={state.form.entered(field).to_owned()} placeholder={example.to_owned()} autocomplete="off" spellcheck="false" aria-invalid={is_wrong} {oninput} />
                 }
             </label>
+            { long_text::folded_lines(state, field, on) }
             { error(state, field) }
         </div>
     }
