@@ -239,11 +239,13 @@ pub(crate) fn put_into_text(root: &HtmlElement, line: u32, from: u32, until: u32
 
 /// Scrolls the editor to a line. The line's position is measured in the rendered copy of the text behind the textarea.
 pub(crate) fn scroll_to_line(text: &HtmlTextAreaElement, line: u32) {
-    let line = format!(".drawn > :nth-child({line})");
-    let Some(drawn) = text.parent_element().and_then(|editor| find::<HtmlElement>(&editor, &line)) else {
-        return;
-    };
-    let (top, height) = (drawn.offset_top(), text.client_height());
+    let Some(editor) = text.parent_element() else { return };
+    // The copy of a long text has only the lines in sight, and they all have the same height.
+    let is_long = editor.has_attribute("data-lines");
+    let drawn = format!(".drawn > :nth-child({})", if is_long { 1 } else { line });
+    let Some(drawn) = find::<HtmlElement>(&editor, &drawn) else { return };
+    let above = if is_long { (line as i32 - 1) * drawn.offset_height() } else { 0 };
+    let (top, height) = (above + drawn.offset_top(), text.client_height());
     let is_in_sight = (text.scroll_top()..text.scroll_top() + height - drawn.offset_height()).contains(&top);
     if !is_in_sight {
         text.set_scroll_top(top - height / 3);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { appears, chooseLesson, control, holds, look, pass, shows, start, state } from "./visit.mjs";
+import { appears, chooseLesson, control, holds, look, openPanel, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -165,5 +165,26 @@ test("on a phone Back and Next are in reach of the thumb, and the stage stays la
     return [app.scrollWidth, app.clientWidth];
   });
   assert.ok(width <= room, "nothing scrolls sideways");
+  assert.deepEqual(errors, []);
+});
+
+test("the editor draws only the lines of a long text that are in sight, each behind its own line", async () => {
+  const { page, errors } = await open("playground/?seed=1&paused&panels=all");
+  await openPanel(page, "scenario");
+  const lines = Array.from({ length: 900 }, (_, index) => (index === 699 ? "crahs S1" : `# ${"comment ".repeat(index % 30)}`));
+  await page.locator(".text textarea").evaluate((field, text) => {
+    field.value = text;
+    field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
+  }, lines.join("\n"));
+  await page.locator(".errors button", { hasText: "line 700" }).click();
+  await shows(page, (root) => root.querySelector(".drawn .wrong u")?.textContent === "crahs");
+  const { drawn, offset, isInSight } = await look(page, (root) => {
+    const field = root.querySelector(".text textarea");
+    const { paddingTop, lineHeight } = getComputedStyle(field);
+    const top = root.querySelector(".drawn .wrong").getBoundingClientRect().top - field.getBoundingClientRect().top;
+    const expected = Number.parseFloat(paddingTop) + 699 * Number.parseFloat(lineHeight) - field.scrollTop;
+    return { drawn: root.querySelector(".drawn").children.length, offset: top - expected, isInSight: 0 <= top && top < field.clientHeight };
+  });
+  assert.ok(drawn < 200 && Math.abs(offset) <= 1 && isInSight, JSON.stringify({ drawn, offset, isInSight }));
   assert.deepEqual(errors, []);
 });

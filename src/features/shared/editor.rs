@@ -5,9 +5,18 @@ use web_sys::HtmlTextAreaElement;
 
 use crate::features::prelude::*;
 use crate::platform::focus;
+use crate::ui::style;
 
 /// An error: its line, the 1-based column where it starts, and the message. For a warning, the column is 0.
 pub(crate) type TextError = (u32, u32, String);
+
+/// A text with more lines isn't wrapped. All its lines then have the same height, so only those in sight need to be drawn.
+const MAX_WRAPPED_LINES: usize = 500;
+/// How many lines of such a text are drawn. They fill a 4K screen.
+const LINES_IN_SIGHT: usize = 120;
+
+/// The padding above and below a long text together, as in `www/styles/tools.css`.
+const PADDING_PX: i32 = 8;
 
 /// The errors that the parser has found.
 pub(crate) fn text_errors(errors: &[ScenarioError]) -> Vec<TextError> {
@@ -42,25 +51,50 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
     });
     let oninput =
         on_input.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
-    let onscroll = |event: Event| {
-        let text: HtmlTextAreaElement = event.target_unchecked_into();
-        if let Some(drawn) = text.previous_element_sibling() {
-            drawn.set_scroll_top(text.scroll_top());
+    let lines = text.split('\n').count();
+    let is_long = MAX_WRAPPED_LINES < lines;
+    let hidden = use_state_eq(|| 0);
+    let (above, drawn) = if is_long { (*hidden, LINES_IN_SIGHT) } else { (0, lines) };
+    let follow = {
+        let (node, hidden) = (node.clone(), hidden.setter());
+        move || {
+            node.cast().into_iter().for_each(|text| hidden.set(scroll_copy(&text, is_long.then_some(lines))))
         }
     };
+    // Another number of lines may have scrolled the text area without an event.
+    use_effect_with(is_long.then_some(lines), {
+        let follow = follow.clone();
+        move |lines| lines.iter().for_each(|_| follow())
+    });
     let has_errors = errors.iter().any(|(_, column, _)| *column > 0);
     html! {
-        <div class="editor">
-            <div class="drawn" aria-hidden="true">
-                for (number, line) in (1..).zip(text.split('\n')) {
+        <div class="editor" data-lines={is_long.then(|| lines.to_string())}>
+            <div class="drawn" aria-hidden="true" ~style={style(format!("counter-reset:line {above}"))}>
+                for (number, line) in (1..).zip(text.split('\n')).skip(above).take(drawn) {
                     { draw(line, errors.iter().find(|(at, ..)| *at == number), *under_way == Some(number)) }
                 }
             </div>
             <textarea ref={node} aria-label={*label} spellcheck="false" autocomplete="off"
                 autocapitalize="off" value={text.to_string()} aria-invalid={has_errors.to_string()}
-                aria-describedby={(!errors.is_empty()).then_some("text-errors")} {oninput} {onscroll} />
+                aria-describedby={(!errors.is_empty()).then_some("text-errors")} {oninput} onscroll={move |_| follow()} />
         </div>
     }
+}
+
+/// Scrolls the highlighted copy to where the text area is. For a long text, pass its number of `lines`. Returns how many lines the copy
+/// has to leave out at the top.
+fn scroll_copy(text: &HtmlTextAreaElement, lines: Option<usize>) -> usize {
+    let Some(copy) = text.previous_element_sibling() else { return 0 };
+    let (mut top, mut hidden) = (i64::from(text.scroll_top()), 0);
+    if let Some(lines) = lines.map(|lines| lines as i64) {
+        let height = i64::from(text.scroll_height() - PADDING_PX).max(1);
+        // The line above the first one in sight may reach into the padding.
+        hidden = (top * lines / height - 1).max(0);
+        top -= (hidden * height + lines / 2) / lines;
+        copy.set_scroll_left(text.scroll_left());
+    }
+    copy.set_scroll_top(top as i32);
+    hidden as usize
 }
 
 fn draw(line: &str, error: Option<&TextError>, is_current: bool) -> Html {
