@@ -31,6 +31,7 @@ pub(crate) mod episodes;
 pub(crate) mod feature;
 pub mod filter;
 pub(crate) mod frame_request;
+pub(crate) mod job;
 pub mod keys;
 pub(crate) mod library_page;
 mod lists;

@@ -128,7 +128,8 @@ fn shape(page: &mut Page, width: u32, height: u32, rows: bool) -> Shape {
 /// is marked in the logs.
 fn description(cx: &ViewContext, has_logs: bool) -> String {
     let logs = StillLogs::of(cx.player, false, None);
-    let table = StillLogs::draw(&[&logs], false).steps.pop().filter(|_| has_logs).map(|(_, words)| words);
+    let table =
+        StillLogs::draw(&[&logs], &[0], false).steps.pop().filter(|_| has_logs).map(|(_, words)| words);
     let mut parts =
         [summary(cx), table, Some(logs.marks_in_words())].into_iter().flatten().collect::<Vec<_>>();
     parts.retain(|part| !part.is_empty());

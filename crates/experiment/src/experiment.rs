@@ -476,6 +476,11 @@ impl Experiment {
         self.history.restart_observer(|watchers| watchers.extension = Some(extension));
     }
 
+    /// See [`sim::History::prepare_for_many_seeks`].
+    pub fn prepare_for_many_seeks(&mut self) {
+        self.history.prepare_for_many_seeks();
+    }
+
     /// The attached extension in its state at the cursor. `None` if there is no extension of type `E`.
     #[must_use]
     pub fn extension<E: Extension>(&self) -> Option<&E> {

@@ -61,7 +61,7 @@ struct Log {
     marked: Option<Deletion>,
 }
 
-/// The rendered log tables for all steps of a figure.
+/// The rendered log tables for steps of a figure.
 pub(crate) struct StillTables {
     /// For each step, the table and its text description.
     pub(crate) steps: Vec<(Html, String)>,
@@ -145,9 +145,14 @@ impl StillLogs {
         self.logs.iter().map(|log| log.host.log().end())
     }
 
-    /// Draws the logs of all steps. `is_alone` means that the figure has no picture of the cluster, so the tables must show the sides of a
+    /// The number of entries in each log that its snapshot doesn't cover.
+    pub(crate) fn cells(&self) -> impl Iterator<Item = usize> {
+        self.logs.iter().map(|log| log.cells.len())
+    }
+
+    /// Draws the logs of the `chosen` steps. `is_alone` means that the figure has no picture of the cluster, so the tables must show the sides of a
     /// partition themselves.
-    pub(crate) fn draw(steps: &[&StillLogs], is_alone: bool) -> StillTables {
+    pub(crate) fn draw(steps: &[&StillLogs], chosen: &[usize], is_alone: bool) -> StillTables {
         let layout = Rc::new(shared_layout(steps));
         let columns = &layout.columns;
         let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, columns, is_alone)).collect();
@@ -164,7 +169,8 @@ impl StillLogs {
             u8::from(all().any(|row| row.side.is_some())),
             u8::from(steps.iter().any(|step| step.argument.as_ref().and_then(subject::reach).is_some())),
         );
-        let draw = |(step, rows): (&&StillLogs, &Vec<Rc<Row>>)| {
+        let draw = |index: &usize| {
+            let (step, rows) = (steps[*index], &tables[*index]);
             let cuts = if is_alone { step.cuts() } else { Vec::new() };
             let lines = |row: &Rc<Row>| {
                 [
@@ -205,7 +211,7 @@ impl StillLogs {
                 words.join(language::gap()),
             )
         };
-        StillTables { steps: steps.iter().zip(&tables).map(draw).collect(), sizes }
+        StillTables { steps: chosen.iter().map(draw).collect(), sizes }
     }
 
     /// Draws the legend for the symbols that appear in the `shown` steps.

@@ -8,6 +8,7 @@
 //! - Each edit is written to the `draft` immediately, and saved in the browser's storage. The editor itself exists only while it is shown.
 
 mod captions;
+mod card_pictures;
 mod command;
 mod draft;
 mod editor;
@@ -25,7 +26,10 @@ mod step_names;
 mod view;
 
 use crate::features::prelude::*;
+use crate::features::shared::job::Job;
+use card_pictures::CardPictures;
 use editor::Editor;
+use recording::Original;
 use sheet::Fit;
 
 pub use command::Command;
@@ -34,8 +38,10 @@ use command::Paper;
 /// The editor and its settings.
 #[derive(Default)]
 pub struct State {
-    /// The editor, or the reason why it can't be opened. `None` while *Make a figure* isn't shown.
+    /// The editor, or the reason why it can't be opened. `None` while *Make a figure* isn't shown, or is still `opening`.
     editor: Option<Result<Editor, &'static str>>,
+    opening: Option<Job<Result<Editor, &'static str>>>,
+    pictures: CardPictures,
     /// The visitor's edits, in the line format of a saved session. They are kept after the editor closes.
     draft: Vec<String>,
     outputs: outputs::Outputs,
@@ -60,8 +66,8 @@ impl Feature for State {
     }
 
     fn begin_run(&mut self) {
-        self.editor = None;
-        self.messages = None;
+        (self.editor, self.opening, self.messages) = (None, None, None);
+        self.pictures = CardPictures::default();
         self.outputs.chosen = outputs::Chosen::All;
     }
 
@@ -77,6 +83,17 @@ impl Feature for State {
         }
     }
 
+    fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
+        self.pictures.draw_some();
+        if let Some(editor) = Job::go_on(&mut self.opening) {
+            self.editor = Some(editor);
+        }
+    }
+
+    fn is_busy(&self) -> bool {
+        self.opening.is_some() || self.pictures.is_busy()
+    }
+
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if player.scene != Scene::Figure {
             self.begin_run();
@@ -86,11 +103,18 @@ impl Feature for State {
             self.editor = Some(Err(translatable(
                 "A figure can have at most 26 steps, and this scenario has more. Share it as a link instead.",
             )));
-        } else if self.editor.is_none() {
-            self.editor = Some(Editor::open(player, &self.draft, std::mem::take(&mut self.has_frozen)));
+        } else if self.editor.is_none() && self.opening.is_none() {
+            let (original, draft) = (Original::of(player), self.draft.clone());
+            let has_frozen = std::mem::take(&mut self.has_frozen);
+            self.opening =
+                Some(Job::new(async move |slice| Editor::open(original?, &draft, has_frozen, slice).await));
+            self.editor = Job::go_on(&mut self.opening);
         }
         if let (Some(Ok(editor)), None) = (&mut self.editor, &self.messages) {
             self.messages = self.outputs.messages(editor);
+            if self.messages.is_none() {
+                self.pictures.follow(editor.stills(), self.outputs.show(editor));
+            }
         }
         let printed = self.printed.take();
         self.printed = self.paper.and_then(|paper| printed.or_else(|| for_print(player, screen, paper)));
@@ -106,7 +130,7 @@ fn for_print(player: &Player, screen: &Screen, paper: Paper) -> Option<Html> {
         return None;
     }
     // The reader's own actions must not be printed, so start a fresh run of the scenario. A built-in lesson doesn't need the fresh run,
-    // because `Recording::of` already ignores the reader's actions in a lesson.
+    // because `Original::of` already ignores the reader's actions in a lesson.
     let mut unchanged = Player::new(sim::Setup::default());
     unchanged.begin(Experiment::new(player.run.scenario().clone()).ok()?);
     let reader = if player.current_lesson().is_some() { player } else { &unchanged };
@@ -115,7 +139,7 @@ fn for_print(player: &Player, screen: &Screen, paper: Paper) -> Option<Html> {
         Paper::Frame => Fit::Frame,
     };
     let sheet =
-        outputs::Outputs { fit, ..Default::default() }.sheet(&mut Editor::open(reader, &[], false).ok()?);
+        outputs::Outputs { fit, ..Default::default() }.sheet(&mut Editor::open_at_once(reader, &[]).ok()?);
     Some(html! { <div class="printed-steps"><h2>{ &sheet.title }</h2>{ sheet.draw() }</div> })
 }
 

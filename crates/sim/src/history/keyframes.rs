@@ -44,7 +44,7 @@ pub struct Thinned {
 /// The keyframes of all branches. Cloning this struct shares the keyframes instead of copying them.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes<O> {
-    limits: HistoryLimits,
+    pub(super) limits: HistoryLimits,
     /// The world at the start of the history.
     first: Arc<Keyframe<O>>,
     /// All keyframes except `first`, in order of creation. Their event counts are multiples of [`HistoryLimits::spacing`].

@@ -108,6 +108,12 @@ impl<O: Observer> History<O> {
         History::with_limits(setup, observer, HistoryLimits::default())
     }
 
+    /// Makes keyframes more often from now on, so that a seek replays fewer events. Only a run of up to 300,000 events keeps them all.
+    pub fn prepare_for_many_seeks(&mut self) {
+        let limits = &mut self.keyframes.limits;
+        (limits.spacing, limits.keyframes) = (1_024, 300);
+    }
+
     /// Like [`History::new`], for callers that only move forward. It keeps no keyframes, so going back
     /// replays from the start.
     ///

@@ -205,7 +205,7 @@ fn pointers_get_their_height_from_the_frame() {
 fn a_figure_has_the_pointers_of_its_step_also_in_words() {
     let page = at_end(&format!("{AHEAD}; say S1's nextIndex for S2 is past its log."));
     let (picture, words) =
-        StillLogs::draw(&[&StillLogs::of(&page.player, false, None)], true).steps.remove(0);
+        StillLogs::draw(&[&StillLogs::of(&page.player, false, None)], &[0], true).steps.remove(0);
     assert!(
         texts(picture).join(" ").contains("S1's nextIndex 3") && words.contains("S2: S1's nextIndex 3."),
         "{words}"

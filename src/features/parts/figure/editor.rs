@@ -1,12 +1,13 @@
 //! The state of the figure editor.
 
 use super::draft::Draft;
-use super::model::{Facts, Figure, Step};
+use super::model::{Basis, Facts, Figure, Step};
 use super::pictures::Still;
-use super::recording::{Outcome, Recording, Stop};
+use super::recording::{Original, Outcome, Recording, Stop};
 use super::script;
 use super::step_names::StepNames;
 use crate::features::prelude::*;
+use crate::features::shared::job::{Slice, at_once};
 
 /// The limit is 26 because steps are labeled with the letters of the alphabet.
 const MAX_STEPS: usize = 26;
@@ -37,13 +38,20 @@ pub(super) struct Editor {
 impl Editor {
     /// Restores the figure from `draft` (the author's saved edits), and proposes new steps for what has happened in the run since those
     /// edits. If the author has paused the run (`has_frozen`), the paused moment is proposed as a step too.
-    pub(super) fn open(player: &Player, draft: &[String], has_frozen: bool) -> Result<Editor, &'static str> {
-        let mut recording = Recording::of(player)?;
+    pub(super) async fn open(
+        original: Original,
+        draft: &[String],
+        has_frozen: bool,
+        slice: &Slice,
+    ) -> Result<Editor, &'static str> {
+        let now = original.moment();
+        let mut recording = Recording::of(original, slice).await?;
+        slice.pause().await;
         let (mut draft, mut figure) = Draft::read(draft, &mut recording);
         if figure.steps.is_empty() {
-            (figure, draft.proposed) = (script::read(&mut recording), None);
+            (figure, draft.proposed) = (script::read(&mut recording, slice).await, None);
         }
-        let cursor = recording.change_at(player.run.moment());
+        let cursor = recording.change_at(now);
         if !recording.is_written() || figure.steps.is_empty() {
             if figure.steps.is_empty() {
                 figure.steps.push(Step::at(recording.opening));
@@ -60,7 +68,7 @@ impl Editor {
             // moment normally becomes a step of the figure. The exception is a pause after all activity had ended. Then `change` is only
             // the run's last reply, which the author didn't mean to select, so don't force a step there.
             let change = recording.changes[cursor].moment;
-            let is_after_story = cursor + 1 == recording.changes.len() && change < player.run.moment();
+            let is_after_story = cursor + 1 == recording.changes.len() && change < now;
             let frozen = (has_frozen && !is_after_story).then_some(change);
             let last_change = recording.last_visible_change;
             let proposed = recording.whole().0.steps_after(known, frozen, last_change, room);
@@ -69,18 +77,18 @@ impl Editor {
         }
 
         let names = StepNames::for_scenario(&recording.source);
-        let mut editor = Editor {
-            recording,
-            figure,
-            facts: Vec::new(),
-            cursor,
-            preview: None,
-            asking: None,
-            draft,
-            names,
-        };
-        editor.refresh();
+        let facts = figure.facts(Vec::new(), &mut recording, slice).await;
+        let mut editor =
+            Editor { recording, figure, facts, cursor, preview: None, asking: None, draft, names };
+        editor.point_at(cursor);
+        // Drawing the editor takes long enough to get a frame of its own.
+        slice.pause().await;
         Ok(editor)
+    }
+
+    /// Like [`Editor::open`] for a run that is playing, but without pauses.
+    pub(super) fn open_at_once(player: &Player, draft: &[String]) -> Result<Editor, &'static str> {
+        at_once(async |slice| Editor::open(Original::of(player)?, draft, false, slice).await)
     }
 
     /// The important moments of the run (`Outcome`) that have no step in the figure. A moment isn't listed if the author removed its step.
@@ -133,10 +141,8 @@ impl Editor {
     pub(super) fn point_at(&mut self, change: usize) {
         self.cursor = change.min(self.recording.changes.len() - 1);
         let moment = self.recording.changes[self.cursor].moment;
-        let steps = self.figure.steps.iter().zip(&self.facts);
-        let previous =
-            steps.map(|(step, facts)| (step.moment, &*facts.caption)).rfind(|(other, _)| *other < moment);
-        self.preview = Some(Facts::of(previous, &Step::at(moment), None, &mut self.recording));
+        let before = self.steps().filter(|(step, _)| step.moment < moment).last().map(|(_, facts)| facts);
+        self.preview = Some(Facts::of(Basis::of(before, &Step::at(moment), None), &mut self.recording));
     }
 
     /// The reason why the moment at the cursor can't become a step, or `None` if it can.
@@ -184,7 +190,8 @@ impl Editor {
     }
 
     pub(super) fn refresh(&mut self) {
-        self.facts = self.figure.facts(&mut self.recording);
+        let known = std::mem::take(&mut self.facts);
+        self.facts = at_once(async |slice| self.figure.facts(known, &mut self.recording, slice).await);
         self.point_at(self.cursor);
     }
 }

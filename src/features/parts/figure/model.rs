@@ -8,8 +8,9 @@ use super::captions::{self, Told};
 use super::own_question::{OWN, OwnQuestion};
 use super::pictures::Still;
 use super::questions::{self, Question};
-use super::recording::Recording;
+use super::recording::{REPLAY_PERCENT, Recording};
 use crate::features::prelude::*;
+use crate::features::shared::job::Slice;
 use crate::features::stage::still::StillStep;
 
 /// The author's choices for a figure: its title and its steps.
@@ -43,6 +44,7 @@ pub(super) struct Step {
 
 /// The data that is derived from the run for one step.
 pub(super) struct Facts {
+    basis: Basis,
     pub(super) still: Still,
     pub(super) caption: String,
     /// The server that makes a decision at this moment, if any.
@@ -52,6 +54,29 @@ pub(super) struct Facts {
     /// A description of the actions between this step and the next. The reader needs to know them to answer a question.
     pub(super) premise: String,
     pub(super) questions: Vec<Question>,
+}
+
+/// Everything that a step's [`Facts`] depend on, besides the recording.
+#[derive(PartialEq)]
+pub(super) struct Basis {
+    /// The moment and the proposed caption of the previous step.
+    before: Option<(Moment, String)>,
+    moment: Moment,
+    stop: Option<usize>,
+    is_as_known: bool,
+    next: Option<Moment>,
+}
+
+impl Basis {
+    pub(super) fn of(before: Option<&Facts>, step: &Step, next: Option<&Step>) -> Basis {
+        Basis {
+            before: before.map(|facts| (facts.basis.moment, facts.caption.clone())),
+            moment: step.moment,
+            stop: step.stop,
+            is_as_known: step.is_as_known,
+            next: next.map(|step| step.moment),
+        }
+    }
 }
 
 impl Step {
@@ -114,30 +139,36 @@ impl Figure {
         own.or(facts.last().map(|last| &*last.title)).unwrap_or_default()
     }
 
-    /// Derives the `Facts` of each step from the recording.
-    pub(super) fn facts(&self, recording: &mut Recording) -> Vec<Facts> {
+    /// Derives the `Facts` of each step from the recording. Those in `known` are reused if they still hold, because deriving them replays
+    /// a part of the run.
+    pub(super) async fn facts(
+        &self,
+        mut known: Vec<Facts>,
+        recording: &mut Recording,
+        slice: &Slice,
+    ) -> Vec<Facts> {
         let mut all: Vec<Facts> = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
-            let previous = all.last().map(|facts| (self.steps[index - 1].moment, &*facts.caption));
-            let next = self.steps.get(index + 1).map(|step| step.moment);
-            all.push(Facts::of(previous, step, next, recording));
+            slice
+                .pause_at(REPLAY_PERCENT + (100 - REPLAY_PERCENT) * index as u64 / self.steps.len() as u64)
+                .await;
+            let basis = Basis::of(all.last(), step, self.steps.get(index + 1));
+            all.push(match known.iter().position(|facts| facts.basis == basis) {
+                Some(place) => known.swap_remove(place),
+                None => Facts::of(basis, recording),
+            });
         }
         all
     }
 }
 
 impl Facts {
-    /// Derives the facts for `step`. `before` is the moment and the proposed caption of the previous step.
-    pub(super) fn of(
-        before: Option<(Moment, &str)>,
-        step: &Step,
-        next: Option<Moment>,
-        recording: &mut Recording,
-    ) -> Facts {
+    pub(super) fn of(basis: Basis, recording: &mut Recording) -> Facts {
         /// A generated question starts by describing the actions that happen before the next step. This is the maximum number of sentences
         /// in that description. If more are needed, no generated questions are offered, because the reader could only guess the answer.
         const MAX_PREMISES: usize = 6;
-        let moment = step.moment;
+        let Basis { moment, stop, is_as_known, next, .. } = basis;
+        let before = basis.before.as_ref().map(|(moment, caption)| (*moment, &**caption));
         let previous = before.map(|(moment, _)| moment);
         let deeds = recording.deeds_between(moment, next.unwrap_or(moment));
         let coming = captions::sentences(deeds.iter().filter_map(|deed| deed.told.clone()));
@@ -145,7 +176,7 @@ impl Facts {
         let decision = if sets_scene { None } else { recording.decision_at(moment) };
         let since = previous.unwrap_or(Moment { events: moment.events.saturating_sub(1), ..moment });
         let mut caption = proposed_caption(before, moment, decision.as_ref(), recording);
-        let of_lesson = step.stop.and_then(|stop| recording.stops.get(stop)?.still.clone());
+        let of_lesson = stop.and_then(|stop| recording.stops.get(stop)?.still.clone());
         let has_clients = recording.has_clients();
 
         let done = recording.deeds_between(recording.opening.min(moment), moment).iter();
@@ -155,7 +186,7 @@ impl Facts {
         let player = recording.at(moment);
         let world = player.world().clone();
         let decider = decision.as_ref().map(|decision| decision.server);
-        let viewer = if step.is_as_known { decider.and_then(|server| world.host(server)) } else { None };
+        let viewer = if is_as_known { decider.and_then(|server| world.host(server)) } else { None };
         if let Some(host) = viewer {
             caption = caption + language::gap() + &tr!("The picture shows what {} knows.", host.id());
         }
@@ -179,6 +210,7 @@ impl Facts {
                 }
                 _ => Vec::new(),
             },
+            basis,
         }
     }
 

@@ -13,6 +13,12 @@ use crate::ui::style;
 #[derive(Clone)]
 pub(super) struct Still(Rc<Captured>);
 
+impl PartialEq for Still {
+    fn eq(&self, other: &Still) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
 struct Captured {
     cluster: Html,
     size: (u32, u32),
@@ -44,6 +50,11 @@ impl Still {
         &self.0.roles
     }
 
+    /// An estimate of the work to draw the picture, in log cells. A server in the cluster takes as long as ten cells.
+    pub(super) fn weight(&self) -> usize {
+        self.0.logs.cells().map(|cells| 10 + cells).sum()
+    }
+
     /// Captures the player's current moment for a figure that has only this one picture.
     pub(super) fn alone(player: &Player) -> Still {
         let mut places = StillPlaces::default();
@@ -67,8 +78,13 @@ impl Still {
 
 /// Draws a picture for each captured moment in `stills`. All pictures have the same size, and their logs have the same columns.
 pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
+    draw_some(stills, &Vec::from_iter(0..stills.len()), show)
+}
+
+/// Like [`draw`], but returns only the pictures with the `chosen` indexes.
+pub(super) fn draw_some(stills: &[Still], chosen: &[usize], show: Show) -> Vec<Html> {
     let (is_alone, has_logs) = (show == Show::Logs, has_logs(stills, show));
-    let tables = StillLogs::draw(&logs(stills), is_alone);
+    let tables = StillLogs::draw(&logs(stills), chosen, is_alone);
     let (width, height) = stills.iter().map(|still| still.0.size).max().unwrap_or_default();
     let sizes = format!("{};--cluster-width:{width};--cluster-height:{height}", tables.sizes);
     let picture = |(Still(still), (table, in_words)): (&Still, (Html, String))| {
@@ -90,7 +106,7 @@ pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
             </div>
         }
     };
-    stills.iter().zip(tables.steps).map(picture).collect()
+    chosen.iter().map(|step| &stills[*step]).zip(tables.steps).map(picture).collect()
 }
 
 /// Draws the legend, which lists only the symbols that appear in the `shown` pictures.

@@ -1,7 +1,7 @@
 //! Records the run from which a figure (a series of pictures with captions) is made. The recording is a copy of the visitor's run. All
 //! actions in the copy, including those of the scenario, are replayed as if the figure's author had performed them.
 
-use experiment::{Destination, News};
+use experiment::{Arrival, Destination, News};
 use player::account::words::Voice;
 use player::account::words::caption::rules_off;
 use player::account::{Account, Episode, KeyMoment};
@@ -15,6 +15,7 @@ use sim::{Action, ServerAction, Status, TimedAction};
 use super::captions::Told;
 use super::pictures::Still;
 use crate::features::prelude::*;
+use crate::features::shared::job::Slice;
 use crate::features::stage::still::StillPlaces;
 
 /// A figure replays its run from the start. With more events than this, readers would have to wait for seconds.
@@ -26,6 +27,10 @@ const MAX_STOPS: usize = 200;
 /// The recording ends at most this much virtual time after the last action. The limit matters if the visitor left the simulation playing,
 /// and it is long enough for the last action to take full effect.
 const MAX_AFTERMATH: Duration = Duration::from_millis(20_000);
+/// How many events a seek replays between two chances to pause.
+const EVENTS_PER_PAUSE: u64 = 200;
+/// The share of the replay in the progress of opening the editor, in percent.
+pub(super) const REPLAY_PERCENT: u64 = 70;
 const TOO_LONG: &str =
     translatable("This run is too long for a figure. Start again, and play only what you want to show.");
 
@@ -106,11 +111,20 @@ pub(super) struct Change {
     is_step: bool,
 }
 
-impl Recording {
-    /// Records the visitor's current branch up to its end. A lesson is recorded as its author wrote it: the lesson's solution is included,
-    /// and the visitor's actions are ignored.
-    pub(super) fn of(player: &Player) -> Result<Recording, &'static str> {
-        let mut reader = Player::new(sim::Setup::default());
+/// What a recording is made from. It is a copy, because recording takes several animation frames.
+pub(super) struct Original {
+    /// The run to record. A lesson is recorded as its author wrote it: the lesson's solution is included, and the visitor's actions are
+    /// ignored.
+    reader: Player,
+    /// The run as the visitor sees it.
+    author: Player,
+    lesson: Option<&'static str>,
+}
+
+impl Original {
+    pub(super) fn of(player: &Player) -> Result<Original, &'static str> {
+        let [mut reader, mut author] = [(); 2].map(|()| Player::new(sim::Setup::default()));
+        author.begin_like(player);
         if let Some((lesson, whole)) = player.current_lesson().zip(player.whole_scenario()) {
             reader.open_lesson(lesson);
             let setup = sim::Setup { seed: player.seed(), ..whole.setup.clone() };
@@ -119,7 +133,19 @@ impl Recording {
         } else {
             reader.begin_like(player);
         }
-        let author = player;
+        Ok(Original { reader, author, lesson: player.current_lesson().map(|lesson| lesson.name) })
+    }
+
+    /// The moment that the visitor sees.
+    pub(super) fn moment(&self) -> Moment {
+        self.author.run.moment()
+    }
+}
+
+impl Recording {
+    /// Records the current branch of a run up to its end.
+    pub(super) async fn of(original: Original, slice: &Slice) -> Result<Recording, &'static str> {
+        let Original { mut reader, author, lesson } = original;
         let mut places = StillPlaces::default();
         let comments = reader.reading().comments().cloned().unwrap_or_default();
         let text = reader.reading().text().cloned().unwrap_or_default();
@@ -128,31 +154,34 @@ impl Recording {
         let has_own_pictures =
             reader.stops().next().is_some() && (!reader.is_figure() || !comments.of_steps.is_empty());
         if has_own_pictures {
-            play_scenario(&mut reader, &mut |reader| {
+            let mut include = |reader: &Player| {
                 places.include(reader);
                 None
-            })?;
+            };
+            play_scenario(&mut reader, &mut include, slice).await?;
             if reader.lesson().is_none() {
-                places.include(author);
+                places.include(&author);
             }
         }
-        let stops = play_scenario(&mut reader, &mut |reader| {
-            has_own_pictures.then(|| Still::of(reader, None, &places))
-        })?;
+        let mut capture = |reader: &Player| has_own_pictures.then(|| Still::of(reader, None, &places));
+        let stops = play_scenario(&mut reader, &mut capture, slice).await?;
         let questions = reader.run.director().questions().collect();
         let (source_end, mut run) = (reader.run.moment(), reader.run);
         let actions = run.history().actions(run.branch().id()).map_err(|_| TOO_LONG)?;
         let last = actions.last().map_or(source_end, |timed| timed.moment.max(source_end));
-        let _ = run.go(Destination::Time(last.at + MAX_AFTERMATH));
+        let _ = run.set_out(Destination::Time(last.at + MAX_AFTERMATH));
+        while run.go_on(EVENTS_PER_PAUSE) == Arrival::Underway {
+            slice.pause().await;
+        }
         if MAX_EVENTS < run.moment().events || MAX_ACTIONS < actions.len() {
             return Err(TOO_LONG);
         }
         let source = run.scenario().clone();
-        let lesson = player.current_lesson().map(|lesson| lesson.name);
         let mut player = Player::new(source.setup.clone());
         let mut copy = Experiment::new(Scenario::new(None, source.setup.clone(), names(&source)))
             .map_err(|_| TOO_LONG)?;
         copy.attach(Box::new(Account::complete()));
+        copy.prepare_for_many_seeks();
         player.begin(copy);
         let opening = player.run.moment();
         let mut recording = Recording {
@@ -178,8 +207,11 @@ impl Recording {
         };
         recording.note_change(false);
         recording.note_flaws();
-        actions.into_iter().for_each(|timed| recording.repeat(timed));
-        recording.play_to(run.moment());
+        for timed in actions {
+            recording.play_to(timed.moment, slice).await;
+            recording.repeat(timed);
+        }
+        recording.play_to(run.moment(), slice).await;
         recording.opening = recording.find_opening();
         if !has_own_pictures {
             recording.find_places();
@@ -300,7 +332,6 @@ impl Recording {
     }
 
     fn repeat(&mut self, timed: TimedAction) {
-        self.play_to(timed.moment);
         let run = &mut self.player.run;
         // This can't fail, because the action succeeded at the same point of the original run.
         let _ = run.act(timed.action.clone());
@@ -313,12 +344,13 @@ impl Recording {
         self.note_flaws();
     }
 
-    fn play_to(&mut self, moment: Moment) {
+    async fn play_to(&mut self, moment: Moment, slice: &Slice) {
         while self.player.world().events() < moment.events && self.player.run.step() {
             if has_something_to_see(&self.player.run) {
                 self.note_change(true);
                 self.note_look();
             }
+            slice.pause_at(REPLAY_PERCENT * self.player.world().events() / self.end.events.max(1)).await;
         }
         self.player.run.rest_until(moment.at);
     }
@@ -378,9 +410,10 @@ pub(super) fn names(scenario: &Scenario) -> Vec<Statement> {
 }
 
 /// Plays a run from its start to the end of its scenario. `capture` is called at each of the scenario's steps.
-fn play_scenario(
+async fn play_scenario(
     reader: &mut Player,
     capture: &mut dyn FnMut(&Player) -> Option<Still>,
+    slice: &Slice,
 ) -> Result<Vec<Stop>, &'static str> {
     let mut stops: Vec<Stop> = Vec::new();
     reader.run.seek(reader.run.history().begins_at());
@@ -410,5 +443,6 @@ fn play_scenario(
         if reader.is_over() || !reader.run.step() {
             return Ok(stops);
         }
+        slice.pause().await;
     }
 }

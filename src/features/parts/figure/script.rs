@@ -11,6 +11,7 @@ use super::questions::Question;
 use super::recording::{Recording, Stop, names};
 use super::step_names::letter;
 use crate::features::prelude::*;
+use crate::features::shared::job::Slice;
 use crate::features::shared::screen::WITHOUT_TOOLS;
 
 /// Writes a figure as a scenario that replays the run up to the last step. The text includes each step's `# focus` comments and the closing
@@ -110,7 +111,7 @@ fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> imp
 ///
 /// A lesson's question is kept only if the editor can generate the same question. It is never converted to an `OwnQuestion` (a question
 /// that the author writes). An `OwnQuestion` has a fixed answer, whereas the answer to a lesson's question is determined by the run.
-pub(super) fn read(recording: &mut Recording) -> Figure {
+pub(super) async fn read(recording: &mut Recording, slice: &Slice) -> Figure {
     let Recording { source, stops, questions, comments, .. } = &*recording;
     // An author's scenario may be in any language, but an automatic caption would be in the page's language. To avoid mixing languages,
     // steps without text get an empty caption.
@@ -179,7 +180,10 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
     {
         figure.steps.push(Step { caption: no_caption(), ..Step::at(end) });
     }
-    let facts = figure.facts(recording);
+    if asked.is_empty() {
+        return figure;
+    }
+    let facts = figure.facts(Vec::new(), recording, slice).await;
     for (index, asked) in asked {
         let step = &mut figure.steps[index];
         let ready = facts[index].questions.iter().find(|question| question.is(&asked));

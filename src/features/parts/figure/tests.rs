@@ -4,6 +4,7 @@ mod asking;
 mod of_authors;
 mod of_lessons;
 mod points;
+mod slices;
 
 use player::SessionSource;
 use raft::{Dice, Flaw};
@@ -165,7 +166,7 @@ fn the_draft_of_a_lesson_outlasts_its_rewording_and_one_with_a_hash_still_opens(
     let session = page.own_session().unwrap();
     let lines: Vec<String> =
         session.lines().filter_map(|line| Some(line[line.find("figure election-")?..].to_owned())).collect();
-    let mut recording = recording::Recording::of(&page.player).unwrap();
+    let mut recording = Editor::open_at_once(&page.player, &[]).unwrap().recording;
 
     let text = recording.source.to_string();
     let hash = text.bytes().fold(0_u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));

@@ -17,6 +17,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draft_bar;
 use crate::features::shared::draw::icon;
 use crate::features::shared::earlier_figures::EarlierFigures;
+use crate::features::shared::job::Job;
 use crate::ui::{input_value, menu, style};
 use crate::words::term_class;
 use controls::{Cx, action, checkbox, typed};
@@ -32,7 +33,12 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
             html! { <>{ cards(cx, editor, on) }{ timeline(cx, editor, on) }{ outputs(cx, editor, on) }</> }
         }
         Some(Err(why)) => html! { <p class="error" role="alert">{ translated(why) }</p> },
-        None => Html::default(),
+        None => html! {
+            <p class="figure-opening" role="status">
+                { translated("Preparing the figure …") }
+                <progress max="100" value={cx.state.opening.as_ref().map_or(0, Job::percent).to_string()} aria-hidden="true" />
+            </p>
+        },
     };
     html! {
         <div class="figure-editor">
@@ -83,11 +89,12 @@ fn left_out(editor: &Editor, on: &Callback<Command>) -> Html {
 }
 
 fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
-    let pictures = match cx.state.messages {
-        Some(_) => vec![Html::default(); editor.facts.len()],
-        None => pictures::draw(&editor.stills(), cx.state.outputs.show(editor)),
-    };
-    let card = |(index, ((step, facts), picture)): (usize, ((&Step, &Facts), Html))| {
+    let card = |(index, (step, facts)): (usize, (&Step, &Facts))| {
+        let picture = if cx.state.messages.is_none() { cx.state.pictures.of(index) } else { Html::default() };
+        // With a key, a card keeps its picture when an earlier step is added or removed.
+        let twins =
+            editor.figure.steps[..index].iter().filter(|other| other.moment.events == step.moment.events);
+        let key = format!("{} {}", step.moment.events, twins.count());
         let letter = editor.names.of(index);
         let caption = step.caption(facts).to_owned();
         let not_drawn = cx.state.outputs.not_drawn(step, facts, editor);
@@ -102,7 +109,7 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
             Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select())
         });
         html! {
-            <li tabindex="-1" data-control={current}>
+            <li {key} tabindex="-1" data-control={current}>
                 <div class="figure-step-head">
                     <h3>{ format!("({letter})") }</h3>
                     { questions }
@@ -126,7 +133,7 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     html! {
         <div class="figure-work">
             { diagram(cx, editor) }
-            <ol class="figure-steps">{ for editor.steps().zip(pictures).enumerate().map(card) }</ol>
+            <ol class="figure-steps">{ for editor.steps().enumerate().map(card) }</ol>
         </div>
     }
 }

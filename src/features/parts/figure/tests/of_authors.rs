@@ -111,7 +111,7 @@ fn a_draft_survives_when_its_lesson_gains_a_step() {
     };
     let draft: Vec<String> = page.state_mut::<State>().draft.iter().map(older).collect();
     assert_ne!(draft, page.state_mut::<State>().draft);
-    let reopened = Editor::open(&page.player, &draft, false).unwrap().figure;
+    let reopened = Editor::open_at_once(&page.player, &draft).unwrap().figure;
     let captions = |figure: &model::Figure| {
         Vec::from_iter(figure.steps.iter().map(|step| (step.moment, step.caption.clone())))
     };
