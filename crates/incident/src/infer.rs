@@ -37,6 +37,7 @@ use std::sync::Arc;
 
 use crate::clue::{ClueKind, Proof, Remark, Setting, between};
 use crate::model::{Episode, EpisodeKind, Incident, InsightKind, Member};
+use crate::pauses::{at_once, no_pause};
 use crate::plurals::count;
 use crate::read::{BlindSpots, ClusterLogs, Library, Naming, RaftGroup, Roster};
 use crate::time::{MINUTE, Millis, SECOND, WallClock};
@@ -83,11 +84,22 @@ impl ClusterLogs {
     /// What happened in a group.
     #[must_use]
     pub fn incident(&self, group: RaftGroup, naming: Naming) -> Incident {
-        incident(Roster::new(self, group, naming), group)
+        at_once(self.incident_with_pauses(group, naming, no_pause))
+    }
+
+    /// Like [`ClusterLogs::incident`], for a caller that must stay responsive. Awaits `pause` between the stages of the analysis, and tells
+    /// it how many percent are done.
+    pub async fn incident_with_pauses(
+        &self,
+        group: RaftGroup,
+        naming: Naming,
+        pause: impl AsyncFn(u64),
+    ) -> Incident {
+        incident(Roster::new(self, group, naming, &pause).await, group, &pause).await
     }
 }
 
-fn incident(roster: Roster, group: RaftGroup) -> Incident {
+async fn incident(roster: Roster, group: RaftGroup, pause: &impl AsyncFn(u64)) -> Incident {
     let Roster {
         members,
         mut proofs,
@@ -100,23 +112,27 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         is_picked,
         blind_spots,
     } = roster;
+    pause(35).await;
     let settings: Vec<Setting> = product.into_iter().chain(settings(&proofs)).collect();
     let outsiders = clusters::separate(&mut proofs, &mut remarks, &successors);
     let may_be_pre_vote = group.library != Library::Hashicorp || !settings.contains(&Setting::PreVote(false));
     for proof in proofs.iter_mut().filter(|proof| proof.kind == ClueKind::MayCampaign) {
         proof.kind = if may_be_pre_vote { ClueKind::PreCampaigns } else { ClueKind::Campaigns };
     }
+    pause(40).await;
     let (mut notes, unchecked_clocks) = clocks::align(&mut proofs, &mut remarks, &members);
     let ends: Vec<Millis> =
         remarks.iter().filter(|end| end.kind == ClueKind::Cut).filter_map(|end| end.at).collect();
     let cuts: Vec<[Millis; 2]> =
         ends.as_chunks().0.iter().map(|&[one, two]| [one.min(two), one.max(two)]).collect();
+    pause(45).await;
     proofs.sort_by_key(|proof| proof.at);
     remarks.sort_by_key(|remark| remark.at);
     contact::drop_repeats(&mut proofs);
     if group.library == Library::Hashicorp {
         health::find_starts(&mut proofs, members.len());
     }
+    pause(50).await;
     let removals = silence::removals(&proofs, members.len());
     let suffrage = Suffrage::take(&mut proofs, members.len(), &outsiders.non_members);
     // Other programs go on complaining when the cluster has long been silent.
@@ -156,13 +172,18 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     if let Some((product, _)) = analysis.product() {
         product.clone_into(&mut analysis.system);
     }
+    pause(55).await;
     analysis.complaints = complaints::groups(&analysis);
+    pause(60).await;
     analysis.named = causes::named_causes(&analysis);
 
     let tenures = leaders::tenures(&analysis);
+    pause(65).await;
     analysis.troubles = TroubleIndex::new(health::troubles(&analysis, &tenures));
+    pause(70).await;
     let lost_contacts = contact::lost_contacts(&analysis);
     analysis.troubles = TroubleIndex::new(analysis.troubles.all.into_iter().chain(lost_contacts).collect());
+    pause(75).await;
     let mut successions = gaps::successions(&analysis, &tenures);
     let outages = outage::outages(&analysis, &successions);
     for outage in outages.iter().filter(|outage| outage.is_total) {
@@ -172,9 +193,12 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
             last.end_by(outage.from);
         }
     }
+    pause(80).await;
     let rounds = elections::rounds(&analysis, &successions);
+    pause(85).await;
     let mut insights = insights::insights(&analysis, &successions, &rounds, &outages);
 
+    pause(90).await;
     let mut episodes: Vec<Episode> = successions.iter().flat_map(|one| one.episodes(&analysis)).collect();
     episodes.extend(rounds.iter().map(|round| round.episode(&analysis)));
     episodes.extend(outages.iter().flat_map(|outage| outage.episodes(&analysis)));
@@ -192,6 +216,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     episodes.append(&mut analysis.troubles.all);
     episodes.retain(|episode| !analysis.spans_cut(episode.from, episode.to));
     episodes.sort_by_key(|episode| episode.from);
+    pause(95).await;
     let of_remarks = analysis.remarks.iter().map(|remark| (remark.line, remark.at));
     let times: BTreeMap<_, _> =
         of_remarks.chain(analysis.proofs.iter().map(|proof| (proof.line, Some(proof.at)))).collect();

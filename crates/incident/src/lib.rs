@@ -47,6 +47,7 @@ mod clue;
 mod draw;
 mod infer;
 mod model;
+mod pauses;
 mod plurals;
 mod read;
 mod replay;

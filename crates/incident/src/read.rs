@@ -33,6 +33,7 @@ use std::fmt;
 
 use crate::clue::{Clue, ClueKind};
 use crate::model::{Quote, Severity};
+use crate::pauses::{at_once, no_pause};
 use crate::time::Timestamp;
 pub use archive::other_packing;
 pub(crate) use exits::LAST_MOMENTS;
@@ -187,16 +188,13 @@ impl ClusterLogs {
 
     /// Reads a whole file, or all files in a tar or zip archive.
     pub fn add(&mut self, name: &str, bytes: &[u8]) {
-        archive::unpack(name, bytes, &mut |name, content| match content {
-            Ok(bytes) => {
-                self.begin(name);
-                self.push(bytes, true);
-            }
-            Err(why) => {
-                self.has_bad_archive = true;
-                self.note_unread(name, &why);
-            }
-        });
+        at_once(self.add_with_pauses(name, bytes, no_pause));
+    }
+
+    /// Like [`ClusterLogs::add`], for a caller that must stay responsive. Awaits `pause` after every few milliseconds of work, and tells it
+    /// how many percent are done.
+    pub async fn add_with_pauses(&mut self, name: &str, bytes: &[u8], pause: impl AsyncFn(u64)) {
+        archive::read(self, name, bytes, pause).await;
     }
 
     /// Begins a file that arrives in chunks.
@@ -208,15 +206,23 @@ impl ClusterLogs {
 
     /// Reads the next chunk of the file that [`ClusterLogs::begin`] has begun.
     pub fn push(&mut self, part: &[u8], is_last: bool) {
-        let (finder, mut splitter) = (Finder::new(!self.ignores_causes), std::mem::take(&mut self.splitter));
+        self.note_system(part);
+        self.read_part(&Finder::new(!self.ignores_causes), part, is_last);
+    }
+
+    fn note_system(&mut self, text: &[u8]) {
         self.other_system =
-            self.other_system.or_else(|| products::other_system(&part[..part.len().min(20_000)]));
-        let mut each = |line: &[u8], number| self.read_line(&finder, line, number);
+            self.other_system.or_else(|| products::other_system(&text[..text.len().min(20_000)]));
+    }
+
+    fn read_part(&mut self, finder: &Finder, part: &[u8], is_last: bool) {
+        let mut splitter = std::mem::take(&mut self.splitter);
+        let mut each = |line: &[u8], number| self.read_line(finder, line, number);
         splitter.push(part, &mut each);
         if is_last {
             splitter.finish(&mut each);
             self.count += splitter.count;
-            self.end_file(&finder);
+            self.end_file(finder);
         }
         self.splitter = splitter;
     }

@@ -6,13 +6,16 @@ mod fields;
 pub(in crate::features) mod kinds;
 mod progress;
 mod reading;
+mod survey;
 
 use ::trace::Names;
 
 use crate::features::prelude::*;
+use crate::features::shared::job::Job;
 
 use cluster_logs::PartlyRead;
 use fields::UnmappedLog;
+use survey::Survey;
 
 pub use command::Command;
 pub(crate) use progress::transfer;
@@ -26,18 +29,34 @@ pub struct State {
     unmapped: Option<UnmappedLog>,
     /// A large file that is still being read in chunks, and that may turn out to be the log of a real cluster.
     cluster: Option<PartlyRead>,
+    /// Whole files whose kind isn't known yet.
+    survey: Option<Job<Survey>>,
     /// The nonstandard field names in the visitor's log files, each mapped to the standard name that it stands for.
     names: Names,
 }
 
+impl State {
+    fn stop_reading(&mut self) {
+        (self.cluster, self.survey) = (None, None);
+    }
+}
+
 impl Feature for State {
+    fn tick(&mut self, _: u64, player: &mut Player, screen: &mut Screen) {
+        self.continue_survey(player, screen);
+    }
+
+    fn is_busy(&self) -> bool {
+        self.survey.is_some()
+    }
+
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
         fields::fields(&cx.for_feature(), on)
     }
 
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         self.unmapped.take_if(|_| !screen.has_dialog(DIALOG));
-        player.report_cluster_log(self.percent_of_cluster());
+        player.report_cluster_log(self.percent_of_cluster().or(self.survey.as_ref().map(Job::percent)));
     }
 
     fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {

@@ -8,6 +8,7 @@ use incident::{ClusterLogs, Incident, Millis, Naming, RaftGroup, RemedyResult, W
 
 use crate::features::prelude::*;
 use crate::features::shared::frame_request::FrameRequest;
+use crate::features::shared::job::{Job, Slice};
 
 pub use command::Command;
 
@@ -16,9 +17,20 @@ pub use command::Command;
 pub struct State {
     open: Option<OpenIncident>,
     invents_names: bool,
+    /// The analysis that will replace `open`, and the logs that it is about.
+    analysis: Option<Job<OpenIncident>>,
+    analyzed: Option<Rc<ClusterLogs>>,
 }
 
 impl Feature for State {
+    fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
+        self.continue_analysis();
+    }
+
+    fn is_busy(&self) -> bool {
+        self.analysis.is_some()
+    }
+
     fn frame_request(&self, _: &ViewContext) -> Option<FrameRequest<'_>> {
         self.open.as_ref().map(|_| FrameRequest::LinkBack)
     }
@@ -32,11 +44,52 @@ impl State {
     fn naming(&self) -> Naming {
         if self.invents_names { Naming::Invented } else { Naming::Own }
     }
+
+    /// Begins to analyze `group`, or the first group if that is `None`.
+    fn analyze(&mut self, logs: Rc<ClusterLogs>, group: Option<RaftGroup>) {
+        let Some(group) = group.or_else(|| logs.group()) else { return };
+        let naming = self.naming();
+        self.begin_analysis(
+            logs.clone(),
+            Job::new(async move |slice| OpenIncident::new(logs, group, naming, slice).await),
+        );
+    }
+
+    /// Begins to analyze the open logs with the other names. The selection stays.
+    fn switch_names(&mut self) {
+        let Some(open) = self.open.clone() else { return };
+        let naming = if self.invents_names { Naming::Own } else { Naming::Invented };
+        let logs = open.logs.clone();
+        let rename = async move |slice: &Slice| {
+            let incident = incident_in(&open.logs, open.group, naming, slice).await;
+            OpenIncident { incident, naming, remedies: Vec::new(), ..open }
+        };
+        self.begin_analysis(logs, Job::new(rename));
+    }
+
+    /// The analysis of short logs ends before this returns.
+    fn begin_analysis(&mut self, logs: Rc<ClusterLogs>, job: Job<OpenIncident>) {
+        (self.analyzed, self.analysis) = (Some(logs), Some(job));
+        self.continue_analysis();
+    }
+
+    fn continue_analysis(&mut self) {
+        if let Some(open) = Job::go_on(&mut self.analysis) {
+            self.invents_names = open.naming == Naming::Invented;
+            (self.open, self.analyzed) = (Some(open), None);
+        }
+    }
+}
+
+async fn incident_in(logs: &ClusterLogs, group: RaftGroup, naming: Naming, slice: &Slice) -> Rc<Incident> {
+    Rc::new(logs.incident_with_pauses(group, naming, async |percent| slice.pause_at(percent).await).await)
 }
 
 /// The analysis of one Raft group in the logs, and the visitor's current selection in that analysis.
+#[derive(Clone)]
 struct OpenIncident {
-    logs: ClusterLogs,
+    logs: Rc<ClusterLogs>,
+    naming: Naming,
     groups: Vec<RaftGroup>,
     group: RaftGroup,
     incident: Rc<Incident>,
@@ -54,14 +107,14 @@ struct OpenIncident {
 }
 
 impl OpenIncident {
-    /// Opens `group`, or the first group if that is `None`, and selects the group's most serious finding (`Insight`).
-    fn new(logs: ClusterLogs, group: Option<RaftGroup>, naming: Naming) -> Option<OpenIncident> {
+    /// Opens `group`, and selects its most serious finding (`Insight`).
+    async fn new(logs: Rc<ClusterLogs>, group: RaftGroup, naming: Naming, slice: &Slice) -> OpenIncident {
         let groups = logs.groups();
-        let group = group.or_else(|| logs.group())?;
-        let incident = Rc::new(logs.incident(group, naming));
+        let incident = incident_in(&logs, group, naming, slice).await;
         let worst = incident.worst();
         let mut open = OpenIncident {
             logs,
+            naming,
             groups,
             group,
             incident,
@@ -72,7 +125,7 @@ impl OpenIncident {
             remedies: Vec::new(),
         };
         open.select_insight(worst);
-        Some(open)
+        open
     }
 
     fn select_insight(&mut self, index: usize) {

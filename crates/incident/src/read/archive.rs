@@ -4,64 +4,118 @@ use std::io::{Cursor, Read};
 
 use flate2::bufread::{DeflateDecoder, MultiGzDecoder};
 
+use super::ClusterLogs;
+use super::finder::Finder;
+
 /// The size limit of all that is unpacked from one archive, which is untrusted input.
 const MAX_BYTES: u64 = 500_000_000;
 /// A support bundle may be a zip archive of `.tar.gz` files with rotated logs.
 const MAX_DEPTH: u8 = 4;
 
-/// Calls `each` with each file's name and content, or with the reason why it can't be read.
-pub(super) fn unpack(name: &str, bytes: &[u8], each: &mut impl FnMut(&str, Result<&[u8], String>)) {
-    Unpacker { room: MAX_BYTES, each }.file(name, bytes, 0);
+/// How many bytes are unpacked or read between two pauses.
+const PIECE_BYTES: usize = 50_000;
+
+/// Reads a file, or all files in an archive. See [`ClusterLogs::add_with_pauses`].
+pub(super) async fn read(logs: &mut ClusterLogs, name: &str, bytes: &[u8], pause: impl AsyncFn(u64)) {
+    let finder = Finder::new(!logs.ignores_causes);
+    Unpacker { room: MAX_BYTES, logs, finder, pause }
+        .file(name, bytes, Place { depth: 0, from: 0, to: 100 })
+        .await;
 }
 
 struct Unpacker<'a, F> {
     room: u64,
-    each: &'a mut F,
+    logs: &'a mut ClusterLogs,
+    finder: Finder,
+    pause: F,
 }
 
-impl<F: FnMut(&str, Result<&[u8], String>)> Unpacker<'_, F> {
-    fn file(&mut self, name: &str, bytes: &[u8], depth: u8) {
-        if MAX_DEPTH < depth {
-            (self.each)(name, Err("it has too many nested archives".to_owned()));
+/// Where a file is: in how many archives, and between which percentages of the whole work.
+#[derive(Clone, Copy)]
+struct Place {
+    depth: u8,
+    from: u64,
+    to: u64,
+}
+
+impl Place {
+    fn percent(self, done: usize, total: usize) -> u64 {
+        self.from + (self.to - self.from) * done as u64 / total as u64
+    }
+
+    /// The place of a file in this archive, which has `count` files.
+    fn inner(self, index: usize, count: usize) -> Place {
+        Place { depth: self.depth + 1, from: self.percent(index, count), to: self.percent(index + 1, count) }
+    }
+}
+
+impl<F: AsyncFn(u64)> Unpacker<'_, F> {
+    async fn file(&mut self, name: &str, bytes: &[u8], place: Place) {
+        if MAX_DEPTH < place.depth {
+            self.fail(name, "it has too many nested archives");
         } else if bytes.starts_with(b"\x1f\x8b") {
-            self.packed(name, MultiGzDecoder::new(bytes), depth);
+            self.packed(name, &mut MultiGzDecoder::new(bytes), place.inner(0, 1)).await;
         } else if bytes.starts_with(formats::zip::MAGIC) {
             let Some(files) = formats::zip::files(bytes, |_| true) else {
                 // A document of an office program begins in the same way.
-                let damaged = name.ends_with(".zip").then(|| "this zip archive is damaged".to_owned());
-                return (self.each)(name, damaged.map_or(Ok(bytes), Err));
+                return match name.ends_with(".zip") {
+                    true => self.fail(name, "this zip archive is damaged"),
+                    false => self.text(name, bytes, place).await,
+                };
             };
-            for file in files.iter().filter(|file| !file.name.ends_with('/')) {
-                match file.is_stored {
-                    true => self.packed(&file.name, file.data, depth),
-                    false => self.packed(&file.name, DeflateDecoder::new(file.data), depth),
-                }
+            for (index, file) in files.iter().enumerate().filter(|(_, file)| !file.name.ends_with('/')) {
+                let mut content: Box<dyn Read> = match file.is_stored {
+                    true => Box::new(file.data),
+                    false => Box::new(DeflateDecoder::new(file.data)),
+                };
+                self.packed(&file.name, &mut content, place.inner(index, files.len())).await;
             }
         } else if let Some(Tar { files, is_whole }) = untarred(bytes) {
-            files.into_iter().for_each(|(name, bytes)| self.file(&name, bytes, depth + 1));
-            if !is_whole {
-                (self.each)(name, Err("this tar archive is damaged or cut off".to_owned()));
+            for (index, (name, bytes)) in files.iter().enumerate() {
+                Box::pin(self.file(name, bytes, place.inner(index, files.len()))).await;
             }
+            if !is_whole {
+                self.fail(name, "this tar archive is damaged or cut off");
+            }
+        } else if let Some(why) = other_packing(name, bytes) {
+            self.fail(name, &why);
         } else {
-            (self.each)(name, other_packing(name, bytes).map_or(Ok(bytes), Err));
+            self.text(name, bytes, place).await;
         }
     }
 
-    fn packed(&mut self, name: &str, decoder: impl Read, depth: u8) {
-        let mut content = Vec::new();
-        let result = decoder.take(self.room).read_to_end(&mut content);
+    async fn packed(&mut self, name: &str, decoder: &mut dyn Read, place: Place) {
+        let (mut content, mut decoder) = (Vec::new(), decoder.take(self.room));
+        let result = loop {
+            match decoder.by_ref().take(PIECE_BYTES as u64).read_to_end(&mut content) {
+                Ok(PIECE_BYTES) => (self.pause)(place.from).await,
+                end => break end,
+            }
+        };
         self.room -= content.len() as u64;
         if self.room == 0 {
-            (self.each)(
-                name,
-                Err(format!("unpacked, the archive has more than {} MB", MAX_BYTES / 1_000_000)),
-            );
+            self.fail(name, &format!("unpacked, the archive has more than {} MB", MAX_BYTES / 1_000_000));
         } else if result.is_err() {
-            (self.each)(name, Err("it is damaged, cut off or encrypted".to_owned()));
+            self.fail(name, "it is damaged, cut off or encrypted");
         }
         if !content.is_empty() {
-            self.file(name, &content, depth + 1);
+            Box::pin(self.file(name, &content, place)).await;
         }
+    }
+
+    async fn text(&mut self, name: &str, bytes: &[u8], place: Place) {
+        self.logs.begin(name);
+        self.logs.note_system(bytes);
+        for (index, piece) in bytes.chunks(PIECE_BYTES).enumerate() {
+            (self.pause)(place.percent(index * PIECE_BYTES, bytes.len())).await;
+            self.logs.read_part(&self.finder, piece, false);
+        }
+        self.logs.read_part(&self.finder, &[], true);
+    }
+
+    fn fail(&mut self, name: &str, why: &str) {
+        self.logs.has_bad_archive = true;
+        self.logs.note_unread(name, why);
     }
 }
 

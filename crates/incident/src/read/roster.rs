@@ -55,7 +55,12 @@ impl UsefulLine {
 }
 
 impl Roster {
-    pub(crate) fn new(logs: &ClusterLogs, group: RaftGroup, naming: Naming) -> Roster {
+    pub(crate) async fn new(
+        logs: &ClusterLogs,
+        group: RaftGroup,
+        naming: Naming,
+        pause: &impl AsyncFn(u64),
+    ) -> Roster {
         let mut aliases = Aliases { logs, sets: (0..logs.words.values.len()).collect() };
         let mut seen = BTreeSet::new();
         logs.aliases
@@ -65,6 +70,7 @@ impl Roster {
         aliases.unite_host_names();
         let lines = main_lines(logs, group);
         let calendar = Calendar::of(logs, &lines);
+        pause(5).await;
         let segments = segments(logs, &lines, &calendar);
         for (word, (name, _)) in
             logs.words.values.iter().enumerate().filter(|(_, word)| word.1).take(MAX_SERVERS)
@@ -75,7 +81,9 @@ impl Roster {
                 aliases.unite(word, host);
             }
         }
+        pause(10).await;
         aliases.unite_leaders(&segments);
+        pause(15).await;
         let mut writers: Vec<Vec<Option<usize>>> =
             segments.iter().map(|segment| writers(segment, &aliases)).collect();
 
@@ -131,6 +139,7 @@ impl Roster {
             }
         }
 
+        pause(20).await;
         let mut proofs = Vec::new();
         for (segment, writers) in segments.iter().zip(&writers) {
             let mut before = i64::MIN;
@@ -152,6 +161,7 @@ impl Roster {
             !matches!(proof.kind, ClueKind::Misses(LinkError::Gossip) | ClueKind::Votes(_))
                 && logs.lines[proof.line].group == group
         };
+        pause(25).await;
         let mut sets: Vec<usize> = Vec::new();
         let mut all_sets = BTreeSet::new();
         let is_known = group.library != Library::Other;
@@ -181,6 +191,7 @@ impl Roster {
             })
             .collect();
         written.sort_unstable();
+        pause(30).await;
         let names: Vec<&str> = members.iter().map(|(member, _)| &*member.name).collect();
         let mut remarks =
             remarks::of(logs, group, (clock, &calendar), &written, &names, |word| number(aliases.sets[word]));

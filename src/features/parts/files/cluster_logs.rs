@@ -16,15 +16,14 @@ pub(super) struct PartlyRead {
     size: u64,
 }
 
-/// Shows the logs on the incident page, or reports why they can't be read. Returns false, and does nothing, if the input may be another
-/// kind of file, such as a trace from a Raft implementation.
-fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
+/// Whether the visitor means the input as the logs of a cluster. If not, it may be another kind of file, such as a trace.
+pub(super) fn is_meant(logs: &ClusterLogs, player: &Player) -> bool {
     // The incident page asks the visitor for a real cluster's log files, so any text that is opened on that page is treated as such a log.
-    let is_meant = player.scene == Scene::Incident || !logs.groups().is_empty() || logs.advice().is_some();
-    is_meant && show_any(logs, name, player, screen)
+    player.scene == Scene::Incident || !logs.groups().is_empty() || logs.advice().is_some()
 }
 
-fn show_any(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
+/// Shows the logs on the incident page, or reports why they can't be read. Returns false, and does nothing, if there is nothing to say.
+pub(super) fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
     let (has_text, advice) = (logs.group().is_some(), logs.advice());
     if has_text || advice.is_some() {
         screen.close_dialog(player);
@@ -38,47 +37,25 @@ fn show_any(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Scr
     true
 }
 
-/// Handles a file whose format wasn't recognized. If the file contains error messages, it is shown as a cluster log. Returns whether the
-/// file was handled.
-pub(super) fn show_errors(file: &FileChunk, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
-    let mut logs = ClusterLogs::default();
-    logs.add(&file.name, &file.bytes);
-    logs.has_errors() && show_any(logs, name, player, screen)
+/// Reports a file that is packed in a format that we can't unpack. Returns whether there is one.
+pub(super) fn refuse_packing(files: &[FileChunk], player: &mut Player) -> bool {
+    let packed =
+        files.iter().find_map(|file| Some((file, incident::other_packing(&file.name, &file.bytes)?)));
+    packed
+        .map(|(file, why)| player.notify(format!("Can't open {}: {why}", text::short(&file.name))))
+        .is_some()
 }
 
 impl State {
-    /// Opens the files if they are the logs of a cluster, and returns whether they were handled. If given only the first chunk of a single
-    /// file, starts reading that file incrementally.
-    pub(super) fn open_cluster(
-        &mut self,
-        files: &[FileChunk],
-        name: &str,
-        player: &mut Player,
-        screen: &mut Screen,
-    ) -> bool {
-        if let Some((file, why)) =
-            files.iter().find_map(|file| Some((file, incident::other_packing(&file.name, &file.bytes)?)))
-        {
-            player.notify(format!("Can't open {}: {why}", text::short(&file.name)));
-            return true;
-        }
+    /// Begins to read a large file, given its first chunk. Returns whether the file is known to be the log of a cluster.
+    pub(super) fn begin_cluster(&mut self, first: &FileChunk) -> bool {
         let mut logs = ClusterLogs::default();
-        if let [first] = files
-            && (first.bytes.len() as u64) < first.size
-        {
-            logs.begin(&first.name);
-            logs.push(&first.bytes, false);
-            let is_known = !logs.groups().is_empty();
-            self.cluster = Some(PartlyRead {
-                logs,
-                name: first.name.clone(),
-                read: first.bytes.len() as u64,
-                size: first.size,
-            });
-            return is_known;
-        }
-        files.iter().for_each(|file| logs.add(&file.name, &file.bytes));
-        show(logs, name, player, screen)
+        logs.begin(&first.name);
+        logs.push(&first.bytes, false);
+        let is_known = !logs.groups().is_empty();
+        let (name, read, size) = (first.name.clone(), first.bytes.len() as u64, first.size);
+        self.cluster = Some(PartlyRead { logs, name, read, size });
+        is_known
     }
 
     /// Reads the next chunk of the partly read log. Chunks of any other file are ignored.
@@ -93,7 +70,7 @@ impl State {
         file.logs.push(&part.bytes, file.size <= file.read);
         if file.read < file.size {
             self.cluster = Some(file);
-        } else {
+        } else if is_meant(&file.logs, player) {
             show(file.logs, &text::short(&file.name), player, screen);
         }
     }

@@ -2,7 +2,7 @@
 
 use player::FileChunk;
 
-use super::kinds::{has_decisions, open_file, read_head};
+use super::kinds::open_file;
 use super::reading::{self, ChosenFiles};
 use super::{State, progress};
 use crate::features::prelude::*;
@@ -21,7 +21,7 @@ commands! {
         OnlyProgress(Box<Command>) = one_of(FILES);
         /// Save all of the learner's work as a file.
         SaveProgress;
-        /// Stop importing a large log file from a real cluster.
+        /// Stop reading large files.
         StopReading;
         /// Say what a field of the imported log file means. The first value is the field's index. The second is the field name that the
         /// playground knows it by, or `None` if there is no such name.
@@ -57,7 +57,7 @@ impl CommandHandler<State> for Command {
             Command::Read(chosen) => screen.effects.push(read(chosen)),
             Command::OpenChunk(part) => state.open_chunk(&part, player, screen),
             Command::OpenFile(text) => {
-                state.cluster = None;
+                state.stop_reading();
                 open_file("this file", text, player, screen);
             }
             Command::OnlyProgress(open) => {
@@ -75,14 +75,8 @@ impl CommandHandler<State> for Command {
             Command::SaveProgress => {
                 screen.effects.push(SideEffect::UseStorage(progress::save, String::new()))
             }
-            Command::StopReading => state.cluster = None,
-            Command::OpenFiles(files) => {
-                state.cluster = None;
-                let has_trace = files.iter().any(|file| has_decisions(&read_head(file)));
-                if has_trace || !state.open_cluster(&files, "these files", player, screen) {
-                    state.open_files(files, player, screen);
-                }
-            }
+            Command::StopReading => state.stop_reading(),
+            Command::OpenFiles(files) => state.begin_survey(files, false, player, screen),
             Command::MapField(index, known) => state.map_field(index, known),
             Command::OpenWithNames => state.open_with_names(player, screen),
             Command::CopyNames => screen.effects.extend(state.names_line().map(SideEffect::Copy)),

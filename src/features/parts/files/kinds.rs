@@ -1,6 +1,7 @@
 //! Detects the kind of a file, and opens it.
 
 use experiment::Session;
+use incident::ClusterLogs;
 use player::{FileChunk, IncomingLog, LearningProgress, SessionSource};
 use scenario::Scenario;
 use trace::Problem;
@@ -18,25 +19,45 @@ impl State {
             player.read_chunk(part);
             return self.read_cluster(part, player, screen);
         }
-        self.cluster = None;
+        self.stop_reading();
         // Check for a progress file (saved learning progress) first. Such a file can contain a program that the learner wrote, and that
         // program could be mistaken for a JSON log.
-        if part.bytes.starts_with(b"raft-progress") {
+        if part.bytes.starts_with(progress::MAGIC) {
             screen.close_dialog(player);
             return screen.effects.push(SideEffect::UseStorage(progress::load, progress::text_of(part)));
         }
-        let name = short(&part.name);
-        let is_short = part.size <= 2 * Session::MAX_BYTES as u64;
         let text = || scenario::text_of(&part.bytes);
         // Check for a session or a scenario before checking for a log, because a scenario can contain a log.
-        if is_short && text().is_ok_and(|text| Session::is_meant(&text) || Scenario::parse(&text).is_ok()) {
-            return open_file(&name, text(), player, screen);
+        if is_short(part.size)
+            && text().is_ok_and(|text| Session::is_meant(&text) || Scenario::parse(&text).is_ok())
+        {
+            return open_file(&short(&part.name), text(), player, screen);
         }
-        let head = read_head(part);
-        if !has_decisions(&head) && self.open_cluster(std::slice::from_ref(part), &name, player, screen) {
-            return;
+        if part.bytes.len() as u64 == part.size {
+            return self.begin_survey(vec![part.clone()], true, player, screen);
         }
-        let is_read = is_short && part.bytes.len() as u64 == part.size;
+        let head = trace::read(&part.bytes);
+        let is_handled = !has_decisions(&head)
+            && (cluster_logs::refuse_packing(std::slice::from_ref(part), player) || self.begin_cluster(part));
+        if !is_handled {
+            self.open_other(part, head, None, player, screen);
+        }
+    }
+
+    /// Opens a file that is neither a session, nor a valid scenario, nor known to be the log of a cluster. `head` is the file or its
+    /// beginning as a trace, and `logs` is the whole file as the log of a cluster.
+    pub(super) fn open_other(
+        &mut self,
+        part: &FileChunk,
+        head: Result<trace::File, Problem>,
+        logs: Option<ClusterLogs>,
+        player: &mut Player,
+        screen: &mut Screen,
+    ) {
+        let (name, is_short) = (short(&part.name), is_short(part.size));
+        let text = || scenario::text_of(&part.bytes);
+        let is_whole = part.bytes.len() as u64 == part.size;
+        let is_read = is_whole && (is_short || has_decisions(&head));
         let incoming = match head {
             Ok(file) if is_read => IncomingLog::read(vec![(part.name.clone(), file)]),
             Err(Problem::NoEvents { fields, .. }) if is_read && !fields.is_empty() => {
@@ -46,7 +67,9 @@ impl State {
                 if is_short || !scenario::is_text(&part.bytes) =>
             {
                 let may_be_log = is_read && text().is_ok_and(|text| !Scenario::is_meant(&text));
-                if !(may_be_log && cluster_logs::show_errors(part, &name, player, screen)) {
+                // A text in an unknown format is shown as the log of a cluster if it has error messages.
+                let errors = logs.filter(|logs| may_be_log && logs.has_errors());
+                if !errors.is_some_and(|logs| cluster_logs::show(logs, &name, player, screen)) {
                     open_file(&name, text(), player, screen);
                 }
                 return;
@@ -64,9 +87,9 @@ impl State {
     }
 }
 
-/// Tries to parse a file as a trace, to detect its kind. A short file is parsed completely, and a long file only at the beginning.
-pub(super) fn read_head(file: &FileChunk) -> Result<trace::File, Problem> {
-    trace::read(&file.bytes[..file.bytes.len().min(2 * Session::MAX_BYTES)])
+/// Whether a file of this size may be a session or a scenario, also in UTF-16. Such a file comes in one chunk.
+pub(super) fn is_short(size: u64) -> bool {
+    size <= 2 * Session::MAX_BYTES as u64
 }
 
 /// Whether the beginning of a file contains Raft decisions, as the trace of a Raft implementation does. Parsing successfully isn't enough,

@@ -46,6 +46,9 @@ pub(super) fn load(player: &mut Player, file: &str) -> Option<SideEffect> {
     None
 }
 
+/// How a progress file begins.
+pub(super) const MAGIC: &[u8] = b"raft-progress";
+
 /// Decodes a progress file. If the learner has written a lot of code, the file exceeds the size limit of `scenario::text_of`, so this falls
 /// back to lossy UTF-8 decoding.
 pub(super) fn text_of(file: &FileChunk) -> String {

@@ -9,6 +9,8 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::Blob;
 use yew::Callback;
 
+use super::kinds::is_short;
+use super::progress;
 use crate::features::{Command, files};
 use crate::platform::compression::gunzip;
 use crate::platform::when_done;
@@ -50,8 +52,10 @@ pub(super) fn open_all(ChosenFiles { files, on }: ChosenFiles) {
 
 const UNREADABLE: &str = "this browser can't read it. If it is a folder, choose a file in it";
 
-/// A file is read in chunks of this size. Each chunk is processed quickly, and the page stays responsive between chunks.
-const PART_BYTES: f64 = 4e6;
+/// A long file is read in chunks of this size. Each chunk is processed quickly, and the page stays responsive between chunks.
+const PART_BYTES: f64 = 600e3;
+/// The first chunk is smaller, because it is read several times to detect the kind of the file.
+const FIRST_PART_BYTES: f64 = 200e3;
 
 fn open(file: &web_sys::File, on: &Callback<Command>) {
     let file = file.clone();
@@ -60,18 +64,22 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
         let name = file.name();
         let size = file.size();
         let mut from = 0.0;
-        let is_archive = |head: &[u8]| head.ends_with(b"ustar") || head.starts_with(formats::zip::MAGIC);
-        if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_archive(&head)) {
+        let needs_all = |head: Vec<u8>| {
+            let magics: [&[u8]; 3] = [&GZIP, formats::zip::MAGIC, progress::MAGIC];
+            head.ends_with(b"ustar") || magics.iter().any(|magic| head.starts_with(magic))
+        };
+        if read(&file, 0.0, 262.0).await.is_some_and(needs_all) {
             let part = read_whole(&file, IncomingLog::MAX_BYTES).await.map(files::Command::OpenChunk);
             return on.emit(part.map_or_else(refuse, Command::from));
         }
+        let mut length = if is_short(size as u64) { size } else { FIRST_PART_BYTES };
         loop {
-            let Some(bytes) = read(&file, from, PART_BYTES).await else {
+            let Some(bytes) = read(&file, from, length).await else {
                 return on.emit(refuse(UNREADABLE.to_owned()));
             };
             let part = FileChunk { name: name.clone(), size: size as u64, from: from as u64, bytes };
             on.emit(Command::Files(files::Command::OpenChunk(part)));
-            from += PART_BYTES;
+            (from, length) = (from + length, PART_BYTES);
             if size <= from {
                 return;
             }

@@ -1,6 +1,6 @@
 //! The commands of the incident page.
 
-use incident::{ClusterLogs, Millis, RaftGroup};
+use incident::{ClusterLogs, Millis, Naming, RaftGroup};
 
 use super::{OpenIncident, State};
 use crate::effect::Download;
@@ -39,6 +39,8 @@ commands! {
         CopySummary = button("incident-copy", "Copy summary", "Copy the findings as Markdown, for a post-mortem or an issue").always();
         /// Copy a shell command that saves a server's logs to a file.
         CopyCommand(&'static str);
+        /// Stop the analysis of large logs. What was shown before stays.
+        Cancel = button("incident-cancel", "Cancel", "Stop analyzing the logs").always();
         /// Close the logs and discard them.
         Close = button("incident-close", "Close logs", "Forget these logs").always();
     }
@@ -46,6 +48,12 @@ commands! {
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        match (self, cx.state.analysis.is_some()) {
+            (Command::Cancel, is_analyzing) => return Availability::visible_if(is_analyzing),
+            (Command::Take(_), _) | (_, false) => {}
+            // Otherwise a summary could be copied with the real names after *Invent names* was chosen.
+            _ => return Availability::Disabled("The logs are still being analyzed".into()),
+        }
         let Some(open) = &cx.state.open else {
             return Availability::visible_if(matches!(
                 self,
@@ -70,43 +78,35 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
-        let naming = state.naming();
-        let mut show = |logs| {
+        let mut show = |state: &mut State, logs| {
             player.notices.drop_since(0);
             screen.then(look::Command::Show(Scene::Incident));
-            OpenIncident::new(logs, None, naming)
+            state.analyze(Rc::new(logs), None);
         };
-        state.open = match (self, state.open.take()) {
-            (Command::Take(logs), Some(mut open)) if open.logs.goes_with(&logs.0) => {
-                open.logs.join(logs.unpack());
-                show(open.logs)
-            }
-            (Command::Take(logs), _) => show(logs.unpack()),
-            (Command::Example, _) => show(ClusterLogs::example()),
-            (Command::Close, _) => {
+        let shown = state.open.as_ref().map(|open| open.logs.clone());
+        match self {
+            Command::Take(new) => match state.analyzed.take().or(shown).filter(|old| old.goes_with(&new.0)) {
+                Some(old) => {
+                    let mut logs = Rc::unwrap_or_clone(old);
+                    logs.join(new.unpack());
+                    show(state, logs);
+                }
+                None => show(state, new.unpack()),
+            },
+            Command::Example => show(state, ClusterLogs::example()),
+            Command::Cancel => {
+                (state.analysis, state.analyzed) = (None, None);
                 screen.focus(Focus::Turn);
-                None
             }
-            (Command::Group(group), Some(open)) => OpenIncident::new(open.logs, Some(group), naming),
-            (Command::InventNames, Some(mut open)) => {
-                state.invents_names = !state.invents_names;
-                open.incident = Rc::new(open.logs.incident(open.group, state.naming()));
-                open.remedies.clear();
-                Some(open)
+            Command::Close => {
+                state.open = None;
+                screen.focus(Focus::Turn);
             }
-            (Command::CopyCommand(line), open) => {
-                screen.effects.push(SideEffect::Copy(line.to_owned()));
-                open
-            }
-            (Command::CopySummary, Some(open)) => {
-                // With *Invent names* on, the visitor wants to hide the real server names. Quoted log lines contain those names, so leave
-                // the quotes out.
-                let logs = (!state.invents_names).then_some(&open.logs);
-                screen.effects.push(SideEffect::Copy(open.incident.markdown(open.insight, logs)));
-                Some(open)
-            }
-            (command, open) => open.map(|open| command.apply(open, screen)),
-        };
+            Command::Group(group) => shown.into_iter().for_each(|logs| state.analyze(logs, Some(group))),
+            Command::InventNames => state.switch_names(),
+            Command::CopyCommand(line) => screen.effects.push(SideEffect::Copy(line.to_owned())),
+            command => state.open = state.open.take().map(|open| command.apply(open, screen)),
+        }
     }
 }
 
@@ -130,6 +130,12 @@ impl Command {
                 open.remedies = open.incident.remedies(&open.incident.insights[open.insight])
             }
             Command::Prevent => open.remedies.clear(),
+            Command::CopySummary => {
+                // With *Invent names* on, the visitor wants to hide the real server names. Quoted log lines contain those names, so leave
+                // the quotes out.
+                let logs = (open.naming == Naming::Own).then_some(&*open.logs);
+                screen.effects.push(SideEffect::Copy(open.incident.markdown(open.insight, logs)));
+            }
             Command::Save => {
                 let (name, text) =
                     ("raft-incident.svg".to_owned(), open.incident.svg(open.insight, open.window()));

@@ -2,6 +2,7 @@ use player::FileChunk;
 
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
+use crate::features::tests::{finish_work, with_pauses};
 use crate::features::{Page, files, incidents, look};
 
 fn file(folder: &str, name: &str) -> FileChunk {
@@ -36,6 +37,43 @@ fn logs_of_the_same_cluster_are_added_and_those_of_another_one_replace_them() {
     assert_eq!(headline(&page), "No leader for 13.6 s: node-1 and node-3 had stopped.");
     run(&mut page, files::Command::OpenChunk(file("etcd-text-slow-disk", "node-3")));
     assert!(headline(&page).starts_with("The disk of node-3"));
+}
+
+#[test]
+fn files_that_take_several_frames_show_their_progress_and_can_be_canceled() {
+    let files = || ["node-1", "node-2", "node-3"].map(|name| file("etcd-json-quorum-lost", name)).into();
+    for is_canceled in [true, false] {
+        let mut page = page();
+        with_pauses(1, || {
+            run(&mut page, files::Command::OpenFiles(files()));
+            assert_eq!(page.player.percent_of_cluster_log(), Some(0));
+            if is_canceled {
+                run(&mut page, look::Command::Close);
+            }
+            assert_eq!(finish_work(&mut page) == 0, is_canceled);
+        });
+        assert_eq!(page.player.percent_of_cluster_log(), None);
+        if is_canceled {
+            assert_eq!(page.player.scene, Scene::Frame);
+        } else {
+            assert_eq!(headline(&page), "No leader for 13.6 s: node-1 and node-3 had stopped.");
+        }
+    }
+}
+
+#[test]
+fn while_names_are_being_invented_no_summary_can_be_copied_and_canceling_keeps_the_incident() {
+    let mut page = page();
+    run(&mut page, files::Command::OpenChunk(file("etcd-text-slow-disk", "node-3")));
+    for (is_canceled, name) in [(true, "node-3"), (false, "server-")] {
+        with_pauses(1, || run(&mut page, incidents::Command::InventNames));
+        assert_ne!(page.availability(&incidents::Command::CopySummary.into()), Availability::Enabled);
+        if is_canceled {
+            run(&mut page, incidents::Command::Cancel);
+        }
+        finish_work(&mut page);
+        assert!(headline(&page).starts_with(&format!("The disk of {name}")), "{}", headline(&page));
+    }
 }
 
 #[test]

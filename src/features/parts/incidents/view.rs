@@ -31,6 +31,13 @@ pub(crate) fn incident(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
     html! {
         <div class="incident">
             { cx.state.open.as_ref().map_or_else(|| invitation(&cx.view, on), |open| opened(cx, open, on)) }
+            if let Some(analysis) = &cx.state.analysis {
+                <div class="opening" role="alert">
+                    { "Analyzing the logs … " }
+                    <progress max="100" value={analysis.percent().to_string()} aria-hidden="true" />
+                    { button(incidents::Command::Cancel, None, on) }
+                </div>
+            }
         </div>
     }
 }
@@ -73,7 +80,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
     // If the visitor has turned on *Invent names*, the findings use placeholders such as *server-1* to hide the real server names. Quoted
     // log lines would reveal those names, so leave the quotes out.
     let [key_lines, errors] =
-        incident.citations(open.insight, (!cx.state.invents_names).then_some(&open.logs));
+        incident.citations(open.insight, (!cx.state.invents_names).then_some(&*open.logs));
     let read = format!(
         "{} with {}. Lines that mention Raft or an error: {useful}.",
         text::count(files as u64, "file", "files"),
