@@ -26,6 +26,7 @@ use crate::progress::ReviewItem;
 use crate::reading::Attempt;
 
 pub use open::parse_lesson_or_text;
+pub use rehearsal::Rehearsal;
 
 /// The state that is kept when the reader goes from one lesson to another.
 #[derive(Default)]

@@ -108,7 +108,7 @@ pub use explain::spotlight::{
 pub use explain::{belief, decision, harm, knowledge, marks, sight, variables};
 pub use frame::OwnWrites;
 pub use host_requests::{HostRequest, StatementError, read_statement};
-pub use lesson::parse_lesson_or_text;
+pub use lesson::{Rehearsal, parse_lesson_or_text};
 pub use log_sources::LogSources;
 pub use named::pointers::Pointer;
 pub use named::step::link_steps;

@@ -82,6 +82,8 @@ pub(crate) struct OpenScenario {
     pub(crate) text: Rc<str>,
     /// The `# focus` comments in the text, parsed on first use.
     pub(crate) comments: OnceCell<Rc<Comments>>,
+    /// The description in the text, found on first use. Every drawing asks for it, and finding none means reading the whole text.
+    pub(crate) about: OnceCell<String>,
     /// The parsed text. Unlike the running scenario, it includes the solution.
     pub(crate) whole: Option<Rc<Scenario>>,
     /// The line number of each statement in `text`, if the running scenario was parsed from a different text.
@@ -172,7 +174,9 @@ impl Reading {
 
     /// A one-line description of the open scenario; empty if it has none.
     pub fn about(&self) -> &str {
-        self.opened.as_ref().map_or("", |opened| lessons::about(&opened.text))
+        self.opened
+            .as_ref()
+            .map_or("", |opened| opened.about.get_or_init(|| lessons::about(&opened.text).to_owned()))
     }
 }
 

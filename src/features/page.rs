@@ -29,6 +29,7 @@ impl Page {
             features: Features::default(),
             ticks: Default::default(),
             unclaimed_draft: Vec::new(),
+            planning: None,
         };
         let screen = &mut page.screen;
         (screen.panels, screen.tab, screen.allowed) =
@@ -170,11 +171,17 @@ impl Page {
 
     fn tick(&mut self, elapsed_us: u64) {
         let (was_under_way, wanted_frames) = (self.player.is_under_way(), self.wants_frames());
-        let Page { player, screen, features, .. } = self;
+        let Page { player, screen, features, planning, .. } = self;
+        let plan = planning.as_mut().and_then(|go_on| go_on());
+        let is_planned = plan.is_some();
+        if is_planned {
+            (screen.plan, *planning) = (plan, None);
+        }
         player.frame(elapsed_us, &mut |run| features.on_step(run));
         features.each_mut().for_each(|feature| feature.tick(elapsed_us, player, screen));
         self.settle();
         self.screen.redraw = match () {
+            () if is_planned => Redraw::All,
             // During a jump, the moments pass too fast to read, and drawing each one would slow the jump down.
             () if self.player.is_under_way() => Redraw::Played(0),
             // A jump in time or a feature's background work has just ended. There may be no later animation frame to show the result, so
@@ -214,10 +221,10 @@ impl Page {
                 None => {}
             }
         }
-        let Page { player, screen, features, ticks, unclaimed_draft } = self;
+        let Page { player, screen, features, ticks, unclaimed_draft, planning } = self;
         features.each_mut().for_each(|feature| feature.claim_draft(unclaimed_draft));
         player.attach_account();
-        plan::sync(player, screen);
+        plan::sync(player, screen, planning);
         features.each_mut().for_each(|feature| feature.sync(player, screen));
         ticks.update(player, screen);
         let is_decorative =
@@ -257,9 +264,9 @@ impl Page {
         self.player.wants_frames() || self.is_busy()
     }
 
-    /// Whether a feature has work for the next animation frame.
+    /// Whether a feature or the layout plan has work for the next animation frame.
     pub fn is_busy(&self) -> bool {
-        self.features.each().any(Feature::is_busy)
+        self.planning.is_some() || self.features.each().any(Feature::is_busy)
     }
 
     /// The session as text, for links, files and reloads.

@@ -11,46 +11,69 @@ use crate::reading::OpenScenario;
 const MAX_EVENTS: u64 = 30_000;
 const MAX_STOPS: usize = 200;
 
-/// How many more events and steps the rehearsal may process.
-struct Budget {
+/// The work of one slice, in events. Every built-in lesson fits into one slice, so its layout is complete when it is first drawn.
+const SLICE_EVENTS: u64 = 6_000;
+/// Visiting a step takes as long as this many events.
+const EVENTS_PER_STOP: u64 = 100;
+
+/// A scenario that is being played in a hidden player.
+pub struct Rehearsal {
+    understudy: Player,
+    /// The runs that follow the current one. They are known once the main run has ended.
+    asides: Option<std::vec::IntoIter<Scenario>>,
+    /// How many more events and steps the rehearsal may process.
     events: u64,
     stops: usize,
 }
 
 impl Player {
-    /// Plays the open scenario in a hidden player, and calls `visit` at each step and at the end. This includes the steps of the task's
-    /// solution, of the task's replay, and of the runs that show the consequences of wrong answers.
-    pub fn rehearse(&self, visit: &mut dyn FnMut(&Player)) {
-        let Some(whole) = self.whole_scenario() else { return };
+    /// Prepares to play the open scenario in a hidden player. This includes the task's solution, the task's replay, and the runs that show
+    /// the consequences of wrong answers.
+    pub fn rehearsal(&self) -> Option<Rehearsal> {
+        let whole = self.whole_scenario()?;
         let scenario =
             Scenario { setup: self.lesson_run().scenario().setup.clone(), ..Scenario::clone(whole) };
         // Leave out the student's homework attempt. With an attempt, the hidden player would stop at the first unanswered question.
         let opened = self.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
-        let mut budget = Budget { events: MAX_EVENTS, stops: MAX_STOPS };
         let mut understudy = Player::new(scenario.setup.clone());
         understudy.begin_full_scenario(scenario, opened);
-        understudy.visit_stops(&mut budget, visit);
-        for aside in understudy.run.asides() {
-            if let Some(run) = Experiment::at_first_step(aside).filter(|_| budget.events > 0) {
-                understudy.run = run;
-                understudy.visit_stops(&mut budget, visit);
-            }
-        }
+        Some(Rehearsal { understudy, asides: None, events: MAX_EVENTS, stops: MAX_STOPS })
     }
 
-    fn visit_stops(&mut self, budget: &mut Budget, visit: &mut dyn FnMut(&Player)) {
-        loop {
-            if let Some((first, last)) = self.first_stop_here().zip(self.last_stop()) {
-                for index in (first..=last).take(budget.stops) {
-                    budget.stops -= 1;
-                    self.select_stop(index);
-                    visit(self);
+    /// Plays the whole [`Player::rehearsal`] at once.
+    pub fn rehearse(&self, visit: &mut dyn FnMut(&Player)) {
+        let Some(mut rehearsal) = self.rehearsal() else { return };
+        while !rehearsal.go_on(visit) {}
+    }
+}
+
+impl Rehearsal {
+    /// Plays for as long as suits one animation frame, and calls `visit` at each step and at the end of each run. Returns whether the
+    /// rehearsal has ended.
+    pub fn go_on(&mut self, visit: &mut dyn FnMut(&Player)) -> bool {
+        let player = &mut self.understudy;
+        let mut work = 0;
+        while work < SLICE_EVENTS {
+            if let Some(first) = player.first_stop_here()
+                && let Some(last) = player.last_stop()
+            {
+                for index in (first..=last).take(self.stops) {
+                    (self.stops, work) = (self.stops - 1, work + EVENTS_PER_STOP);
+                    player.select_stop(index);
+                    visit(player);
                 }
             }
-            if self.is_over() || budget.events == 0 || budget.stops == 0 || !self.run.step() {
-                return visit(self);
+            if !player.is_over() && self.events > 0 && self.stops > 0 && player.run.step() {
+                (self.events, work) = (self.events - 1, work + 1);
+                continue;
             }
-            budget.events -= 1;
+            visit(player);
+            let asides = self.asides.get_or_insert_with(|| player.run.asides().into_iter());
+            match asides.find_map(Experiment::at_first_step).filter(|_| self.events > 0) {
+                Some(run) => player.run = run,
+                None => return true,
+            }
         }
+        false
     }
 }

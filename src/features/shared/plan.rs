@@ -8,7 +8,7 @@ use raft::{ClientId, ServerSet, Term};
 use scenario::Scenario;
 
 /// The space that one scenario needs for its picture and its text.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Plan {
     /// The scenario that this plan was computed for.
     pub(crate) scenario: Rc<Scenario>,
