@@ -53,6 +53,10 @@ const DROP = {
 /** Pastes a text into a field. Playwright's `fill` would type it, which takes Chromium far longer for many lines. */
 const paste = (field, text) =>
   field.evaluate((field, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    field.select();
+    if (!field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true, composed: true }))) return;
     field.value = text;
     field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true, inputType: "insertFromPaste" }));
   }, text);
@@ -63,6 +67,13 @@ async function openOwnLesson(page, { text }) {
   await openLesson(page, text);
   await holds(page, ({ scenario }) => scenario);
 }
+
+const FIGURE = {
+  ...LESSON,
+  prepare: (page, input) => openOwnLesson(page, input).then(() => page.locator(".app").press("s")),
+  act: (page) => page.locator('dialog [data-control="make-figure"]').click(),
+  shown: ".figure-steps > li:last-child .still-picture, .figure-editor .error",
+};
 
 const SCENARIO = { usual: 10, unit: "minutes", input: inputs.scenario, path: FREE_PLAY };
 
@@ -132,17 +143,20 @@ export const PAGE_FEATURES = {
     shown: "#state",
     says: /[\d,]+ codes|Can't/,
   },
-  figure: {
-    ...LESSON,
-    prepare: (page, input) => openOwnLesson(page, input).then(() => page.locator(".app").press("s")),
-    act: (page) => page.locator('dialog [data-control="make-figure"]').click(),
-    shown: ".figure-steps, .notice",
-  },
-  "figure-of-run": {
+  figure: FIGURE,
+  // The large input is the longest figure that is allowed.
+  "figure-longest": { ...FIGURE, usual: 2.6, input: (dice, steps) => inputs.lesson(dice, Math.round(steps)) },
+  "figure-of-run": { ...FIGURE, ...LONG_RUN, prepare: (page, input) => playLong(page, input).then(() => shareLink(page)) },
+  "figure-edit": {
     ...LONG_RUN,
-    prepare: (page, input) => playLong(page, input).then(() => shareLink(page)),
-    act: (page) => page.locator('dialog [data-control="make-figure"]').click(),
-    shown: ".figure-steps, .notice",
+    async prepare(page, input) {
+      await playLong(page, input);
+      await shareLink(page);
+      await FIGURE.act(page);
+      await control(page, "figure-remove").first().waitFor();
+    },
+    act: (page) => page.locator('[data-control="figure-remove"]').nth(1).click(),
+    shown: '[data-control="figure-undo"]',
   },
   print: {
     ...LESSON,
