@@ -106,6 +106,7 @@ test("a long ping is read whole, but its lines are folded so that the browser ne
   await page.getByRole("button", { name: "Clear the field" }).click();
   assert.deepEqual([await field.inputValue(), await page.locator(".plan-folded").count()], ["", 0]);
   await control(page, "plan-restore").click();
-  await says(page, "This field also has 1,001 pasted lines.");
+  await says(page, "This field also has 1,000 pasted lines.");
+  assert.match(await field.inputValue(), /^rtt min/);
   assert.deepEqual(errors, []);
 });
