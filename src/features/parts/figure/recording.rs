@@ -36,7 +36,8 @@ const TOO_LONG: &str =
 
 /// A replayable copy of a run, with the moments in it that are worth showing.
 pub(super) struct Recording {
-    player: Player,
+    /// The players are boxed, because an unoptimized `async` function copies its values many times, and these would overflow the stack.
+    player: Box<Player>,
     /// The scenario that was played. In free play, the scenario has no lines.
     pub(super) source: Scenario,
     /// The name of the `source` scenario, if it is a lesson.
@@ -115,15 +116,15 @@ pub(super) struct Change {
 pub(super) struct Original {
     /// The run to record. A lesson is recorded as its author wrote it: the lesson's solution is included, and the visitor's actions are
     /// ignored.
-    reader: Player,
+    reader: Box<Player>,
     /// The run as the visitor sees it.
-    author: Player,
+    author: Box<Player>,
     lesson: Option<&'static str>,
 }
 
 impl Original {
     pub(super) fn of(player: &Player) -> Result<Original, &'static str> {
-        let [mut reader, mut author] = [(); 2].map(|()| Player::new(sim::Setup::default()));
+        let [mut reader, mut author] = [(); 2].map(|()| Box::new(Player::new(sim::Setup::default())));
         author.begin_like(player);
         if let Some((lesson, whole)) = player.current_lesson().zip(player.whole_scenario()) {
             reader.open_lesson(lesson);
@@ -166,7 +167,7 @@ impl Recording {
         let mut capture = |reader: &Player| has_own_pictures.then(|| Still::of(reader, None, &places));
         let stops = play_scenario(&mut reader, &mut capture, slice).await?;
         let questions = reader.run.director().questions().collect();
-        let (source_end, mut run) = (reader.run.moment(), reader.run);
+        let (source_end, run) = (reader.run.moment(), &mut reader.run);
         let actions = run.history().actions(run.branch().id()).map_err(|_| TOO_LONG)?;
         let last = actions.last().map_or(source_end, |timed| timed.moment.max(source_end));
         let _ = run.set_out(Destination::Time(last.at + MAX_AFTERMATH));
@@ -177,12 +178,7 @@ impl Recording {
             return Err(TOO_LONG);
         }
         let source = run.scenario().clone();
-        let mut player = Player::new(source.setup.clone());
-        let mut copy = Experiment::new(Scenario::new(None, source.setup.clone(), names(&source)))
-            .map_err(|_| TOO_LONG)?;
-        copy.attach(Box::new(Account::complete()));
-        copy.prepare_for_many_seeks();
-        player.begin(copy);
+        let player = player_for(&source)?;
         let opening = player.run.moment();
         let mut recording = Recording {
             player,
@@ -388,6 +384,17 @@ impl Recording {
             }
         }
     }
+}
+
+/// A player at the start of the scenario's cluster, without the scenario's actions.
+fn player_for(source: &Scenario) -> Result<Box<Player>, &'static str> {
+    let mut player = Box::new(Player::new(source.setup.clone()));
+    let mut copy =
+        Experiment::new(Scenario::new(None, source.setup.clone(), names(source))).map_err(|_| TOO_LONG)?;
+    copy.attach(Box::new(Account::complete()));
+    copy.prepare_for_many_seeks();
+    player.begin(copy);
+    Ok(player)
 }
 
 /// Whether the latest simulation step belongs on the figure editor's timeline. That is the case if the *Step* button would stop there, or
