@@ -18,6 +18,7 @@ async function makeFigure(page) {
 
 async function askOwnQuestion(page) {
   await makeFigure(page);
+  await appears(page, page.locator(".figure-steps"));
   if (!(await page.getByLabel("Why is that right?").count())) await control(page, "figure-ask-own").click();
 }
 
@@ -28,7 +29,7 @@ const EDITORS = [
   { sources: [], path: "tools/catch/", reach: (page) => control(page, "catch-all").click() },
   { sources: ["src/features/parts/exam/editor.rs"], path: "exam/" },
   { sources: [], path: "?logs=1,1,2" },
-  { sources: ["src/features/parts/plan/form.rs"], path: "cluster/plan/" },
+  { sources: ["src/features/parts/plan/long_text.rs"], path: "cluster/plan/" },
   { sources: [], path: "?plan=product:k3s" },
   { sources: ["src/features/parts/figure/view.rs"], path: "learn/election-first/", reach: makeFigure },
   { sources: ["src/features/parts/figure/view/controls.rs"], path: "learn/election-first/", reach: askOwnQuestion },

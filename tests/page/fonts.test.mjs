@@ -69,9 +69,10 @@ for (const path of ["playground/", "write/"]) {
     await idle(page);
     await hasFonts(page);
     await drawn(page);
+    // This comes first, because DevTools requests each frame again to read its styles, and the sandbox's frame may log that as an error.
+    assert.deepEqual(errors, []);
     assert.match(await fontsOf(visit, inPlayground(path === "write/" ? ".left h2" : ".headline")), /Charis/);
     assert.match(await fontsOf(visit, inPlayground(path === "write/" ? ".instruction" : ".detail")), /Inter/);
-    assert.deepEqual(errors, []);
   });
 }
 
