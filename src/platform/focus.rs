@@ -245,7 +245,8 @@ pub(crate) fn scroll_to_line(text: &HtmlTextAreaElement, line: u32) {
     let drawn = format!(".drawn > :nth-child({})", if is_long { 1 } else { line });
     let Some(drawn) = find::<HtmlElement>(&editor, &drawn) else { return };
     let above = if is_long { (line as i32 - 1) * drawn.offset_height() } else { 0 };
-    let (top, height) = (above + drawn.offset_top(), text.client_height());
+    let top = above + drawn.offset_top();
+    let height = text.client_height();
     let is_in_sight = (text.scroll_top()..text.scroll_top() + height - drawn.offset_height()).contains(&top);
     if !is_in_sight {
         text.set_scroll_top(top - height / 3);

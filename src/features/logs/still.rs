@@ -170,7 +170,8 @@ impl StillLogs {
             u8::from(steps.iter().any(|step| step.argument.as_ref().and_then(subject::reach).is_some())),
         );
         let draw = |index: &usize| {
-            let (step, rows) = (steps[*index], &tables[*index]);
+            let step = steps[*index];
+            let rows = &tables[*index];
             let cuts = if is_alone { step.cuts() } else { Vec::new() };
             let lines = |row: &Rc<Row>| {
                 [

@@ -38,7 +38,8 @@ fn make(player: &Player) -> Option<(Plan, Option<Planning>)> {
     if player.is_review() {
         text.needed = text.wanted;
     }
-    let (stage, logs) = (StagePlan::default(), LogsPlan::default());
+    let stage = StagePlan::default();
+    let logs = LogsPlan::default();
     let mut plan = Plan { text, desk: lesson::desk::kind(player), scenario, stage, logs };
     let mut rehearsal = player.rehearsal()?;
     if rehearse(&mut rehearsal, &mut plan) {

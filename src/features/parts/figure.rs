@@ -104,7 +104,8 @@ impl Feature for State {
                 "A figure can have at most 26 steps, and this scenario has more. Share it as a link instead.",
             )));
         } else if self.editor.is_none() && self.opening.is_none() {
-            let (original, draft) = (Original::of(player), self.draft.clone());
+            let original = Original::of(player);
+            let draft = self.draft.clone();
             let has_frozen = std::mem::take(&mut self.has_frozen);
             self.opening =
                 Some(Job::new(async move |slice| Editor::open(original?, &draft, has_frozen, slice).await));

@@ -56,7 +56,8 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
     let hidden = use_state_eq(|| 0);
     let (above, drawn) = if is_long { (*hidden, LINES_IN_SIGHT) } else { (0, lines) };
     let follow = {
-        let (node, hidden) = (node.clone(), hidden.setter());
+        let node = node.clone();
+        let hidden = hidden.setter();
         move || {
             node.cast().into_iter().for_each(|text| hidden.set(scroll_copy(&text, is_long.then_some(lines))))
         }
@@ -85,7 +86,8 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
 /// has to leave out at the top.
 fn scroll_copy(text: &HtmlTextAreaElement, lines: Option<usize>) -> usize {
     let Some(copy) = text.previous_element_sibling() else { return 0 };
-    let (mut top, mut hidden) = (i64::from(text.scroll_top()), 0);
+    let mut top = i64::from(text.scroll_top());
+    let mut hidden = 0;
     if let Some(lines) = lines.map(|lines| lines as i64) {
         let height = i64::from(text.scroll_height() - PADDING_PX).max(1);
         // The line above the first one in sight may reach into the padding.

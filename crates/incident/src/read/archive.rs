@@ -85,7 +85,8 @@ impl<F: AsyncFn(u64)> Unpacker<'_, F> {
     }
 
     async fn packed(&mut self, name: &str, decoder: &mut dyn Read, place: Place) {
-        let (mut content, mut decoder) = (Vec::new(), decoder.take(self.room));
+        let mut content = Vec::new();
+        let mut decoder = decoder.take(self.room);
         let result = loop {
             match decoder.by_ref().take(PIECE_BYTES as u64).read_to_end(&mut content) {
                 Ok(PIECE_BYTES) => (self.pause)(place.from).await,

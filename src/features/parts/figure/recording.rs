@@ -167,7 +167,8 @@ impl Recording {
         let mut capture = |reader: &Player| has_own_pictures.then(|| Still::of(reader, None, &places));
         let stops = play_scenario(&mut reader, &mut capture, slice).await?;
         let questions = reader.run.director().questions().collect();
-        let (source_end, run) = (reader.run.moment(), &mut reader.run);
+        let source_end = reader.run.moment();
+        let run = &mut reader.run;
         let actions = run.history().actions(run.branch().id()).map_err(|_| TOO_LONG)?;
         let last = actions.last().map_or(source_end, |timed| timed.moment.max(source_end));
         let _ = run.set_out(Destination::Time(last.at + MAX_AFTERMATH));

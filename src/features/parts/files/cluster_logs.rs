@@ -53,7 +53,9 @@ impl State {
         logs.begin(&first.name);
         logs.push(&first.bytes, false);
         let is_known = !logs.groups().is_empty();
-        let (name, read, size) = (first.name.clone(), first.bytes.len() as u64, first.size);
+        let name = first.name.clone();
+        let read = first.bytes.len() as u64;
+        let size = first.size;
         self.cluster = Some(PartlyRead { logs, name, read, size });
         is_known
     }

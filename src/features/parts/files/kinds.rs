@@ -54,7 +54,8 @@ impl State {
         player: &mut Player,
         screen: &mut Screen,
     ) {
-        let (name, is_short) = (short(&part.name), is_short(part.size));
+        let name = short(&part.name);
+        let is_short = is_short(part.size);
         let text = || scenario::text_of(&part.bytes);
         let is_whole = part.bytes.len() as u64 == part.size;
         let is_read = is_whole && (is_short || has_decisions(&head));

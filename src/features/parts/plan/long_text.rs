@@ -54,7 +54,8 @@ fn with_long_paste(event: &Event) -> Option<String> {
     let pasted = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text/plain").ok()?;
     let area: HtmlTextAreaElement = event.target_dyn_into().filter(|_| MAX_SHOWN_BYTES < pasted.len())?;
     let old: Vec<u16> = area.value().encode_utf16().collect();
-    let (start, end) = (area.selection_start().ok()?? as usize, area.selection_end().ok()?? as usize);
+    let start = area.selection_start().ok()?? as usize;
+    let end = area.selection_end().ok()?? as usize;
     let [before, after] = [old.get(..start)?, old.get(end..)?].map(String::from_utf16_lossy);
     event.prevent_default();
     // A text area has only one kind of line break.

@@ -43,7 +43,8 @@ fn after_any_edits_the_cards_are_those_of_an_editor_that_opens_anew() {
     let mut page = lost_write(100);
     let mut dice = Dice::new(1);
     for round in 0..12 {
-        let (steps, changes) = (editor(&mut page).facts.len(), editor(&mut page).recording.changes.len());
+        let steps = editor(&mut page).facts.len();
+        let changes = editor(&mut page).recording.changes.len();
         let step = dice.below(steps as u64) as usize;
         let edit = match round % 4 {
             0 => Do::AddAt(dice.below(changes as u64) as usize),
