@@ -24,8 +24,8 @@ pub(super) fn folded_lines(state: &State, field: FormField, on: &Callback<Comman
     html! {
         if lines > 0 {
             <p class="plan-folded">
-                { format!("This field also has {} pasted {}.", text::thousands(lines), if lines == 1 { "line" } else { "lines" }) }
-                <button type="button" data-control="plan-clear" onclick={click(Do::Clear(field), on)}>{ "Clear the field" }</button>
+                { format!("The planner uses your {} pasted {}, but that is too much text to show here.", text::thousands(lines), if lines == 1 { "line" } else { "lines" }) }
+                <button type="button" data-control="plan-clear" onclick={click(Do::Clear(field), on)}>{ "Clear all text" }</button>
             </p>
         }
     }
