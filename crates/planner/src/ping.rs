@@ -16,17 +16,24 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
     // The first line of a ping whose summary hasn't come yet, and the first line without any time.
     let (mut unfinished, mut foreign) = (None, None);
     let mut has_summary = false;
+    // The latest reply up to its first `=`, such as `64 bytes from db1: icmp_seq=`.
+    let mut reply_start = None;
     let no_summary = |line| format!("the ping in {} has no summary. {ADVICE}", quoted(line));
     for numbered @ (_, line) in lines(text) {
         let line = line.trim_end();
-        // A long ping has thousands of replies, and searching each for a list of times would be slow.
-        let may_be_list = !line.contains("icmp_seq") && !line.contains("TTL=");
+        // A long ping has thousands of replies. They change nothing after the first one, and reading each would block the page.
+        if unfinished.is_some()
+            && reply_start.is_some_and(|start| line.starts_with(start))
+            && !line.contains('/')
+        {
+            continue;
+        }
         if let Some(average) = average(line) {
             all.push(average);
             (unfinished, has_summary) = (None, true);
-        } else if may_be_list && let Some(times) = bare_times(line) {
+        } else if let Some(times) = bare_times(line) {
             all.extend(times?);
-        } else if may_be_list && let Some(times) = loose::times(line) {
+        } else if let Some(times) = loose::times(line) {
             for loose in times {
                 let time = micros(&loose.plain).unwrap_or(u64::MAX);
                 all.push(time);
@@ -48,6 +55,7 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
             foreign = foreign.or(Some(numbered));
         } else if line.contains(':') && line.contains(['=', '<']) {
             // A single reply.
+            reply_start = line.split_inclusive('=').next();
             unfinished = unfinished.or(Some((numbered, false)));
         } else {
             return Err(format!("{} is not understood. {ADVICE}", quoted(numbered)));
