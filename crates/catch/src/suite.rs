@@ -45,6 +45,11 @@ impl Suite {
     /// Reads a text, and plays each scenario on correct Raft.
     #[must_use]
     pub fn read(text: &str) -> Suite {
+        Suite { tests: Suite::tests_in(text).collect() }
+    }
+
+    /// The tests in a text. Each is only parsed and played when the iterator reaches it.
+    pub fn tests_in(text: &str) -> impl Iterator<Item = Test> + use<> {
         let mut parts: Vec<(u32, String)> = Vec::new();
         for (number, line) in (1..).zip(text.lines()) {
             let is_title = line.split_whitespace().next() == Some("title");
@@ -57,7 +62,7 @@ impl Suite {
             *part += &format!("{line}\n");
         }
         let tests = parts.into_iter().take(Suite::MOST_TESTS + 1).enumerate();
-        Suite { tests: tests.map(|(index, (line, text))| Test::read(line, text, index)).collect() }
+        tests.map(|(index, (line, text))| Test::read(line, text, index))
     }
 
     /// The first scenario that catches a flaw.

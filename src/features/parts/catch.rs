@@ -60,7 +60,7 @@ impl Feature for State {
     }
 
     fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
-        self.check_next_flaw();
+        self.continue_check();
     }
 
     fn is_busy(&self) -> bool {

@@ -205,7 +205,7 @@ mod tests {
         update(&mut page, Command::OpenAll);
         update(&mut page, Command::Check);
         while page.state::<State>().is_checking() {
-            page.state_mut::<State>().check_next_flaw();
+            page.state_mut::<State>().continue_check();
         }
         let checked = page.state::<State>().checked.as_ref().expect("it was checked");
         assert!(checked.found.iter().all(|(_, by)| by.is_some()), "together, they catch all flaws");

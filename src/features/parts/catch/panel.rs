@@ -206,7 +206,7 @@ fn all(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 
 fn suite_results(
     cx: &FeatureContext<State>,
-    SuiteCheck { suite, found }: &SuiteCheck,
+    SuiteCheck { suite, found, .. }: &SuiteCheck,
     on: &Callback<Command>,
 ) -> Html {
     let caught = found.iter().filter(|(_, by)| by.is_some()).count();

@@ -1,6 +1,6 @@
 //! The visitor's test suite: a single text with several tests, which is checked against every flaw.
 
-use catch::{Level, Suite};
+use catch::{Level, Suite, Test};
 use homework::{Code, Number};
 
 use super::{Open, State};
@@ -18,6 +18,8 @@ expect S1 leads
 /// The visitor's test suite, and which of the flaws (deliberate bugs) it catches.
 pub(super) struct SuiteCheck {
     pub(super) suite: Suite,
+    /// The tests that have yet to run on correct Raft, and to join the suite.
+    unread: Box<dyn Iterator<Item = Test>>,
     /// The levels checked so far. Each level has one flaw (a deliberate bug), and is paired with the index of the first test that catches
     /// the flaw, if any.
     pub(super) found: Vec<(Level, Option<usize>)>,
@@ -29,18 +31,20 @@ impl State {
         self.checked.as_ref().is_some_and(|checked| checked.found.len() < Level::all().count())
     }
 
-    /// Runs the test suite against the next flaw. Checking only one flaw per animation frame keeps the page responsive.
-    pub(super) fn check_next_flaw(&mut self) {
-        let Some(SuiteCheck { suite, found }) = &mut self.checked else { return };
-        if let Some(level) = Level::all().nth(found.len()) {
+    /// Runs the next test on correct Raft, or else the whole suite against the next flaw. That is the work of one animation frame.
+    pub(super) fn continue_check(&mut self) {
+        let Some(SuiteCheck { suite, unread, found }) = &mut self.checked else { return };
+        if let Some(test) = unread.next() {
+            suite.tests.push(test);
+        } else if let Some(level) = Level::all().nth(found.len()) {
             found.push((level, suite.tests.iter().position(|test| test.catches(level.flaw))));
         }
     }
 
     pub(super) fn check_tests(&mut self, player: &Player, screen: &mut Screen) {
         screen.save_progress();
-        self.checked =
-            Some(SuiteCheck { suite: Suite::read(&self.test_text(player, screen)), found: Vec::new() });
+        let unread = Box::new(Suite::tests_in(&self.test_text(player, screen)));
+        self.checked = Some(SuiteCheck { suite: Suite { tests: Vec::new() }, unread, found: Vec::new() });
     }
 
     /// The completion code, a string that a student submits as proof of the homework. It is only available once the test suite has run
