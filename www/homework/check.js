@@ -42,6 +42,12 @@ function cancel() {
 /** @param {number} done @param {number} all */
 const showProgress = (done, all) => Object.assign(byId("progress"), { max: all, value: done });
 
+/** Lays the page out, and ends the task. Both tables together would block the page for too long. */
+function layOut() {
+  document.body.getBoundingClientRect();
+  return new Promise((resolve) => setTimeout(resolve));
+}
+
 /** Checks the codes in a table, and shows the results. @param {Table} table */
 async function check(table) {
   cancel();
@@ -70,10 +76,13 @@ async function check(table) {
     byId("summary").replaceChildren(...summaryLines.map(summaryLine));
     showGrades(grades);
     byId("completeness").textContent = completeness;
-    codesTable.fill(results);
+    codesTable.fill([[]]);
     byId("download").href = URL.createObjectURL(new Blob([BYTE_ORDER_MARK, csvLines.join("\r\n")], { type: "text/csv" }));
     byId("results").hidden = !results[1];
     byId("warning").textContent = warning;
+    await layOut();
+    signal.throwIfAborted();
+    codesTable.fill(results);
     if (results[1]) showStatus(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
     else showError(`There are no codes in ${file ?? "this text"}.`);
   } catch (error) {
