@@ -241,7 +241,7 @@ pub(crate) fn put_into_text(root: &HtmlElement, line: u32, from: u32, until: u32
 pub(crate) fn scroll_to_line(text: &HtmlTextAreaElement, line: u32) {
     let Some(editor) = text.parent_element() else { return };
     // The copy of a long text has only the lines in sight, and they all have the same height.
-    let is_long = editor.has_attribute("data-lines");
+    let is_long = editor.has_attribute("data-long");
     let drawn = format!(".drawn > :nth-child({})", if is_long { 1 } else { line });
     let Some(drawn) = find::<HtmlElement>(&editor, &drawn) else { return };
     let above = if is_long { (line as i32 - 1) * drawn.offset_height() } else { 0 };

@@ -16,8 +16,8 @@ const MAX_EVENTS: u64 = 30_000;
 pub fn focus_warnings(text: &str) -> Vec<Failure> {
     let comments = Comments::parse(text);
     let mut checker = Checker { comments: &comments, warnings: comments.warnings(), events: 0 };
-    if let Ok(scenario) = Scenario::parse(text)
-        && !comments.of_steps.is_empty()
+    if !comments.of_steps.is_empty()
+        && let Ok(scenario) = Scenario::parse(text)
     {
         checker.check_all(scenario);
     }

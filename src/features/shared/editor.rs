@@ -15,9 +15,6 @@ const MAX_WRAPPED_LINES: usize = 500;
 /// How many lines of such a text are drawn. They fill a 4K screen.
 const LINES_IN_SIGHT: usize = 120;
 
-/// The padding above and below a long text together, as in `www/styles/tools.css`.
-const PADDING_PX: i32 = 8;
-
 /// The errors that the parser has found.
 pub(crate) fn text_errors(errors: &[ScenarioError]) -> Vec<TextError> {
     errors.iter().map(|error| (error.line, error.column, error.message())).collect()
@@ -58,9 +55,7 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
     let follow = {
         let node = node.clone();
         let hidden = hidden.setter();
-        move || {
-            node.cast().into_iter().for_each(|text| hidden.set(scroll_copy(&text, is_long.then_some(lines))))
-        }
+        move || node.cast().into_iter().for_each(|text| hidden.set(scroll_copy(&text, is_long)))
     };
     // Another number of lines may have scrolled the text area without an event.
     use_effect_with(is_long.then_some(lines), {
@@ -69,7 +64,7 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
     });
     let has_errors = errors.iter().any(|(_, column, _)| *column > 0);
     html! {
-        <div class="editor" data-lines={is_long.then(|| lines.to_string())}>
+        <div class="editor" data-long={is_long.then_some("")}>
             <div class="drawn" aria-hidden="true" ~style={style(format!("counter-reset:line {above}"))}>
                 for (number, line) in (1..).zip(text.split('\n')).skip(above).take(drawn) {
                     { draw(line, errors.iter().find(|(at, ..)| *at == number), *under_way == Some(number)) }
@@ -82,20 +77,19 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
     }
 }
 
-/// Scrolls the highlighted copy to where the text area is. For a long text, pass its number of `lines`. Returns how many lines the copy
-/// has to leave out at the top.
-fn scroll_copy(text: &HtmlTextAreaElement, lines: Option<usize>) -> usize {
+/// Scrolls the highlighted copy to where the text area is. Returns how many lines the copy of a long text has to leave out at the top.
+fn scroll_copy(text: &HtmlTextAreaElement, is_long: bool) -> usize {
     let Some(copy) = text.previous_element_sibling() else { return 0 };
-    let mut top = i64::from(text.scroll_top());
+    let mut top = text.scroll_top();
     let mut hidden = 0;
-    if let Some(lines) = lines.map(|lines| lines as i64) {
-        let height = i64::from(text.scroll_height() - PADDING_PX).max(1);
+    if is_long {
+        let line_height = copy.first_element_child().map_or(0, |line| line.client_height()).max(1);
         // The line above the first one in sight may reach into the padding.
-        hidden = (top * lines / height - 1).max(0);
-        top -= (hidden * height + lines / 2) / lines;
+        hidden = (top / line_height - 1).max(0);
+        top -= hidden * line_height;
         copy.set_scroll_left(text.scroll_left());
     }
-    copy.set_scroll_top(top as i32);
+    copy.set_scroll_top(top);
     hidden as usize
 }
 

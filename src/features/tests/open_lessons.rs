@@ -267,6 +267,15 @@ fn typed_text_is_never_lost() {
 }
 
 #[test]
+fn a_long_text_is_checked_in_the_next_frame() {
+    let mut page = page("scenario=election-first");
+    act(&mut page, scenarios::Command::Type("wait 1ms\n".repeat(3_000) + "crahs S1"));
+    assert_eq!(page.state::<scenarios::State>().errors(), []);
+    frames(&mut page, 1);
+    assert_eq!(page.state::<scenarios::State>().errors()[0].line, 3_001);
+}
+
+#[test]
 fn a_text_with_errors_is_not_run_and_not_lost() {
     let mut page = page("scenario=election-first");
     let digest = page.player.world().digest();

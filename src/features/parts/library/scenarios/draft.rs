@@ -33,6 +33,9 @@ const INITIAL_LINES: [&str; 4] = translatable([
     "The others elect a new leader.",
 ]);
 
+/// A longer text is checked in the next frame, because the browser already takes long to lay it out.
+const MAX_BYTES_CHECKED_AT_ONCE: usize = 20_000;
+
 /// Errors are announced to screen readers after the visitor has stopped typing for this long.
 const ANNOUNCE_DELAY_US: u64 = 1_000_000;
 
@@ -89,17 +92,30 @@ impl State {
     }
 
     fn show_draft(&mut self, player: &Player, screen: &Screen) {
-        let text = screen.drafts.text(EDITOR).filter(|text| **text != *original_text(player));
-        self.errors = match text.map(Scenario::parse) {
-            Some(Err(errors)) => errors.0,
-            _ => Vec::new(),
-        };
-        self.edited = text.map(Rc::from);
+        self.take_draft(player, screen);
+        self.check_errors();
+    }
+
+    fn take_draft(&mut self, player: &Player, screen: &Screen) {
+        self.edited =
+            screen.drafts.text(EDITOR).filter(|text| **text != *original_text(player)).map(Rc::from);
+        self.is_unchecked = true;
+    }
+
+    /// Finds the errors in the edited text, if it has changed.
+    pub(super) fn check_errors(&mut self) {
+        if std::mem::take(&mut self.is_unchecked) {
+            let errors = self.edited.as_deref().and_then(|text| Scenario::parse(text).err());
+            self.errors = errors.map(|errors| errors.0).unwrap_or_default();
+        }
     }
 
     pub(super) fn type_text(&mut self, text: &str, player: &Player, screen: &mut Screen) {
         screen.drafts.write(EDITOR, text);
-        self.show_draft(player, screen);
+        self.take_draft(player, screen);
+        if text.len() <= MAX_BYTES_CHECKED_AT_ONCE {
+            self.check_errors();
+        }
         self.typed_us = Some(0);
     }
 
