@@ -15,10 +15,14 @@ use crate::platform::{document, window};
 pub(crate) enum Wakeup {
     /// The next animation frame.
     Frame,
+    /// A task just after the next animation frame. Long work and the layout of its result then don't add up to one long task.
+    AfterFrame,
     /// The first animation frame after this many microseconds. Until then, the browser runs the animations without the wasm code.
     Rest(u64),
     /// A timer, for work that must finish while the page is hidden.
     Timer,
+    /// The task of `AfterFrame`, once the frame has come.
+    Task,
 }
 
 /// Calls the frame callback repeatedly, but only while updates are needed.
@@ -26,6 +30,8 @@ pub(crate) struct Frames {
     callback: Rc<Closure<dyn Fn(f64)>>,
     /// The timer callback that ends a `Wakeup::Rest` by requesting an animation frame.
     wake: Closure<dyn Fn()>,
+    /// The animation frame's callback for `Wakeup::AfterFrame`.
+    defer: Closure<dyn Fn(f64)>,
     /// The pending wakeup, with the browser's handle for canceling it.
     pending: Rc<Cell<Option<(Wakeup, i32)>>>,
     /// The time of the latest frame, in microseconds on the document timeline.
@@ -48,8 +54,10 @@ impl Frames {
             frame(elapsed);
         }));
         let (rested, next) = (Rc::clone(&pending), Rc::clone(&callback));
-        let wake = Closure::new(move || rested.set(request(Wakeup::Frame, function(&next))));
-        Frames { callback, wake, pending, last_us }
+        let wake = Closure::new(move || rested.set(request(Wakeup::Frame, function(&next), 0.0)));
+        let (deferred, next) = (Rc::clone(&pending), Rc::clone(&callback));
+        let defer = Closure::new(move |at_ms| deferred.set(request(Wakeup::Task, function(&next), at_ms)));
+        Frames { callback, wake, defer, pending, last_us }
     }
 
     /// The time of the latest frame, in milliseconds on the document timeline. `None` before the first frame and after a pause.
@@ -71,19 +79,24 @@ impl Frames {
         let Some(window) = window() else {
             return;
         };
-        match (self.pending.get(), wanted) {
-            (Some((Wakeup::Frame, _)), Some(Wakeup::Frame | Wakeup::Rest(_))) => return,
-            (Some((Wakeup::Timer, _)), Some(Wakeup::Timer)) => return,
+        let counts_time = wanted.is_some_and(|wakeup| wakeup != Wakeup::Timer);
+        match self.pending.get() {
+            Some((Wakeup::Frame | Wakeup::AfterFrame | Wakeup::Task, _)) if counts_time => return,
+            Some((Wakeup::Timer, _)) if wanted == Some(Wakeup::Timer) => return,
             // This only fails if there is no such frame, which is fine.
-            (Some((Wakeup::Frame, number)), _) => _ = window.cancel_animation_frame(number),
-            (Some((_, number)), _) => window.clear_timeout_with_handle(number),
-            (None, _) => {}
+            Some((Wakeup::Frame | Wakeup::AfterFrame, number)) => _ = window.cancel_animation_frame(number),
+            Some((_, number)) => window.clear_timeout_with_handle(number),
+            None => {}
         }
-        self.pending.set(wanted.and_then(|wakeup| match wakeup {
-            Wakeup::Rest(_) => request(wakeup, self.wake.as_ref().unchecked_ref()),
-            Wakeup::Frame | Wakeup::Timer => request(wakeup, function(&self.callback)),
+        self.pending.set(wanted.and_then(|wakeup| {
+            let call = match wakeup {
+                Wakeup::Rest(_) => self.wake.as_ref().unchecked_ref(),
+                Wakeup::AfterFrame => function(&self.defer),
+                _ => function(&self.callback),
+            };
+            request(wakeup, call, 0.0)
         }));
-        if !matches!(wanted, Some(Wakeup::Frame | Wakeup::Rest(_))) {
+        if !counts_time {
             // Forget the latest frame's time, so that the pause until the next frame doesn't count as elapsed time.
             self.last_us.set(None);
         }
@@ -94,17 +107,17 @@ fn function(callback: &Closure<dyn Fn(f64)>) -> &Function {
     callback.as_ref().unchecked_ref()
 }
 
-fn request(wakeup: Wakeup, call: &Function) -> Option<(Wakeup, i32)> {
+/// A timer passes `at_ms` to `call`, in place of the timestamp of a frame.
+fn request(wakeup: Wakeup, call: &Function, at_ms: f64) -> Option<(Wakeup, i32)> {
     let window = window()?;
-    // The frame callback expects a timestamp, so the timer passes 0.
     let after = |us: u64| {
         let ms = (us / 1_000) as i32;
-        window.set_timeout_with_callback_and_timeout_and_arguments_1(call, ms, &0.into())
+        window.set_timeout_with_callback_and_timeout_and_arguments_1(call, ms, &at_ms.into())
     };
     let number = match wakeup {
-        Wakeup::Frame => window.request_animation_frame(call),
+        Wakeup::Frame | Wakeup::AfterFrame => window.request_animation_frame(call),
         Wakeup::Rest(us) => after(us),
-        Wakeup::Timer => after(0),
+        Wakeup::Timer | Wakeup::Task => after(0),
     };
     Some((wakeup, number.ok()?))
 }

@@ -49,6 +49,8 @@ export function watchSight(element, sentinel, onChange, signal) {
     wasVisible = isVisible;
     onChange(isVisible);
   };
+  // The element's own `change` events change no style, and checking would force a layout after each of them.
+  const checkAfter = (/** @type {Event} */ event) => (event.type === "change" && event.target === element) || check();
   // No event reports a change of opacity, and polling would keep a hidden playground busy. So this watches what can cause one. It
   // starts over whenever the element may have been moved.
   const follow = () => {
@@ -63,7 +65,7 @@ export function watchSight(element, sentinel, onChange, signal) {
     for (const node of pathOf(element)) {
       changes.observe(node, { attributes: true, childList: true });
       const isRoot = !node.parentNode;
-      if (isRoot) for (const type of RESTYLING) node.addEventListener(type, check, { capture: true, signal });
+      if (isRoot) for (const type of RESTYLING) node.addEventListener(type, checkAfter, { capture: true, signal });
     }
   };
   addEventListener("hashchange", check, { signal });
