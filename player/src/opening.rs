@@ -15,7 +15,7 @@ use scenario::Instruction;
 
 use crate::account::{Account, Recording};
 use crate::event::SessionSource;
-use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
+use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::seek::StartPosition;
 use crate::session::{AS_LESSON, lesson_of};
 use crate::text::seconds;
@@ -73,7 +73,7 @@ impl InProgress for SessionReplay {
     }
 
     fn advance(mut self: Box<Self>, player: &mut Player) {
-        match self.opening.go_on(MAX_EVENTS_PER_LOADING_FRAME) {
+        match self.opening.go_on(MAX_EVENTS_PER_FRAME) {
             Ok(false) => player.opening.session = Some(self),
             Ok(true) => player.show_session(*self),
             Err(error) => player.refuse_to_open(self.source, &error.to_string()),

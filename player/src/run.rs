@@ -9,10 +9,6 @@ use crate::Player;
 /// The most events to simulate in one animation frame. If more are needed, playback slows down, and a long jump takes several frames. The
 /// limit is just enough to get from a snapshot of the simulation to any moment before the next snapshot.
 pub(crate) const MAX_EVENTS_PER_FRAME: u64 = 4_200;
-/// The most events to simulate in one animation frame during loading. Loading means opening a session, jumping to a moment that the host
-/// page has requested, or preparing the first render. These operations show their progress, so a frame may take longer. It must
-/// still leave time to draw the page within 200 ms.
-pub(crate) const MAX_EVENTS_PER_LOADING_FRAME: u64 = 10_000;
 
 /// A moment on a particular branch of the history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -83,7 +79,8 @@ pub(crate) fn with_value(setup: &Setup) -> Experiment {
 /// at the same moment.
 pub(crate) fn start_of(run: &Experiment) -> Moment {
     let scenario = run.scenario();
-    match scenario.lines.is_empty() {
+    // A trace begins with an event, and preparing its replay again would take long.
+    match scenario.lines.is_empty() && scenario.setup.trace.is_none() {
         true => fresh(scenario.setup.clone()).moment().min(run.end()),
         false => run.history().begins_at(),
     }

@@ -9,7 +9,7 @@ use raft::{Duration, Time};
 use crate::Player;
 use crate::playback::Motion;
 use crate::reading::Phase;
-use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
+use crate::run::MAX_EVENTS_PER_FRAME;
 
 pub use pin::Pin;
 pub use place::Place;
@@ -195,7 +195,7 @@ impl Player {
 /// Advances `run` toward `target` for one frame, and returns true once it has arrived. First finishes any jump that was already in
 /// progress.
 fn advance_to(run: &mut Experiment, target: SeekTarget) -> Result<bool, String> {
-    if run.go_on(MAX_EVENTS_PER_LOADING_FRAME) == Arrival::Underway {
+    if run.go_on(MAX_EVENTS_PER_FRAME) == Arrival::Underway {
         return Ok(false);
     }
     let (until, line) = match target {
@@ -209,7 +209,7 @@ fn advance_to(run: &mut Experiment, target: SeekTarget) -> Result<bool, String> 
     let is_over = |run: &Experiment| begins(run) || !is_time && run.director().has_ended();
     let ran = match is_over(run) {
         true => Ran::Stopped,
-        false => run.run(until, MAX_EVENTS_PER_LOADING_FRAME, is_over),
+        false => run.run(until, MAX_EVENTS_PER_FRAME, is_over),
     };
     match (ran, target) {
         (Ran::OutOfSteps, _) if run.world().events() < MAX_EVENTS => Ok(false),

@@ -37,7 +37,6 @@ use std::sync::Arc;
 
 use crate::clue::{ClueKind, Proof, Remark, Setting, between};
 use crate::model::{Episode, EpisodeKind, Incident, InsightKind, Member};
-use crate::pauses::{at_once, no_pause};
 use crate::plurals::count;
 use crate::read::{BlindSpots, ClusterLogs, Library, Naming, RaftGroup, Roster};
 use crate::time::{MINUTE, Millis, SECOND, WallClock};
@@ -84,7 +83,7 @@ impl ClusterLogs {
     /// What happened in a group.
     #[must_use]
     pub fn incident(&self, group: RaftGroup, naming: Naming) -> Incident {
-        at_once(self.incident_with_pauses(group, naming, no_pause))
+        pauses::at_once(self.incident_with_pauses(group, naming, async |_| {}))
     }
 
     /// Like [`ClusterLogs::incident`], for a caller that must stay responsive. Awaits `pause` between the stages of the analysis, and tells

@@ -47,7 +47,6 @@ mod clue;
 mod draw;
 mod infer;
 mod model;
-mod pauses;
 mod plurals;
 mod read;
 mod replay;

@@ -33,7 +33,6 @@ use std::fmt;
 
 use crate::clue::{Clue, ClueKind};
 use crate::model::{Quote, Severity};
-use crate::pauses::{at_once, no_pause};
 use crate::time::Timestamp;
 pub use archive::other_packing;
 pub(crate) use exits::LAST_MOMENTS;
@@ -188,7 +187,7 @@ impl ClusterLogs {
 
     /// Reads a whole file, or all files in a tar or zip archive.
     pub fn add(&mut self, name: &str, bytes: &[u8]) {
-        at_once(self.add_with_pauses(name, bytes, no_pause));
+        pauses::at_once(self.add_with_pauses(name, bytes, async |_| {}));
     }
 
     /// Like [`ClusterLogs::add`], for a caller that must stay responsive. Awaits `pause` after every few milliseconds of work, and tells it

@@ -102,7 +102,7 @@ mod output {
     pub(crate) mod remark;
 }
 
-pub use input::file_sets::{Opened, read_files};
+pub use input::file_sets::{Opened, read_files, read_files_with_pauses};
 pub use objects::field_names::Names;
 pub use objects::found_fields::FoundField;
 pub use output::file::{File, Run, Source};

@@ -92,6 +92,14 @@ impl Reader {
         }
     }
 
+    /// Like [`Reader::push`]. Awaits `pause` after every few milliseconds of work, and tells it how many bytes were read since.
+    pub async fn push_with_pauses(&mut self, bytes: &[u8], pause: impl AsyncFn(usize)) {
+        for piece in bytes.chunks(50_000) {
+            self.push(piece);
+            pause(piece.len()).await;
+        }
+    }
+
     /// Whether it has read any event.
     #[must_use]
     pub fn has_events(&self) -> bool {
@@ -133,14 +141,19 @@ impl Reader {
     ///
     /// If it has no events, or a run is larger than the playground can show.
     pub fn finish(self) -> Result<File, Problem> {
-        self.finish_with_outline().0
+        pauses::at_once(self.finish_with_pauses())
     }
 
-    pub(crate) fn finish_with_outline(self) -> (Result<File, Problem>, FileOutline) {
+    /// Like [`Reader::finish`], with [`pauses`] while it puts a long run in order.
+    pub async fn finish_with_pauses(self) -> Result<File, Problem> {
+        self.finish_with_outline().await.0
+    }
+
+    pub(crate) async fn finish_with_outline(self) -> (Result<File, Problem>, FileOutline) {
         let Reader { lines, mut runs } = self;
         lines.finish(&mut |line, is_cut| runs.take(line, is_cut));
         runs.end_file();
-        let remarks = runs.end_runs(None);
+        let remarks = runs.end_runs(None).await;
         if let Some(last) = runs.finished.last_mut() {
             last.remarks.extend(remarks.finish(&runs.event_lines));
             last.note_coverage(last.trace.event_count());

@@ -24,6 +24,8 @@ pub struct Rehearsal {
     /// How many more events and steps the rehearsal may process.
     events: u64,
     stops: usize,
+    /// The work that the next slice has to leave room for, in events.
+    other_work: u64,
 }
 
 impl Player {
@@ -37,13 +39,9 @@ impl Player {
         let opened = self.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
         let mut understudy = Player::new(scenario.setup.clone());
         understudy.begin_full_scenario(scenario, opened);
-        Some(Rehearsal { understudy, asides: None, events: MAX_EVENTS, stops: MAX_STOPS })
-    }
-
-    /// Plays the whole [`Player::rehearsal`] at once.
-    pub fn rehearse(&self, visit: &mut dyn FnMut(&Player)) {
-        let Some(mut rehearsal) = self.rehearsal() else { return };
-        while !rehearsal.go_on(visit) {}
+        // The first slice shares its task with the parser, which takes about as long for a line as an event does.
+        let other_work = (whole.lines.len() as u64).min(SLICE_EVENTS - EVENTS_PER_STOP);
+        Some(Rehearsal { understudy, asides: None, events: MAX_EVENTS, stops: MAX_STOPS, other_work })
     }
 }
 
@@ -52,7 +50,7 @@ impl Rehearsal {
     /// rehearsal has ended.
     pub fn go_on(&mut self, visit: &mut dyn FnMut(&Player)) -> bool {
         let player = &mut self.understudy;
-        let mut work = 0;
+        let mut work = std::mem::take(&mut self.other_work);
         while work < SLICE_EVENTS {
             if let Some(first) = player.first_stop_here()
                 && let Some(last) = player.last_stop()

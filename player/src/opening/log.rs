@@ -1,5 +1,6 @@
 //! Opens a log file that another Raft implementation has recorded.
 
+use std::pin::Pin;
 use std::rc::Rc;
 
 use check::Property;
@@ -12,7 +13,7 @@ use trace::{Reader, Run as Recorded};
 use super::{InProgress, LoadState};
 use crate::Player;
 use crate::log_sources::LogSources;
-use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
+use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::scene::Scene;
 
 /// A chunk of a file. Sessions and scenarios come in one chunk.
@@ -60,6 +61,7 @@ pub struct IncomingLog {
 
 enum LogStage {
     Reading { reader: Box<Reader>, read: u64 },
+    Ordering(Pin<Box<dyn Future<Output = Result<trace::File, trace::Problem>>>>),
     Replaying(Box<Replaying>),
 }
 
@@ -103,7 +105,12 @@ impl IncomingLog {
         match &mut self.stage {
             LogStage::Reading { read, .. } if *read < self.size => Ok(None),
             LogStage::Reading { reader, .. } => {
-                let file = std::mem::take(reader).finish().map_err(|problem| problem.to_string())?;
+                self.stage = LogStage::Ordering(Box::pin(std::mem::take(reader).finish_with_pauses()));
+                self.poll()
+            }
+            LogStage::Ordering(ordering) => {
+                let Some(file) = pauses::go_on(ordering.as_mut()) else { return Ok(None) };
+                let file = file.map_err(|problem| problem.to_string())?;
                 let name = self.name.clone();
                 self.stage = LogStage::Replaying(Box::new(Replaying::new(name.clone(), vec![(name, file)])));
                 Ok(None)
@@ -118,6 +125,7 @@ impl InProgress for IncomingLog {
     fn percent(&self) -> u64 {
         match &self.stage {
             LogStage::Reading { read, .. } => 50 * read / self.size.max(1),
+            LogStage::Ordering(_) => 50,
             LogStage::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.total.max(1) as u64,
         }
     }
@@ -160,17 +168,21 @@ impl Replaying {
     }
 
     fn poll(&mut self) -> Option<(OpenLog, usize, Experiment)> {
-        for _ in 0..MAX_EVENTS_PER_LOADING_FRAME {
+        let mut work = 0;
+        while work < MAX_EVENTS_PER_FRAME {
             let Some((_, experiment)) = &mut self.current else {
                 let Some(run) = self.waiting.pop() else {
                     let (index, experiment) = self.shown.take()?;
                     return Some((std::mem::take(&mut self.log), index, experiment));
                 };
                 let experiment = replay(&self.log.name, &run);
+                // Preparing a replay takes about a tenth as long as the replay itself.
+                work += run.trace.reports().len() as u64 / 10;
                 self.current = Some((run, experiment));
                 continue;
             };
             self.done += 1;
+            work += 1;
             if !experiment.step() {
                 self.finish_run();
             }
@@ -194,6 +206,31 @@ impl Replaying {
             self.shown = Some((self.log.runs.len(), experiment));
         }
         self.log.runs.push((run, is_wrong));
+    }
+}
+
+/// A run of the open log file that is being replayed, because the visitor has chosen it.
+struct ChosenRun {
+    log: Rc<OpenLog>,
+    index: usize,
+    experiment: Experiment,
+    /// How many events have been replayed.
+    done: u64,
+}
+
+impl InProgress for ChosenRun {
+    fn percent(&self) -> u64 {
+        (100 * self.done / self.log.runs[self.index].0.trace.reports().len().max(1) as u64).min(100)
+    }
+
+    fn advance(mut self: Box<Self>, player: &mut Player) {
+        if (0..MAX_EVENTS_PER_FRAME).all(|_| self.experiment.step()) {
+            self.done += MAX_EVENTS_PER_FRAME;
+            player.opening.incoming = Some(self);
+        } else {
+            player.opening.incoming = None;
+            player.show_run(self.log, self.index, self.experiment);
+        }
     }
 }
 
@@ -274,15 +311,14 @@ impl Player {
         &self.reading.log_sources
     }
 
-    /// Shows another run of the open log file.
+    /// Shows another run of the open log file. A long run takes several frames to replay.
     pub fn choose_run(&mut self, index: usize) {
         let Some((log, _)) = self.opening.log.clone() else {
             return;
         };
         if let Some((run, _)) = log.runs.get(index) {
-            let mut experiment = replay(&log.name, run);
-            while experiment.step() {}
-            self.show_run(log, index, experiment);
+            let experiment = replay(&log.name, run);
+            Box::new(ChosenRun { log, index, experiment, done: 0 }).advance(self);
         }
     }
 

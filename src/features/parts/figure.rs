@@ -107,8 +107,9 @@ impl Feature for State {
             let original = Original::of(player);
             let draft = self.draft.clone();
             let has_frozen = std::mem::take(&mut self.has_frozen);
-            self.opening =
-                Some(Job::new(async move |slice| Editor::open(original?, &draft, has_frozen, slice).await));
+            self.opening = Some(Job::new(async move |progress| {
+                Editor::open(original?, &draft, has_frozen, progress).await
+            }));
             self.editor = Job::go_on(&mut self.opening);
         }
         if let (Some(Ok(editor)), None) = (&mut self.editor, &self.messages) {

@@ -14,7 +14,7 @@ use crate::features::prelude::*;
 use crate::features::shared::job::Job;
 
 use cluster_logs::PartlyRead;
-use fields::UnmappedLog;
+use fields::{Parsed, UnmappedLog};
 use survey::Survey;
 
 pub use command::Command;
@@ -31,23 +31,26 @@ pub struct State {
     cluster: Option<PartlyRead>,
     /// Whole files whose kind isn't known yet.
     survey: Option<Job<Survey>>,
+    /// Whole files that are being parsed as traces.
+    parsing: Option<Job<Parsed>>,
     /// The nonstandard field names in the visitor's log files, each mapped to the standard name that it stands for.
     names: Names,
 }
 
 impl State {
     fn stop_reading(&mut self) {
-        (self.cluster, self.survey) = (None, None);
+        (self.cluster, self.survey, self.parsing) = (None, None, None);
     }
 }
 
 impl Feature for State {
     fn tick(&mut self, _: u64, player: &mut Player, screen: &mut Screen) {
+        self.continue_parsing(player, screen);
         self.continue_survey(player, screen);
     }
 
     fn is_busy(&self) -> bool {
-        self.survey.is_some()
+        self.survey.is_some() || self.parsing.is_some()
     }
 
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
@@ -56,7 +59,8 @@ impl Feature for State {
 
     fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         self.unmapped.take_if(|_| !screen.has_dialog(DIALOG));
-        player.report_cluster_log(self.percent_of_cluster().or(self.survey.as_ref().map(Job::percent)));
+        let of_job = self.survey.as_ref().map(Job::percent).or(self.parsing.as_ref().map(Job::percent));
+        player.report_cluster_log(self.percent_of_cluster().or(of_job));
     }
 
     fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {

@@ -8,7 +8,7 @@ use incident::{ClusterLogs, Incident, Millis, Naming, RaftGroup, RemedyResult, W
 
 use crate::features::prelude::*;
 use crate::features::shared::frame_request::FrameRequest;
-use crate::features::shared::job::{Job, Slice};
+use crate::features::shared::job::{Job, Progress};
 
 pub use command::Command;
 
@@ -51,7 +51,7 @@ impl State {
         let naming = self.naming();
         self.begin_analysis(
             logs.clone(),
-            Job::new(async move |slice| OpenIncident::new(logs, group, naming, slice).await),
+            Job::new(async move |progress| OpenIncident::new(logs, group, naming, progress).await),
         );
     }
 
@@ -60,8 +60,8 @@ impl State {
         let Some(open) = self.open.clone() else { return };
         let naming = if self.invents_names { Naming::Own } else { Naming::Invented };
         let logs = open.logs.clone();
-        let rename = async move |slice: &Slice| {
-            let incident = incident_in(&open.logs, open.group, naming, slice).await;
+        let rename = async move |progress: &Progress| {
+            let incident = incident_in(&open.logs, open.group, naming, progress).await;
             OpenIncident { incident, naming, remedies: Vec::new(), ..open }
         };
         self.begin_analysis(logs, Job::new(rename));
@@ -81,8 +81,13 @@ impl State {
     }
 }
 
-async fn incident_in(logs: &ClusterLogs, group: RaftGroup, naming: Naming, slice: &Slice) -> Rc<Incident> {
-    Rc::new(logs.incident_with_pauses(group, naming, async |percent| slice.pause_at(percent).await).await)
+async fn incident_in(
+    logs: &ClusterLogs,
+    group: RaftGroup,
+    naming: Naming,
+    progress: &Progress,
+) -> Rc<Incident> {
+    Rc::new(logs.incident_with_pauses(group, naming, async |percent| progress.pause_at(percent).await).await)
 }
 
 /// The analysis of one Raft group in the logs, and the visitor's current selection in that analysis.
@@ -108,9 +113,14 @@ struct OpenIncident {
 
 impl OpenIncident {
     /// Opens `group`, and selects its most serious finding (`Insight`).
-    async fn new(logs: Rc<ClusterLogs>, group: RaftGroup, naming: Naming, slice: &Slice) -> OpenIncident {
+    async fn new(
+        logs: Rc<ClusterLogs>,
+        group: RaftGroup,
+        naming: Naming,
+        progress: &Progress,
+    ) -> OpenIncident {
         let groups = logs.groups();
-        let incident = incident_in(&logs, group, naming, slice).await;
+        let incident = incident_in(&logs, group, naming, progress).await;
         let worst = incident.worst();
         let mut open = OpenIncident {
             logs,

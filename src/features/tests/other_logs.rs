@@ -75,6 +75,56 @@ fn of_several_runs_the_first_wrong_one_is_shown_and_others_can_be_chosen() {
     assert_eq!(shown(&page), (Some("right".to_owned()), 1));
 }
 
+/// A log in which this server's term rises with each event.
+fn rising_terms(server: u8, events: u64) -> String {
+    (1..=events)
+        .map(|term| format!("{{\"server\":{server},\"time\":{term},\"currentTerm\":{term}}}\n"))
+        .collect()
+}
+
+fn last_terms(page: &mut Page) -> Vec<u64> {
+    page.player.run.seek(page.player.run.end());
+    page.player.world().hosts().iter().map(|host| host.term().0).collect()
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_long_run_of_a_log_is_chosen_over_several_frames() {
+    let log = format!("{{\"run\":\"short\"}}\n{RIGHT}{{\"run\":\"long\"}}\n{}", rising_terms(1, 12_000));
+    let mut page = open(&log, 200_000);
+    update(&mut page, Command::Traces(traces::Command::ShowRun(0)));
+    arrive(&mut page);
+    update(&mut page, Command::Traces(traces::Command::ShowRun(1)));
+    assert!(page.player.percent_opened().is_some_and(|percent| percent < 100));
+    arrive(&mut page);
+    assert_eq!(last_terms(&mut page), [12_000]);
+}
+
+#[test]
+fn logs_that_are_dropped_together_are_parsed_over_several_frames_and_can_be_canceled() {
+    let file = |server: u8| {
+        let bytes = rising_terms(server, 20 + u64::from(server)).into_bytes();
+        FileChunk { name: format!("{server}.log"), size: bytes.len() as u64, from: 0, bytes }
+    };
+    for frames in 0..4 {
+        for is_canceled in [false, true] {
+            let mut page = Page::new(&Options::default(), 1, Vec::new());
+            with_pauses(1, || {
+                update(&mut page, files::Command::OpenFiles(vec![file(1), file(2)]));
+                (0..frames).for_each(|_| update(&mut page, time::Command::Pass(0)));
+                assert!(page.is_busy(), "after {frames} frames");
+                if is_canceled {
+                    update(&mut page, files::Command::StopReading);
+                }
+                finish_work(&mut page);
+            });
+            arrive(&mut page);
+            assert_eq!(page.player.world().is_replaying(), !is_canceled);
+            assert!(is_canceled || last_terms(&mut page) == [21, 22]);
+        }
+    }
+}
+
 #[test]
 #[ignore = "slow"]
 fn a_file_without_events_is_refused_and_the_run_stays() {

@@ -76,6 +76,13 @@ export function trace(dice, events) {
   return textOf(lines);
 }
 
+/** That trace in one file for each server. */
+export function traceFiles(dice, events) {
+  const lines = trace(dice, events).trimEnd().split("\n");
+  const fileOf = (server) => [`S${server}.log`, textOf(lines.filter((line) => line.startsWith(`{"server":${server}`)))];
+  return Object.fromEntries([1, 2, 3].map(fileOf));
+}
+
 /** The logs of three etcd members, by file name. They repeat a recorded incident of 0.1 MB, each time later and in higher terms. */
 export function incidentLogs(dice, megabytes) {
   const folder = new URL("crates/incident/tests/logs/etcd-json-quorum-lost/", ROOT);

@@ -50,6 +50,8 @@ const DROP = {
     }),
 };
 
+const TRACE = { usual: 10_000, unit: "events", input: inputs.trace, ...DROP, shown: ".app", says: /[Ee]very decision follows Raft|Can't/ };
+
 /** Pastes a text into a field. Playwright's `fill` would type it, which takes Chromium far longer for many lines. */
 const paste = (field, text) =>
   field.evaluate((field, text) => {
@@ -249,7 +251,8 @@ export const PAGE_FEATURES = {
     shown: "section:last-child .acts ~ p + p",
     isExhaustive: true,
   },
-  trace: { usual: 10_000, unit: "events", input: inputs.trace, ...DROP, shown: ".app", says: /[Ee]very decision follows Raft|Can't/ },
+  trace: TRACE,
+  "trace-files": { ...TRACE, input: inputs.traceFiles },
   incident: { usual: 5, unit: "MB", input: inputs.incidentLogs, ...DROP, shown: "h1, h2, .notice", says: /No leader|Can't/ },
   plan: {
     usual: 1_000,

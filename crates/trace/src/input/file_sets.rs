@@ -1,5 +1,7 @@
 //! Reads several files, some of which belong to one run: each server may have a file, and logs are rotated.
 
+use std::cell::Cell;
+
 use crate::input::file_outline::FileOutline;
 use crate::{File, Names, Problem, Reader};
 
@@ -42,7 +44,28 @@ struct FileSet {
 /// ```
 #[must_use]
 pub fn read_files(files: &[(&str, &[u8])], names: &Names) -> Vec<Opened> {
-    let mut parts: Vec<FileSet> = (0..files.len()).map(|index| FileSet::read(files, index, names)).collect();
+    pauses::at_once(read_files_with_pauses(files, names, async |_| {}))
+}
+
+/// Like [`read_files`], for a caller that must stay responsive. Awaits `pause` after every few milliseconds of work, and tells it how many
+/// percent are done.
+pub async fn read_files_with_pauses(
+    files: &[(&str, &[u8])],
+    names: &Names,
+    pause: impl AsyncFn(u64),
+) -> Vec<Opened> {
+    // Files that belong together are read a second time.
+    let passes = files.len().min(2) as u64;
+    let total = passes * files.iter().map(|(_, bytes)| bytes.len() as u64).sum::<u64>();
+    let done = Cell::new(0);
+    let pause = async |bytes| {
+        done.set(done.get() + bytes as u64);
+        pause(100 * done.get() / total).await;
+    };
+    let mut parts = Vec::new();
+    for index in 0..files.len() {
+        parts.push(FileSet::read(files, index, names, &pause).await);
+    }
     if 1 < files.len() {
         join_rotated(&mut parts, files);
         while let Some((one, other)) = pair(&parts, FileSet::belongs_to) {
@@ -50,8 +73,11 @@ pub fn read_files(files: &[(&str, &[u8])], names: &Names) -> Vec<Opened> {
             parts[one].add(other, "each has other servers");
         }
     }
-    let several = 1 < files.len();
-    parts.into_iter().flat_map(|part| part.finish(files, names, several)).collect()
+    let mut opened = Vec::new();
+    for part in parts {
+        opened.push(part.finish(files, names, &pause).await);
+    }
+    opened
 }
 
 /// The first two parts that fit.
@@ -104,10 +130,15 @@ fn rotated(name: &str) -> (&str, i64) {
 }
 
 impl FileSet {
-    fn read(files: &[(&str, &[u8])], index: usize, names: &Names) -> FileSet {
+    async fn read(
+        files: &[(&str, &[u8])],
+        index: usize,
+        names: &Names,
+        pause: &impl AsyncFn(usize),
+    ) -> FileSet {
         let mut reader = Reader::with_names(names.clone());
-        reader.push(files[index].1);
-        let (file, outline) = reader.finish_with_outline();
+        reader.push_with_pauses(files[index].1, pause).await;
+        let (file, outline) = reader.finish_with_outline().await;
         let runs = file.as_ref().map_or(&[][..], |file| &file.runs);
         let servers = runs.iter().flat_map(|run| run.servers.iter().cloned()).collect();
         let has_runs = runs.iter().any(|run| run.name.is_some());
@@ -138,27 +169,29 @@ impl FileSet {
         self.why = why;
     }
 
-    fn finish(self, files: &[(&str, &[u8])], names: &Names, several: bool) -> Vec<Opened> {
+    async fn finish(self, files: &[(&str, &[u8])], names: &Names, pause: &impl AsyncFn(usize)) -> Opened {
         let named =
             |indexes: &[usize]| indexes.iter().map(|index| files[*index].0.to_owned()).collect::<Vec<_>>();
         if let [_] = self.files[..] {
             let mut file = self.file;
-            if several && let Ok(file) = &mut file {
+            if 1 < files.len()
+                && let Ok(file) = &mut file
+            {
                 file.taken.push("this file doesn't belong to the others, so it is read alone".to_owned());
             }
-            return vec![Opened { names: named(&self.files), file }];
+            return Opened { names: named(&self.files), file };
         }
         let mut reader = Reader::with_names(names.clone());
         for index in &self.files {
             let (name, bytes) = files[*index];
             reader.begin_file(name);
-            reader.push(bytes);
+            reader.push_with_pauses(bytes, pause).await;
         }
         let names = named(&self.files);
-        let mut file = reader.finish();
+        let mut file = reader.finish_with_pauses().await;
         if let Ok(file) = &mut file {
             file.taken.insert(0, format!("{} are one run: {}", formats::list(&names), self.why));
         }
-        vec![Opened { names, file }]
+        Opened { names, file }
     }
 }

@@ -12,13 +12,23 @@ const STEP: Duration = Duration::from_millis(1);
 /// Returns the reports in order, together with those for messages whose sending isn't in the log.
 ///
 /// Before, the reports are in the order of the lines, and the id of a handled message is its position in `handled`.
-pub(crate) fn in_order(mut reports: Vec<Report>, handled: Vec<Handled>, is_timed: bool) -> Vec<Report> {
+pub(crate) async fn in_order(mut reports: Vec<Report>, handled: Vec<Handled>, is_timed: bool) -> Vec<Report> {
+    pause_if_long(&reports).await;
     let Merged { order, mut partners } = Merge::new(&reports, &handled, is_timed).run();
+    pause_if_long(&reports).await;
     set_times(&mut reports, &order, is_timed);
     let order = add_sends(&mut reports, handled, order, &mut partners);
     number_messages(&mut reports, &order, &partners);
     arrange(&mut reports, order);
+    pause_if_long(&reports).await;
     reports
+}
+
+/// Pauses between the stages that finish a long run. For a short run, all stages together take only a part of a frame.
+pub(crate) async fn pause_if_long(reports: &[Report]) {
+    if 10_000 < reports.len() {
+        pauses::pause().await;
+    }
 }
 
 /// Replaces the times in the log by those since the beginning.

@@ -1,5 +1,7 @@
 //! Puts events into runs. They may be in the texts of other JSON, or span several lines.
 
+use pauses::at_once;
+
 use crate::events::recognize::{LineContent, LoggedEvent, Recognized};
 use crate::events::{recognize, surroundings};
 use crate::input::file_outline::FileOutline;
@@ -278,7 +280,7 @@ impl Runs {
 
     fn start_run(&mut self, mut draft: Draft) {
         draft.source.clone_from(&self.source);
-        draft.remarks = self.end_runs(Some(&draft.source));
+        draft.remarks = at_once(self.end_runs(Some(&draft.source)));
         self.current.add(draft);
     }
 
@@ -288,7 +290,7 @@ impl Runs {
         let mut next = Draft::new(format!("from line {}", self.lines), None);
         (next.source, next.group) = (source, group);
         let full = std::mem::replace(&mut *self.current, next);
-        self.end_run(full);
+        at_once(self.end_run(full));
         self.note("more than 9 servers come and go, so the log is cut into runs");
     }
 
@@ -304,7 +306,7 @@ impl Runs {
                     Ok(starts) => next = starts,
                     Err(problem) => self.problem = Some(problem),
                 }
-                next.remarks = self.end_run(draft);
+                next.remarks = at_once(self.end_run(draft));
             }
             next.source.clone_from(&source);
             next.set_title(name);
@@ -313,17 +315,20 @@ impl Runs {
     }
 
     /// Ends the runs of a source, or all. Returns the remarks if there is no event that they could belong to.
-    pub(crate) fn end_runs(&mut self, source: Option<&str>) -> Remarks {
-        let drafts = self.current.take(source);
-        drafts.into_iter().map(|draft| self.end_run(draft)).last().unwrap_or_default()
+    pub(crate) async fn end_runs(&mut self, source: Option<&str>) -> Remarks {
+        let mut remarks = Remarks::default();
+        for draft in self.current.take(source) {
+            remarks = self.end_run(draft).await;
+        }
+        remarks
     }
 
-    fn end_run(&mut self, draft: Draft) -> Remarks {
+    async fn end_run(&mut self, draft: Draft) -> Remarks {
         if draft.is_empty() {
             return draft.remarks;
         }
         if self.problem.is_none() {
-            match draft.finish(&self.event_lines) {
+            match draft.finish(&self.event_lines).await {
                 Ok(runs) => self.finished.extend(runs),
                 Err(problem) => self.problem = Some(problem),
             }

@@ -14,7 +14,7 @@ use crate::infer::long_logs::leave_out_long_logs;
 use crate::infer::relative_commits::{first_relative_commit, leave_out_commits};
 use crate::infer::{changed_addresses, run_starts, second_names, server_labels};
 use crate::objects::json;
-use crate::order::arrange::in_order;
+use crate::order::arrange::{in_order, pause_if_long};
 use crate::order::joined_files::{NO_TIME, by_time};
 use crate::order::merge::{Handled, index};
 use crate::output::remark::Remarks;
@@ -143,24 +143,25 @@ impl Draft {
     }
 
     /// Ends the draft. Unless a line says so, a run begins where all servers start in term 0 again.
-    pub(crate) fn finish(mut self, lines: &EventLines) -> Result<Vec<Run>, Problem> {
+    pub(crate) async fn finish(mut self, lines: &EventLines) -> Result<Vec<Run>, Problem> {
         self.remarks.extend(&self.unread);
         self.note_untimed();
         // The names in etcd's traces are all of the same kind.
         if self.etcd_servers.is_empty() {
             self.unite_names();
         }
+        pause_if_long(&self.reports).await;
         let runs = if self.may_have_runs { run_starts::runs(&self.reports) } else { None };
         let (name, size) = (self.name.clone(), self.servers.size);
         let (servers, ids) = std::mem::take(&mut self.servers).finish(&name)?;
-        let Some(runs) = runs else { return Ok(vec![self.finish_run(servers, &ids, lines)]) };
-        let finish = |part: Draft| {
-            let mut part = Draft { name: name.clone(), ..part };
-            part.servers.size = size;
+        let Some(runs) = runs else { return Ok(vec![self.finish_run(servers, &ids, lines).await]) };
+        let mut finished = Vec::new();
+        for mut part in self.split(&runs, &names_by_id(&servers, &ids)) {
+            (part.name, part.servers.size) = (name.clone(), size);
             let (servers, ids) = std::mem::take(&mut part.servers).finish(&name)?;
-            Ok(part.finish_run(servers, &ids, lines))
-        };
-        self.split(&runs, &names_by_id(&servers, &ids)).into_iter().map(finish).collect()
+            finished.push(part.finish_run(servers, &ids, lines).await);
+        }
+        Ok(finished)
     }
 
     /// Gives each server one name.
@@ -259,7 +260,7 @@ impl Draft {
     }
 
     /// Puts the reports of one run in order.
-    fn finish_run(self, servers: Vec<String>, ids: &[Option<ServerId>], lines: &EventLines) -> Run {
+    async fn finish_run(self, servers: Vec<String>, ids: &[Option<ServerId>], lines: &EventLines) -> Run {
         let commands = self.commands;
         let Draft {
             name,
@@ -311,7 +312,7 @@ impl Draft {
         let begin = reports.iter().map(|report| report.at).min().unwrap_or_default();
         let (faults, clients) = surroundings::since(begin, external);
         let commands = commands.finish(&reports, &handled, &mut remarks);
-        let trace = Trace::new(in_order(reports, handled, is_timed));
+        let trace = Trace::new(in_order(reports, handled, is_timed).await);
         let trace =
             trace.with_surroundings(clients).with_commands(commands).with_short_restart(short_restart);
         let trace = kept.add_to(trace.with_line_numbers(&|ordinal| lines.line(ordinal)), lines);

@@ -7,7 +7,7 @@ use super::recording::{Original, Outcome, Recording, Stop};
 use super::script;
 use super::step_names::StepNames;
 use crate::features::prelude::*;
-use crate::features::shared::job::{Slice, at_once};
+use crate::features::shared::job::Progress;
 
 /// The limit is 26 because steps are labeled with the letters of the alphabet.
 const MAX_STEPS: usize = 26;
@@ -42,14 +42,16 @@ impl Editor {
         original: Original,
         draft: &[String],
         has_frozen: bool,
-        slice: &Slice,
+        progress: &Progress,
     ) -> Result<Editor, &'static str> {
-        let now = original.moment();
-        let mut recording = Recording::of(original, slice).await?;
-        slice.pause().await;
+        let now = original.moment;
+        let mut recording = Recording::of(original, progress).await?;
+        pauses::pause().await;
         let (mut draft, mut figure) = Draft::read(draft, &mut recording);
+        let mut facts = Vec::new();
         if figure.steps.is_empty() {
-            (figure, draft.proposed) = (script::read(&mut recording, slice).await, None);
+            (figure, facts) = script::read(&mut recording, progress).await;
+            draft.proposed = None;
         }
         let cursor = recording.change_at(now);
         if !recording.is_written() || figure.steps.is_empty() {
@@ -77,18 +79,18 @@ impl Editor {
         }
 
         let names = StepNames::for_scenario(&recording.source);
-        let facts = figure.facts(Vec::new(), &mut recording, slice).await;
+        let facts = figure.facts(facts, &mut recording, progress).await;
         let mut editor =
             Editor { recording, figure, facts, cursor, preview: None, asking: None, draft, names };
         editor.point_at(cursor);
         // Drawing the editor takes long enough to get a frame of its own.
-        slice.pause().await;
+        pauses::pause().await;
         Ok(editor)
     }
 
     /// Like [`Editor::open`] for a run that is playing, but without pauses.
     pub(super) fn open_at_once(player: &Player, draft: &[String]) -> Result<Editor, &'static str> {
-        at_once(async |slice| Editor::open(Original::of(player)?, draft, false, slice).await)
+        pauses::at_once(Editor::open(Original::of(player)?, draft, false, &Progress::default()))
     }
 
     /// The important moments of the run (`Outcome`) that have no step in the figure. A moment isn't listed if the author removed its step.
@@ -191,7 +193,7 @@ impl Editor {
 
     pub(super) fn refresh(&mut self) {
         let known = std::mem::take(&mut self.facts);
-        self.facts = at_once(async |slice| self.figure.facts(known, &mut self.recording, slice).await);
+        self.facts = pauses::at_once(self.figure.facts(known, &mut self.recording, &Progress::default()));
         self.point_at(self.cursor);
     }
 }

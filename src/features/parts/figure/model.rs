@@ -10,7 +10,7 @@ use super::pictures::Still;
 use super::questions::{self, Question};
 use super::recording::{REPLAY_PERCENT, Recording};
 use crate::features::prelude::*;
-use crate::features::shared::job::Slice;
+use crate::features::shared::job::Progress;
 use crate::features::stage::still::StillStep;
 
 /// The author's choices for a figure: its title and its steps.
@@ -145,11 +145,11 @@ impl Figure {
         &self,
         mut known: Vec<Facts>,
         recording: &mut Recording,
-        slice: &Slice,
+        progress: &Progress,
     ) -> Vec<Facts> {
         let mut all: Vec<Facts> = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
-            slice
+            progress
                 .pause_at(REPLAY_PERCENT + (100 - REPLAY_PERCENT) * index as u64 / self.steps.len() as u64)
                 .await;
             let basis = Basis::of(all.last(), step, self.steps.get(index + 1));
@@ -183,6 +183,8 @@ impl Facts {
         let actions: Vec<_> =
             done.filter(|deed| deed.told.is_some()).map(|deed| deed.timed.action.clone()).collect();
         let places = recording.places.clone();
+        // The draft will need this hash, and seeking each step again would delay the first edit.
+        recording.digest_at(moment);
         let player = recording.at(moment);
         let world = player.world().clone();
         let decider = decision.as_ref().map(|decision| decision.server);

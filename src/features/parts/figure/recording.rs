@@ -15,7 +15,7 @@ use sim::{Action, ServerAction, Status, TimedAction};
 use super::captions::Told;
 use super::pictures::Still;
 use crate::features::prelude::*;
-use crate::features::shared::job::Slice;
+use crate::features::shared::job::Progress;
 use crate::features::stage::still::StillPlaces;
 
 /// A figure replays its run from the start. With more events than this, readers would have to wait for seconds.
@@ -117,15 +117,16 @@ pub(super) struct Original {
     /// The run to record. A lesson is recorded as its author wrote it: the lesson's solution is included, and the visitor's actions are
     /// ignored.
     reader: Box<Player>,
-    /// The run as the visitor sees it.
-    author: Box<Player>,
+    /// The run as the visitor sees it, if the scenario's own pictures have to leave room for the visitor's actions.
+    author: Option<Box<Player>>,
+    /// The moment that the visitor sees.
+    pub(super) moment: Moment,
     lesson: Option<&'static str>,
 }
 
 impl Original {
     pub(super) fn of(player: &Player) -> Result<Original, &'static str> {
-        let [mut reader, mut author] = [(); 2].map(|()| Box::new(Player::new(sim::Setup::default())));
-        author.begin_like(player);
+        let mut reader = Box::new(Player::new(sim::Setup::default()));
         if let Some((lesson, whole)) = player.current_lesson().zip(player.whole_scenario()) {
             reader.open_lesson(lesson);
             let setup = sim::Setup { seed: player.seed(), ..whole.setup.clone() };
@@ -134,38 +135,41 @@ impl Original {
         } else {
             reader.begin_like(player);
         }
-        Ok(Original { reader, author, lesson: player.current_lesson().map(|lesson| lesson.name) })
+        let author = (reader.lesson().is_none() && has_own_pictures(&reader)).then(|| {
+            let mut author = Box::new(Player::new(sim::Setup::default()));
+            author.begin_like(player);
+            author
+        });
+        let lesson = player.current_lesson().map(|lesson| lesson.name);
+        Ok(Original { reader, author, moment: player.run.moment(), lesson })
     }
+}
 
-    /// The moment that the visitor sees.
-    pub(super) fn moment(&self) -> Moment {
-        self.author.run.moment()
-    }
+/// A scenario's steps normally bring their own pictures. The exception is an exported figure that is opened for editing again. Its
+/// pictures are drawn from the recorded run, so that they look the same as when the figure was first made.
+fn has_own_pictures(reader: &Player) -> bool {
+    let has_focus = reader.reading().comments().is_some_and(|comments| !comments.of_steps.is_empty());
+    reader.stops().next().is_some() && (!reader.is_figure() || has_focus)
 }
 
 impl Recording {
     /// Records the current branch of a run up to its end.
-    pub(super) async fn of(original: Original, slice: &Slice) -> Result<Recording, &'static str> {
-        let Original { mut reader, author, lesson } = original;
+    pub(super) async fn of(original: Original, progress: &Progress) -> Result<Recording, &'static str> {
+        let Original { mut reader, author, moment, lesson } = original;
         let mut places = StillPlaces::default();
         let comments = reader.reading().comments().cloned().unwrap_or_default();
         let text = reader.reading().text().cloned().unwrap_or_default();
-        // A scenario's steps normally bring their own pictures. The exception is an exported figure that is opened for editing again. Its
-        // pictures are drawn from the recorded run, so that they look the same as when the figure was first made.
-        let has_own_pictures =
-            reader.stops().next().is_some() && (!reader.is_figure() || !comments.of_steps.is_empty());
+        let has_own_pictures = has_own_pictures(&reader);
         if has_own_pictures {
             let mut include = |reader: &Player| {
                 places.include(reader);
                 None
             };
-            play_scenario(&mut reader, &mut include, slice).await?;
-            if reader.lesson().is_none() {
-                places.include(&author);
-            }
+            play_scenario(&mut reader, &mut include).await?;
+            author.inspect(|author| places.include(author));
         }
         let mut capture = |reader: &Player| has_own_pictures.then(|| Still::of(reader, None, &places));
-        let stops = play_scenario(&mut reader, &mut capture, slice).await?;
+        let stops = play_scenario(&mut reader, &mut capture).await?;
         let questions = reader.run.director().questions().collect();
         let source_end = reader.run.moment();
         let run = &mut reader.run;
@@ -173,7 +177,7 @@ impl Recording {
         let last = actions.last().map_or(source_end, |timed| timed.moment.max(source_end));
         let _ = run.set_out(Destination::Time(last.at + MAX_AFTERMATH));
         while run.go_on(EVENTS_PER_PAUSE) == Arrival::Underway {
-            slice.pause().await;
+            pauses::pause().await;
         }
         if MAX_EVENTS < run.moment().events || MAX_ACTIONS < actions.len() {
             return Err(TOO_LONG);
@@ -205,17 +209,17 @@ impl Recording {
         recording.note_change(false);
         recording.note_flaws();
         for timed in actions {
-            recording.play_to(timed.moment, slice).await;
+            recording.play_to(timed.moment, progress).await;
             recording.repeat(timed);
         }
-        recording.play_to(run.moment(), slice).await;
+        recording.play_to(run.moment(), progress).await;
         recording.opening = recording.find_opening();
         if !has_own_pictures {
             recording.find_places();
         }
         recording.outcomes = recording.find_outcomes();
-        if lesson.is_none() && author.run.moment() <= run.moment() {
-            recording.note_pause(author.run.moment());
+        if lesson.is_none() && moment <= run.moment() {
+            recording.note_pause(moment);
         }
         Ok(recording)
     }
@@ -341,13 +345,13 @@ impl Recording {
         self.note_flaws();
     }
 
-    async fn play_to(&mut self, moment: Moment, slice: &Slice) {
+    async fn play_to(&mut self, moment: Moment, progress: &Progress) {
         while self.player.world().events() < moment.events && self.player.run.step() {
             if has_something_to_see(&self.player.run) {
                 self.note_change(true);
                 self.note_look();
             }
-            slice.pause_at(REPLAY_PERCENT * self.player.world().events() / self.end.events.max(1)).await;
+            progress.pause_at(REPLAY_PERCENT * self.player.world().events() / self.end.events.max(1)).await;
         }
         self.player.run.rest_until(moment.at);
     }
@@ -421,7 +425,6 @@ pub(super) fn names(scenario: &Scenario) -> Vec<Statement> {
 async fn play_scenario(
     reader: &mut Player,
     capture: &mut dyn FnMut(&Player) -> Option<Still>,
-    slice: &Slice,
 ) -> Result<Vec<Stop>, &'static str> {
     let mut stops: Vec<Stop> = Vec::new();
     reader.run.seek(reader.run.history().begins_at());
@@ -451,6 +454,6 @@ async fn play_scenario(
         if reader.is_over() || !reader.run.step() {
             return Ok(stops);
         }
-        slice.pause().await;
+        pauses::pause().await;
     }
 }

@@ -11,7 +11,7 @@ use super::questions::Question;
 use super::recording::{Recording, Stop, names};
 use super::step_names::letter;
 use crate::features::prelude::*;
-use crate::features::shared::job::Slice;
+use crate::features::shared::job::Progress;
 use crate::features::shared::screen::WITHOUT_TOOLS;
 
 /// Writes a figure as a scenario that replays the run up to the last step. The text includes each step's `# focus` comments and the closing
@@ -111,7 +111,8 @@ fn focus_of<'a>(step: &Step, placed: &'a [Placed], recording: &Recording) -> imp
 ///
 /// A lesson's question is kept only if the editor can generate the same question. It is never converted to an `OwnQuestion` (a question
 /// that the author writes). An `OwnQuestion` has a fixed answer, whereas the answer to a lesson's question is determined by the run.
-pub(super) async fn read(recording: &mut Recording, slice: &Slice) -> Figure {
+/// Also returns the facts of the steps, if the questions needed them.
+pub(super) async fn read(recording: &mut Recording, progress: &Progress) -> (Figure, Vec<Facts>) {
     let Recording { source, stops, questions, comments, .. } = &*recording;
     // An author's scenario may be in any language, but an automatic caption would be in the page's language. To avoid mixing languages,
     // steps without text get an empty caption.
@@ -181,9 +182,9 @@ pub(super) async fn read(recording: &mut Recording, slice: &Slice) -> Figure {
         figure.steps.push(Step { caption: no_caption(), ..Step::at(end) });
     }
     if asked.is_empty() {
-        return figure;
+        return (figure, Vec::new());
     }
-    let facts = figure.facts(Vec::new(), recording, slice).await;
+    let facts = figure.facts(Vec::new(), recording, progress).await;
     for (index, asked) in asked {
         let step = &mut figure.steps[index];
         let ready = facts[index].questions.iter().find(|question| question.is(&asked));
@@ -200,7 +201,7 @@ pub(super) async fn read(recording: &mut Recording, slice: &Slice) -> Figure {
             _ => {}
         }
     }
-    figure
+    (figure, facts)
 }
 
 /// If the `text` of a lesson step starts with a one- or two-word answer such as “None.”, returns the question that it answers. Without that

@@ -6,6 +6,7 @@ use trace::{FoundField, Names, Opened, Problem};
 use super::{DIALOG, State};
 use crate::features::files;
 use crate::features::prelude::*;
+use crate::features::shared::job::{Job, Progress};
 use crate::ui::Select;
 
 /// A log file with nonstandard field names. The visitor still has to say which standard name each field stands for.
@@ -36,21 +37,57 @@ impl UnmappedLog {
     }
 }
 
+/// Files that were parsed with certain field names.
+pub(super) struct Parsed {
+    /// Its fields are empty, unless the visitor has mapped them.
+    log: UnmappedLog,
+    contents: Result<Contents, Problem>,
+}
+
 impl State {
     /// Opens files that were dropped together. Files that belong to the same run are merged.
     pub(super) fn open_files(&mut self, files: Vec<FileChunk>, player: &mut Player, screen: &mut Screen) {
-        if files.is_empty() {
-            return;
+        if !files.is_empty() {
+            screen.close_dialog(player);
+            let log = UnmappedLog { files, fields: Vec::new(), problem: String::new() };
+            self.begin_parsing(log, self.names.clone(), player, screen);
         }
-        screen.close_dialog(player);
-        match read(&files, &self.names) {
-            Ok(read) => open_contents(read, player),
-            Err(Problem::NoEvents { fields, .. }) if !fields.is_empty() => {
-                self.unmapped =
-                    Some(UnmappedLog { files, fields: with_meanings(fields), problem: String::new() });
-                screen.open_dialog(DIALOG, player);
+    }
+
+    /// Small files open before this returns.
+    fn begin_parsing(&mut self, log: UnmappedLog, names: Names, player: &mut Player, screen: &mut Screen) {
+        self.parsing = Some(Job::new(async move |progress| Parsed {
+            contents: read(&log.files, &names, progress).await,
+            log,
+        }));
+        self.continue_parsing(player, screen);
+        if self.parsing.is_some() {
+            // The dialog would cover the progress.
+            screen.close_dialog(player);
+        }
+    }
+
+    pub(super) fn continue_parsing(&mut self, player: &mut Player, screen: &mut Screen) {
+        let Some(Parsed { mut log, contents }) = Job::go_on(&mut self.parsing) else { return };
+        let is_mapped = !log.fields.is_empty();
+        match contents {
+            Ok(contents) => {
+                if is_mapped {
+                    screen.close_dialog(player);
+                    self.names = log.names();
+                    screen.preferences.has_changed = true;
+                }
+                return open_contents(contents, player);
             }
-            Err(problem) => player.notify(format!("Can't open {}: {problem}", file_names(&files))),
+            Err(problem) if is_mapped => log.problem = problem.to_string(),
+            Err(Problem::NoEvents { fields, .. }) if !fields.is_empty() => log.fields = with_meanings(fields),
+            Err(problem) => {
+                return player.notify(format!("Can't open {}: {problem}", file_names(&log.files)));
+            }
+        }
+        self.unmapped = Some(log);
+        if !screen.has_dialog(DIALOG) {
+            screen.open_dialog(DIALOG, player);
         }
     }
 
@@ -66,17 +103,9 @@ impl State {
     /// Opens the log with the field names that the visitor has assigned in the dialog. If that succeeds, the names are saved for later
     /// files.
     pub(super) fn open_with_names(&mut self, player: &mut Player, screen: &mut Screen) {
-        let Some(unmapped) = &mut self.unmapped else { return };
+        let Some(unmapped) = self.unmapped.take() else { return };
         let names = unmapped.names();
-        match read(&unmapped.files, &names) {
-            Ok(read) => {
-                screen.close_dialog(player);
-                self.names = names;
-                screen.preferences.has_changed = true;
-                open_contents(read, player);
-            }
-            Err(problem) => unmapped.problem = problem.to_string(),
-        }
+        self.begin_parsing(unmapped, names, player, screen);
     }
 
     /// The header line that declares the field names at the top of a log.
@@ -110,10 +139,11 @@ fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static st
 type Contents = (Vec<(String, trace::File)>, Vec<String>);
 
 /// Parses the files. Fails only if none of them can be read.
-fn read(files: &[FileChunk], names: &Names) -> Result<Contents, Problem> {
+async fn read(files: &[FileChunk], names: &Names, progress: &Progress) -> Result<Contents, Problem> {
     let parts: Vec<(&str, &[u8])> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
     let (mut opened, mut problems) = (Vec::new(), Vec::new());
-    for Opened { names, file } in trace::read_files(&parts, names) {
+    let pause = async |percent| progress.pause_at(percent).await;
+    for Opened { names, file } in trace::read_files_with_pauses(&parts, names, pause).await {
         match file {
             Ok(file) => opened.push((names.join(", "), file)),
             Err(problem) => problems.push((names.join(", "), problem)),

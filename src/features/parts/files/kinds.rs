@@ -88,9 +88,11 @@ impl State {
     }
 }
 
-/// Whether a file of this size may be a session or a scenario, also in UTF-16. Such a file comes in one chunk.
+/// The largest file that may be a session or a scenario, also in UTF-16. Such a file comes in one chunk.
+pub(super) const SHORT_BYTES: usize = 2 * Session::MAX_BYTES;
+
 pub(super) fn is_short(size: u64) -> bool {
-    size <= 2 * Session::MAX_BYTES as u64
+    size <= SHORT_BYTES as u64
 }
 
 /// Whether the beginning of a file contains Raft decisions, as the trace of a Raft implementation does. Parsing successfully isn't enough,

@@ -1,60 +1,45 @@
 //! Reads whole files as a trace and as the logs of a cluster, to find out what they are. For large files, that takes many frames.
 
-use experiment::Session;
 use incident::ClusterLogs;
 use player::FileChunk;
 use trace::{Problem, Reader};
 
-use super::kinds::has_decisions;
+use super::kinds::{SHORT_BYTES, has_decisions};
 use super::{State, cluster_logs};
 use crate::features::prelude::*;
-use crate::features::shared::job::{Job, Slice};
-
-/// This much of a file decides whether it is a trace.
-const HEAD_BYTES: usize = 2 * Session::MAX_BYTES;
-/// How many bytes of a trace are read between two pauses.
-const PIECE_BYTES: usize = 50_000;
+use crate::features::shared::job::{Job, Progress};
 
 /// What is in the files.
 pub(super) struct Survey {
     files: Vec<FileChunk>,
-    /// A single file as a trace. If it has no decisions, this is only its beginning.
+    /// A single file as a trace. Of a long file without decisions, this is only the beginning. `None` for a long trace.
     trace: Option<Result<trace::File, Problem>>,
     /// `None` if one of the files is a trace.
     logs: Option<ClusterLogs>,
 }
 
 impl Survey {
-    async fn of(files: Vec<FileChunk>, is_single: bool, slice: &Slice) -> Survey {
+    async fn of(files: Vec<FileChunk>, is_single: bool, progress: &Progress) -> Survey {
         let mut trace = None;
         for FileChunk { bytes, .. } in &files {
-            let mut head = read_trace(&bytes[..bytes.len().min(HEAD_BYTES)], 0, slice).await;
+            let mut reader = Reader::new();
+            reader
+                .push_with_pauses(&bytes[..bytes.len().min(SHORT_BYTES)], async |_| pauses::pause().await)
+                .await;
+            let head = reader.finish_with_pauses().await;
             let is_trace = has_decisions(&head);
-            if is_trace && is_single && HEAD_BYTES < bytes.len() {
-                head = read_trace(bytes, 100, slice).await;
-            }
-            trace = is_single.then_some(head);
+            trace = (is_single && !(is_trace && SHORT_BYTES < bytes.len())).then_some(head);
             if is_trace {
                 return Survey { files, trace, logs: None };
             }
         }
         let mut logs = ClusterLogs::default();
         for (index, file) in (0..).zip(&files) {
-            let pause = async |percent| slice.pause_at((100 * index + percent) / files.len() as u64).await;
+            let pause = async |percent| progress.pause_at((100 * index + percent) / files.len() as u64).await;
             logs.add_with_pauses(&file.name, &file.bytes, pause).await;
         }
         Survey { files, trace, logs: Some(logs) }
     }
-}
-
-/// Parses a trace, while the progress grows to `percent`.
-async fn read_trace(bytes: &[u8], percent: u64, slice: &Slice) -> Result<trace::File, Problem> {
-    let mut reader = Reader::new();
-    for (index, piece) in bytes.chunks(PIECE_BYTES).enumerate() {
-        slice.pause_at(percent * (index * PIECE_BYTES) as u64 / bytes.len() as u64).await;
-        reader.push(piece);
-    }
-    reader.finish()
 }
 
 impl State {
@@ -67,7 +52,7 @@ impl State {
         screen: &mut Screen,
     ) {
         self.stop_reading();
-        self.survey = Some(Job::new(async move |slice| Survey::of(files, is_single, slice).await));
+        self.survey = Some(Job::new(async move |progress| Survey::of(files, is_single, progress).await));
         self.continue_survey(player, screen);
     }
 

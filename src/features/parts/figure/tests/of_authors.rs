@@ -37,7 +37,7 @@ fn opened(text: &str) -> Page {
 
 fn assert_has_focus_and_summary(page: &Page) {
     let mut labels = String::new();
-    page.player.rehearse(&mut |player| {
+    crate::features::tests::rehearse(page, &mut |player| {
         labels += &player.argument().in_words();
         labels.extend(player.named().callouts.into_iter().map(|callout| callout.label.words));
     });

@@ -42,7 +42,7 @@ pub(super) fn rehearse(text: &str, mut visit: impl FnMut(String, &ViewContext)) 
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     update(&mut page, Command::Stage(stage::Command::Resize(860, 380)));
     let mut seen = Vec::new();
-    page.player.rehearse(&mut |player| {
+    crate::features::tests::rehearse(&page, &mut |player| {
         let mut cx = page.view_context();
         cx.player = player;
         let here = player.current_line().filter(|_| player.is_at_step());
