@@ -119,7 +119,10 @@ pub const COMPILING: &str = "compiling the page for release";
 /// The command that compiles the program. The tests start it early.
 pub fn build_command(tools: &Toolbox) -> Command {
     let mut build = unpacked::compile_command(tools, "page");
-    build.args(["--features", "split"]);
+    // The messages of panics name source files, whose folders would reveal the builder's user name.
+    let homes = ["CARGO_HOME", "RUSTUP_HOME"].into_iter().filter_map(|name| env::var(name).ok());
+    let flags: Vec<String> = homes.map(|home| format!("--remap-path-prefix={home}=")).collect();
+    build.args(["--features", "split", "--config", &format!("target.{WASM}.rustflags={flags:?}")]);
     build
 }
 
