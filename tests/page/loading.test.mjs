@@ -207,3 +207,15 @@ test("the script of Write Raft is left alone while it is slow, and reported when
   await page.getByText("Write Raft could not be loaded").waitFor();
   await named(page, "Try again").waitFor();
 });
+
+test("a stall in the judge of Write Raft is reported, and Run tries again", async () => {
+  const { page, isHeld, mend, reported } = await embed('write="1"', /judge[\w.-]*\.js$/);
+  await isHeld();
+  await named(page, "Run").waitFor();
+  await stall(page);
+  await page.getByText("The simulation could not be loaded (The download has stalled.)").first().waitFor();
+  assert.equal((await reported())[0], "The download has stalled.");
+  mend();
+  await named(page, "Run").click();
+  await page.locator(".servers.loaded").waitFor({ state: "attached" });
+});

@@ -79,7 +79,10 @@ export class WriteRun extends Run {
       programOf: playgroundOf,
       codeFor: async (task, number, text) => (await program.get()).written_code(task, number, text),
       onResult: this.#onResult,
-      onLoadError: () => void upgrade(this, true),
+      onLoadError: async (message) => {
+        await upgrade(this, true);
+        if (!signal.aborted) this.emit("error", { message });
+      },
       transfer: async (file) => (await program.get()).transfer_progress(file, settings.get("for") ?? undefined),
       emit: (type, detail) => this.emit(type, detail),
     });

@@ -19,6 +19,10 @@ export const tools = undefined;
 /** The views and the lessons are in the file. */
 export const preload = undefined;
 export const fetchOpening = undefined;
+/** Nothing is downloaded, so nothing can stall. @param {string | URL} address */
+export const fetchUnlessStalled = (address) => fetch(address);
+/** @template T @param {Promise<T>} download */
+export const unlessStalled = (download) => download;
 
 export const fileNames = () => [...document.querySelectorAll('script[type="application/gzip;base64"]')].map(({ id }) => id);
 

@@ -10,6 +10,7 @@ import { fetchUnlessStalled, stalls, unlessStalled } from "./stalls.js";
 /** @import { Program } from "../types.js" */
 
 export { SANDBOX } from "./addresses.js";
+export { fetchUnlessStalled, unlessStalled };
 export { isStored } from "./version.js";
 
 export const style = ADDRESSES["playground.css"];

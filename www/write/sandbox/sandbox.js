@@ -1,6 +1,6 @@
 // Runs a learner's code without any rights: in a worker, inside a frame that has no origin and whose policy allows no request. Everything
 // that the worker sends back is untrusted.
-import { SANDBOX, fetchCatalog, fetchFile } from "../../element/program/load.js";
+import { SANDBOX, fetchCatalog, fetchFile, fetchUnlessStalled } from "../../element/program/load.js";
 import { tr } from "../../language/tr.js";
 import * as files from "../urls.js";
 import { programOf, topicOf } from "./script.js";
@@ -41,7 +41,7 @@ function ensureOk(response) {
 
 /** @param {URL | string} address */
 export async function fetchAsset(address) {
-  const response = ensureOk(await fetch(address));
+  const response = ensureOk(await fetchUnlessStalled(address));
   // The single-file build has its assets as compressed data URLs.
   const isCompressed = String(address).startsWith("data:application/gzip");
   return isCompressed ? new Response(response.body?.pipeThrough(new DecompressionStream("gzip"))) : response;
@@ -85,7 +85,7 @@ export class Sandbox {
   /** @type {Piece[] | undefined} The file that has had its second worker. */
   #retriedFile;
 
-  /** `onLoadError` is called if a download fails. @param {OpenFrame} openFrame */
+  /** `onLoadError` is called if a download fails. @param {OpenFrame} openFrame @param {(message: string) => void} [onLoadError] */
   constructor(openFrame, language = "en", onLoadError = () => {}) {
     this.#onLoadError = onLoadError;
     this.#openFrame = openFrame;
@@ -265,7 +265,7 @@ export class Sandbox {
     const fail = (/** @type {Error} */ { message }) => {
       this.#programFiles = null;
       this.#judgeScripts.clear();
-      this.#onLoadError();
+      this.#onLoadError(message);
       throw new Error(tr(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`));
     };
     const interpreterFiles = interpreter?.download().catch(fail);

@@ -18,6 +18,7 @@
 //    In a whole-file task, sandbox/suite.js runs the tests of tasks/stages.js, and sandbox/pool.js uses all cores for the random runs.
 // 3. view/explain.js words the failure. It recognizes a typical mistake (tasks/exercises.js) by the call that went wrong.
 // 4. view/picture.js passes the log of a replay to the inner playground (player/src/opening/guests.rs).
+import { unlessStalled } from "../../element/program/load.js";
 import { markSection, shareAddress } from "../../site/navigation.js";
 import { dividerOf } from "./divider.js";
 import { button, fill, make, paragraph } from "./dom.js";
@@ -47,7 +48,7 @@ export const sheet = async () => new CSSStyleSheet().replace(await (await fetchA
  * @typedef {object} MountOptions
  * @property {string | null} requestedTask the value of the setting `write`: a task, or empty for the first unsolved one
  * @property {boolean} ownsAddress whether the element is the whole page. Then the view lists all tasks, and updates the URL
- * @property {() => void} onLoadError is called if a download fails, perhaps because a new version of the site has replaced the file
+ * @property {(message: string) => void} onLoadError is called if a download fails, perhaps because a new version of the site has replaced the file
  * @property {import("../storage/transfer.js").Transfer} transfer
  */
 
@@ -114,11 +115,13 @@ export async function mount(
       return void (workspace ?? (await open("all")));
     }
     latestRequest = name;
-    const isLoaded = await loadTask(name).then(
+    const isLoaded = await unlessStalled(loadTask(name)).then(
       () => true,
-      () => showError(tr(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`)),
+      ({ message }) => {
+        showError(tr(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`));
+        onLoadError(message);
+      },
     );
-    if (!isLoaded) onLoadError();
     if (!isLoaded || name !== latestRequest || signal.aborted) return;
     workspace?.destroy();
     arrangement.reset();
