@@ -42,10 +42,13 @@ function cancel() {
 /** @param {number} done @param {number} all */
 const showProgress = (done, all) => Object.assign(byId("progress"), { max: all, value: done });
 
-/** Lays the page out, and ends the task. Both tables together would block the page for too long. */
-function layOut() {
+const nextTask = () => new Promise((resolve) => setTimeout(resolve));
+
+/** Lays the page out in a task of its own. Filling both tables and laying them out would block the page for too long. */
+async function layOut() {
+  await nextTask();
   document.body.getBoundingClientRect();
-  return new Promise((resolve) => setTimeout(resolve));
+  await nextTask();
 }
 
 /** Checks the codes in a table, and shows the results. @param {Table} table */

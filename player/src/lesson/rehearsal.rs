@@ -13,6 +13,8 @@ const MAX_STOPS: usize = 200;
 
 /// The work of one slice, in events. Every built-in lesson fits into one slice, so its layout is complete when it is first drawn.
 const SLICE_EVENTS: u64 = 6_000;
+/// No built-in lesson has more lines.
+const MAX_LINES_OF_LESSON: usize = 200;
 /// Visiting a step takes as long as this many events.
 const EVENTS_PER_STOP: u64 = 100;
 
@@ -39,8 +41,9 @@ impl Player {
         let opened = self.reading.opened.clone().map(|opened| OpenScenario { attempt: None, ..opened });
         let mut understudy = Player::new(scenario.setup.clone());
         understudy.begin_full_scenario(scenario, opened);
-        // The first slice shares its task with the parser, which takes about as long for a line as an event does.
-        let other_work = (whole.lines.len() as u64).min(SLICE_EVENTS - EVENTS_PER_STOP);
+        // A long scenario needs several slices anyway. The first one shares its task with the parser and the first drawing, so it is short.
+        let other_work =
+            if whole.lines.len() > MAX_LINES_OF_LESSON { SLICE_EVENTS - EVENTS_PER_STOP } else { 0 };
         Some(Rehearsal { understudy, asides: None, events: MAX_EVENTS, stops: MAX_STOPS, other_work })
     }
 }

@@ -14,7 +14,9 @@ const STEP: Duration = Duration::from_millis(1);
 /// Before, the reports are in the order of the lines, and the id of a handled message is its position in `handled`.
 pub(crate) async fn in_order(mut reports: Vec<Report>, handled: Vec<Handled>, is_timed: bool) -> Vec<Report> {
     pause_if_long(&reports).await;
-    let Merged { order, mut partners } = Merge::new(&reports, &handled, is_timed).run();
+    let merge = Merge::new(&reports, &handled, is_timed);
+    pause_if_long(&reports).await;
+    let Merged { order, mut partners } = merge.run();
     pause_if_long(&reports).await;
     set_times(&mut reports, &order, is_timed);
     let order = add_sends(&mut reports, handled, order, &mut partners);

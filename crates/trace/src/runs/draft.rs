@@ -144,6 +144,9 @@ impl Draft {
 
     /// Ends the draft. Unless a line says so, a run begins where all servers start in term 0 again.
     pub(crate) async fn finish(mut self, lines: &EventLines) -> Result<Vec<Run>, Problem> {
+        // Up to half of these lists is spare room, which the later stages can use.
+        self.reports.shrink_to_fit();
+        self.handled.shrink_to_fit();
         self.remarks.extend(&self.unread);
         self.note_untimed();
         // The names in etcd's traces are all of the same kind.
