@@ -71,7 +71,7 @@ fn it_says_why_it_refuses_its_vote() {
     };
     let expected = Reason::RefusedVote { candidate: S2, term: Term(3), because, pre_vote: false };
     assert_eq!(follower.reasons().last(), Some(&expected));
-    assert_eq!(expected.section(), "§5.4.1");
+    assert_eq!(expected.section(), Some("§5.4.1"));
 }
 
 /// A follower in term 2 with entries of terms 1, 1, 2 hears from S2, which leads term 2.

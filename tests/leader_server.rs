@@ -87,7 +87,10 @@ fn an_answer_of_an_earlier_term_is_ignored() {
     let mut leader = Single::leader(4, &[1, 1, 3]);
     leader.receive(S2, 3, matches(3));
     assert_eq!(progress(&leader, S2), (4, 0));
-    assert_eq!(leader.reasons(), [Reason::IgnoredStaleReply { from: S2, term: Term(3) }]);
+    assert_eq!(
+        leader.reasons(),
+        [Reason::IgnoredStaleReply { from: S2, term: Term(3), because: raft::Staleness::OldTerm }]
+    );
 }
 
 /// No correct follower does this. If one does, the leader must not look for entries that it does not have.

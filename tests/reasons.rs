@@ -347,17 +347,16 @@ fn every_reason_has_a_sentence_a_rule_and_a_section() {
         assert!(!headline.ends_with('.'), "a headline has no full stop: {headline}");
         assert!(detail.ends_with('.') && detail.starts_with(char::is_uppercase), "{headline}: {detail}");
         assert!(!detail.contains("  ") && !headline.contains("  "), "{headline}: {detail}");
-        assert!(SECTIONS.contains(&reason.section()), "{}", reason.section());
-        // Only its step shows which rule an ignored message falls under.
-        let sentence = match reason {
-            Reason::IgnoredStaleReply { .. } => scenario::Staleness::OldTerm.explain(sentence.clone()),
-            _ => sentence.clone(),
+        let Some((section, rule)) = reason.section().zip(reason.rule()) else {
+            assert!(matches!(reason, Reason::IgnoredStaleReply { because: raft::Staleness::Unawaited, .. }));
+            continue;
         };
+        assert!(SECTIONS.contains(&section), "{section}");
         let source = sentence.source.expect("every rule has a source");
-        assert_eq!((source.section, source.rule), (reason.section(), reason.rule().name()));
+        assert_eq!((source.section, source.rule), (section, rule.name()));
         assert!(!source.rule.is_empty());
-        let other = rules.insert(source.rule, reason.rule());
-        assert!(other.is_none_or(|other| other == reason.rule()), "two rules are called {}", source.rule);
+        let other = rules.insert(source.rule, rule);
+        assert!(other.is_none_or(|other| other == rule), "two rules are called {}", source.rule);
     }
 }
 
@@ -396,8 +395,7 @@ fn by_hand_print_all_sentences() {
         let sentence = scenario::narrate(&Event { at: Time::ZERO, step: 1, kind }).expect("a sentence");
         let shape = |text: &str| text.chars().filter(|c| !c.is_ascii_digit()).collect::<String>();
         if seen.insert(shape(&sentence.detail) + &shape(&sentence.headline)) {
-            let (section, rule) = (reason.section(), reason.rule().name());
-            println!("{}\n    {} ({section}, {rule})", sentence.headline, sentence.detail);
+            println!("{}\n    {} {:?}", sentence.headline, sentence.detail, sentence.source);
         }
     }
 }

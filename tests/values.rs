@@ -89,7 +89,7 @@ fn a_refused_membership_change_cites_the_step_that_refuses_it() {
         (Change::Remove(S2), ChangeRefusal::ChangeUnderWay, Rule::RemoveServer2),
         (Change::Remove(S2), ChangeRefusal::TransferUnderWay, Rule::Transfer),
     ] {
-        assert_eq!(Reason::RefusedChange { change, because }.rule(), rule);
+        assert_eq!(Reason::RefusedChange { change, because }.rule(), Some(rule));
     }
 }
 
@@ -99,7 +99,7 @@ fn the_configuration_after_a_joint_one_cites_joint_consensus() {
     let membership = Membership::of(ServerSet::first(3));
     let rule =
         |leaves_joint| Reason::ChangedMembership { index: LogIndex(2), membership, leaves_joint }.rule();
-    assert_eq!([rule(true), rule(false)], [Rule::JointConsensus, Rule::LatestConfiguration]);
+    assert_eq!([rule(true), rule(false)], [Rule::JointConsensus, Rule::LatestConfiguration].map(Some));
 }
 
 /// Figure 2: the timeout is a rule for followers, and starting the election is a rule for candidates.

@@ -10,7 +10,7 @@ permissions: {}
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 300
     permissions:
       contents: read
     # tests.yml gives the reasons for this environment. There is no cache, so that only the tag goes into the files.
@@ -26,7 +26,6 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 20
@@ -34,6 +33,7 @@ jobs:
       - name: The tag has the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"
       - run: .ci/run
+      - run: cargo xtask test before-release
       - name: Make the files from the tested site, and try each
         run: cargo xtask test tests/tools/release.test.mjs
         env:

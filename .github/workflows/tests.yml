@@ -37,8 +37,6 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          # `test full` compares the public items with those of an earlier commit.
-          fetch-depth: 0
       # Otherwise xtask would download a later version, and 20 would not be tested.
       - uses: actions/setup-node@v6
         with:
@@ -84,6 +82,7 @@ jobs:
 
   # As a new user: without a cache, and with the browser that the system has.
   two-commands:
+    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:

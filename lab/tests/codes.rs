@@ -297,7 +297,7 @@ fn an_excel_workbook_is_read_like_a_table() {
 #[test]
 #[ignore = "slow"]
 fn slow_a_gradebook_gets_numbers_and_a_total_also_for_shown_and_unfinished_work() {
-    let unfinished = Code::of_unfinished(LESSON, &Number::read("4712").unwrap(), ["2"]);
+    let unfinished = Code::of_saved(LESSON, &Number::read("4712").unwrap(), "2;v2");
     let shown = "raft1.basics-8-your-turn.4711.ed22b023.3.aa0ed342";
     let table = format!(
         "4711,{shown}%2B{}\n4712,{}+{unfinished}\n4713,\n",

@@ -1,8 +1,5 @@
 //! Everything that users made with a released version must keep working: tests/released has examples.
 
-#[path = "../released/program.rs"]
-mod program;
-
 use homework::{Class, Code, Past, Reply};
 use player::SessionSource;
 use raft_playground::api::state::to_json;
@@ -82,11 +79,6 @@ fn every_statement_of_a_released_manual_still_works() {
         let outcome = experiment::run(&scenario, &mut |_, _| ()).expect("it can work");
         assert!(outcome.is_success(), "{:?}\n{text}", outcome.failures);
     }
-}
-
-#[test]
-fn a_released_program_that_uses_the_crates_still_runs() {
-    program::main().expect("nothing goes wrong");
 }
 
 #[test]

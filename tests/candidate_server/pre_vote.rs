@@ -88,7 +88,10 @@ fn an_answer_to_an_earlier_pre_vote_does_not_count() {
     server.wait();
     for from in [S2, S3] {
         server.receive(from, 3, Body::RequestVoteReply(late));
-        assert_eq!(server.reasons(), [Reason::IgnoredStaleReply { from, term: Term(3) }]);
+        assert_eq!(
+            server.reasons(),
+            [Reason::IgnoredStaleReply { from, term: Term(3), because: raft::Staleness::LateVote }]
+        );
     }
     assert_eq!(describe(&server), ("pre-candidate", 3));
 }

@@ -114,7 +114,10 @@ fn a_duplicate_timeout_now_is_ignored() {
     follower.receive(S2, 2, Body::TimeoutNow);
     follower.receive(S2, 2, Body::TimeoutNow);
     assert_eq!((follower.term(), follower.sent()), (3, vec![]));
-    assert_eq!(follower.reasons(), [Reason::IgnoredStaleReply { from: S2, term: Term(2) }]);
+    assert_eq!(
+        follower.reasons(),
+        [Reason::IgnoredStaleReply { from: S2, term: Term(2), because: raft::Staleness::OldTerm }]
+    );
 }
 
 /// Thesis 6.4.1: a lease relies on a majority that votes neither for another server nor for itself. A

@@ -90,7 +90,10 @@ fn an_answer_from_before_a_server_was_removed_does_not_count_once_it_is_back() {
     acknowledge(&mut leader, &[S2, S3], 2);
     assert_eq!(change(&mut leader, Change::AddVoter(S5)), None);
     leader.receive(S5, 3, late);
-    assert_eq!(leader.reasons(), [Reason::IgnoredStaleReply { from: S5, term: Term(3) }]);
+    assert_eq!(
+        leader.reasons(),
+        [Reason::IgnoredStaleReply { from: S5, term: Term(3), because: raft::Staleness::Unawaited }]
+    );
     leader.receive(S5, 3, conflict(3, None, 1));
     assert!(leader.reasons().contains(&Reason::SteppedBack { follower: S5, next_index: LogIndex(3) }));
 }

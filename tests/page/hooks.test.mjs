@@ -16,7 +16,6 @@ const NEEDED_BY = {
   "player::named::step::link_steps": WITH_STEPS,
   "player::reading::questions::link_reasons": ["cards"],
   "player::replay::link": ["cards"],
-  "raft_playground::features::lesson::class::link_answers": WITH_STEPS,
   "raft_playground::features::logs::counts::link_counts": ["inside", "playing"],
   "raft_playground::features::logs::steps::link_steps": WITH_STEPS,
   "raft_playground::features::page::plan::link_planner": WITH_STEPS,

@@ -82,12 +82,9 @@ impl Watch {
         let record = std::mem::take(&mut self.record);
         self.see_heights();
         self.see_executed(&record);
-        for (place, event) in record.iter().enumerate() {
+        for event in &record {
             self.see(event);
-            if let Some(mut sentence) = scenario::narrate(event) {
-                if let Some(staleness) = scenario::Staleness::of(&record, place, &self.world) {
-                    sentence = staleness.explain(sentence);
-                }
+            if let Some(sentence) = scenario::narrate(event) {
                 tally.told += 1;
                 let wrong = claims::wrong(self, event, &sentence, &mut tally.phrases);
                 tally.false_sentences += usize::from(!wrong.is_empty());

@@ -80,6 +80,8 @@ Serve, test, measure and release Raft Playground
   cargo xtask test full [--changed [REV]]
                            run the whole sweeps, and the tests with other people's tools
                              --changed  only the parts that the changes since REV, or the upstream branch, can affect
+  cargo xtask test before-release
+                           run xtask's commands, the native tests under Wine, and the usual commands in a fresh clone
   cargo xtask test quick   run only Rust's lints and the native tests; use it before a commit
   cargo xtask test PART…   run only these parts (listed below)
   cargo xtask test FILE…   run only these files of tests in JavaScript; after `shipped`, in the page as it ships

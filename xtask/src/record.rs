@@ -17,7 +17,8 @@ pub fn record(tools: &Toolbox, revision: &str) -> Result<()> {
             .ok_or(format!(
             "Git doesn't know the revision `{revision}`; name a commit, or nothing for the latest one."
         ))?;
-    let releases = releases()?;
+    let releases =
+        fs::read_to_string(RELEASES).map_err(|error| format!("can't read {RELEASES}: {error}."))?;
     if releases.lines().any(|release| commit.starts_with(release)) {
         return Err(format!("The commit {commit} is already in {RELEASES}, and a record never changes."));
     }
@@ -41,14 +42,4 @@ pub fn record(tools: &Toolbox, revision: &str) -> Result<()> {
         .map_err(|error| format!("can't write {RELEASES}: {error}."))?;
     print(&format!("Recorded {commit}. Commit the changes in tests/released."));
     Ok(())
-}
-
-/// The commit of the latest release.
-pub fn latest() -> Result<String> {
-    let latest = releases()?.lines().last().map(str::to_owned);
-    latest.ok_or(format!("{RELEASES} is empty; run `cargo xtask record`."))
-}
-
-fn releases() -> Result<String> {
-    fs::read_to_string(RELEASES).map_err(|error| format!("can't read {RELEASES}: {error}."))
 }

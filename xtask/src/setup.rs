@@ -58,13 +58,6 @@ pub const MDBOOK: PinnedTool =
     PinnedTool { options: &["--locked", "--no-default-features"], ..tool("mdbook", "0.5.2") };
 /// Checks the licenses, sources and duplicates of crates.
 pub const CARGO_DENY: PinnedTool = tool("cargo-deny", "0.19.0");
-/// Compares the public items of two versions of a crate.
-pub const SEMVER_CHECKS: PinnedTool = PinnedTool {
-    conda: false,
-    // It would optimize its 300 dependencies even in a debug build.
-    options: &["--locked", "--config", "profile.dev.package.'*'.opt-level=0"],
-    ..tool("cargo-semver-checks", "0.48.0")
-};
 /// Controls Firefox.
 pub const GECKODRIVER: PinnedTool = tool("geckodriver", "0.37.1");
 

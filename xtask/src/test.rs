@@ -2,7 +2,7 @@
 //!
 //! | module | purpose |
 //! | --- | --- |
-//! | `parts` | the three groups and their parts |
+//! | `parts` | the groups and their parts |
 //! | `suites`, `elsewhere` | what the parts run |
 //! | `changed`, `packages` | which parts of `test full` a change can affect |
 //! | `jobs`, `times` | run files of tests side by side, the slowest first |
@@ -56,7 +56,14 @@ pub fn usage() -> String {
         let lines = group.parts().map(|part| format!("\n  {:<24} {}", part.name, part.about));
         format!("\nParts of `cargo xtask {command}`:{}\n", lines.collect::<String>())
     };
-    [(Group::Test, "test"), (Group::Release, "test release"), (Group::Full, "test full")].map(list).concat()
+    [
+        (Group::Test, "test"),
+        (Group::Release, "test release"),
+        (Group::Full, "test full"),
+        (Group::BeforeRelease, "test before-release"),
+    ]
+    .map(list)
+    .concat()
 }
 
 /// Runs the given parts, and of the tests in JavaScript only the given files, if there are any. A failing part doesn't stop the
@@ -101,6 +108,7 @@ fn part_for(file: &str) -> &'static str {
     match file.split('/').nth(1) {
         Some("node") => "node",
         Some("clone") => "clone",
+        Some("commands") => "commands",
         Some("tools") => "tools",
         _ => "page",
     }
@@ -111,12 +119,13 @@ fn choose(names: &[&str]) -> Result<Vec<&'static Part>> {
         "quick" => QUICK.contains(&part.name),
         "release" => part.group == Group::Release,
         "full" => part.group == Group::Full,
+        "before-release" => part.group == Group::BeforeRelease,
         name => part.name == name,
     };
     if let Some(unknown) = names.iter().find(|name| !PARTS.iter().any(|part| is_named(part, name))) {
         let known: Vec<&str> = PARTS.iter().map(|part| part.name).collect();
         return Err(format!(
-            "There is no part `{unknown}`; choose from quick, release, full, {}, or run `test full --changed REV`.",
+            "There is no part `{unknown}`; choose from quick, release, full, before-release, {}, or run `test full --changed REV`.",
             known.join(", ")
         ));
     }
@@ -162,7 +171,7 @@ fn run_part(part: &'static Part, position: &str, runner: &mut Runner) -> Outcome
     let usually = runner.times.of(part.name).map(|time| format!(", usually {}", format_estimate(time)));
     print(&format!("\n== {} ({position}{}): {}", part.name, usually.unwrap_or_default(), part.about));
     let start = Instant::now();
-    runner.is_whole = part.group == Group::Full;
+    runner.is_whole = matches!(part.group, Group::Full | Group::BeforeRelease);
     let tally = (part.run)(runner).unwrap_or_else(|problem| {
         run::report_error(&problem);
         Tally::check(false)
@@ -203,8 +212,9 @@ mod tests {
     }
 
     #[test]
-    fn the_three_groups_have_each_part_once() {
-        let all = [chosen(&[]), chosen(&["release"]), chosen(&["full"])].concat();
+    fn the_groups_have_each_part_once() {
+        let all =
+            [chosen(&[]), chosen(&["release"]), chosen(&["full"]), chosen(&["before-release"])].concat();
         assert_eq!(all, PARTS.each_ref().map(|part| part.name));
     }
 

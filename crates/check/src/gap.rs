@@ -7,7 +7,6 @@ use crate::{Property, Unjudged};
 
 /// A part of a run that was not checked, so that a violation may have been missed there.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Gap {
     /// Client answers about some keys are no longer checked.
     Answers {

@@ -7,7 +7,6 @@ use crate::parse::stem_and_number;
 
 /// What a text says. All answers count the servers from S1, and [`NamedLogs::rename`] puts the writer's names into them.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct NamedLogs {
     /// The logs.
     pub logs: Logs,

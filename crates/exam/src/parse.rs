@@ -211,12 +211,6 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
 }
 
 impl Logs {
-    /// What a text says that its logs leave out, in sentences.
-    #[must_use]
-    pub fn left_out_of(text: &str) -> Vec<String> {
-        text.parse().map_or(Vec::new(), |named: NamedLogs| named.remarks)
-    }
-
     /// The logs of these servers.
     ///
     /// # Errors
@@ -302,7 +296,8 @@ mod tests {
 
     #[test]
     fn what_the_logs_leave_out_is_said() {
-        let left_out = |text| Logs::left_out_of(text).join(" ");
+        let left_out =
+            |text: &str| text.parse::<NamedLogs>().map_or(String::new(), |named| named.remarks.join(" "));
         assert!(left_out("S1 (Leader): 1 2").contains("“leader” is ignored"));
         assert!(left_out("10 11 12\nS1: 3 3").contains("Your entry 10 is entry 1"));
         assert_eq!(left_out("index 1 2 3\nS1: 3 3") + &left_out("S1: 5 6 7\nS2: 5"), "");

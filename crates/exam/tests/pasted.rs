@@ -26,16 +26,20 @@ fn texts_from_slides_spreadsheets_chats_and_code_are_read_or_refused() {
     assert_none(&wrong.map(|(text, _)| format!("{text:?}: {}", read(text))).collect::<Vec<_>>());
 }
 
+fn remarks_on(text: &str) -> Vec<String> {
+    text.parse::<exam::NamedLogs>().expect(text).remarks
+}
+
 #[test]
 fn a_word_with_one_number_becomes_a_server_only_with_a_remark() {
-    let remarks = Logs::left_out_of("Alice: 1 1\nBob: 1 2\nScore: 3");
+    let remarks = remarks_on("Alice: 1 1\nBob: 1 2\nScore: 3");
     assert_eq!(remarks, ["“Score: 3” is read as a server with one entry. If it isn't a server, delete it."]);
 }
 
 #[test]
 fn a_first_row_that_counts_gets_a_remark_unless_it_is_named_like_the_others() {
-    assert!(Logs::left_out_of("k 1 2 3\nA 1 1 2\nB 1 1\nC 1 1 3")[0].contains("If it lists the indexes"));
-    assert!(Logs::left_out_of("A 1 2 3\nB 1 1\nC 1 1 3").is_empty());
+    assert!(remarks_on("k 1 2 3\nA 1 1 2\nB 1 1\nC 1 1 3")[0].contains("If it lists the indexes"));
+    assert!(remarks_on("A 1 2 3\nB 1 1\nC 1 1 3").is_empty());
 }
 
 fn pick<T: Copy>(dice: &mut Dice, all: &[T]) -> T {

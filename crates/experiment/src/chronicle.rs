@@ -36,7 +36,6 @@ pub struct Chronicle {
 
 /// A failure that a client or an operator would notice if Raft is broken.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Harm {
     /// The write with this [number](Receipt::number) was confirmed to its client, and then lost.
     LostWrite(u64),

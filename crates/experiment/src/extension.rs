@@ -24,7 +24,6 @@ pub trait Extension: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
 }
 
 /// One step of a run, which the built-in observers have already seen.
-#[non_exhaustive]
 pub struct ObservedStep<'a> {
     /// The world after the step.
     pub world: &'a World,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use check::Verdict;
 use raft::{Reason, Rule, ServerId};
-use scenario::{Failure, Line, Remark, Sentence, Staleness, Topic};
+use scenario::{Failure, Line, Remark, Sentence, Topic};
 use sim::{Action, Endpoint, Event, EventKind, Moment};
 
 /// The event log, limited to the most recent items. Its content at a given moment is the same whether the run played or jumped to
@@ -15,10 +15,6 @@ pub struct Feed {
     notable: VecDeque<Item>,
     /// Routine items, kept separately. Otherwise an hour of heartbeats would push out everything else.
     routine: VecDeque<Item>,
-    /// For each kept item about an ignored message: the item's number, and why the message was stale.
-    stale: Vec<(u64, Staleness)>,
-    /// For each kept item that has a remark: the item's number and the remark.
-    remarks: Vec<(u64, Remark)>,
     count: u64,
     /// Whether the run replays an imported log.
     pub(crate) is_of_log: bool,
@@ -33,6 +29,8 @@ pub struct Item {
     pub number: u64,
     /// What happened.
     pub news: News,
+    /// A change that the event caused, and that its usual sentence doesn't mention.
+    pub remark: Option<Remark>,
     /// Whether the item comes from an imported log, rather than from the visitor or the simulation.
     pub is_of_log: bool,
     /// Whether the item belongs to an action of the scenario, rather than an action of the visitor.
@@ -70,7 +68,7 @@ impl Item {
     /// The sentence that describes the item. `None` for scenario lines other than `say` and `ask`.
     #[must_use]
     pub fn sentence(&self) -> Option<Sentence> {
-        match &self.news {
+        let sentence = match &self.news {
             News::Line(_, line) => scenario::narrate_line(line),
             News::Explained(moment, server, reason) => {
                 scenario::narrate(&explained(*moment, *server, *reason))
@@ -78,7 +76,8 @@ impl Item {
             News::Happened(event) => scenario::narrate(event),
             News::Violated(_, verdict) => Some(scenario::narrate_verdict(verdict)),
             News::Failed(_, failure) => Some(scenario::narrate_failure(failure)),
-        }
+        }?;
+        Some(self.remark.into_iter().fold(sentence, |sentence, remark| remark.add_to(sentence)))
     }
 
     /// The item's topic. `None` if the item belongs to all topics.
@@ -172,50 +171,17 @@ impl Feed {
         items
     }
 
-    /// If the item is about a message that a server ignored, returns why the message was stale.
-    #[must_use]
-    pub fn staleness(&self, item: &Item) -> Option<Staleness> {
-        self.stale.iter().find(|(number, _)| *number == item.number).map(|(_, staleness)| *staleness)
-    }
-
-    /// An addition to the item's sentence, if there is one. It reports a change that the event caused and that the sentence doesn't
-    /// mention, such as a new configuration from a snapshot.
-    #[must_use]
-    pub fn remark(&self, item: &Item) -> Option<Remark> {
-        self.remarks.iter().find(|(number, _)| *number == item.number).map(|(_, remark)| *remark)
-    }
-
-    /// The sentence that describes an item, extended with the item's [`Feed::staleness`] or [`Feed::remark`].
-    #[must_use]
-    pub fn sentence(&self, item: &Item) -> Option<Sentence> {
-        let sentence = item.sentence()?;
-        Some(match (self.staleness(item), self.remark(item)) {
-            (Some(staleness), _) => staleness.explain(sentence),
-            (None, Some(remark)) => remark.add_to(sentence),
-            (None, None) => sentence,
-        })
-    }
-
-    /// Records why a message was stale. The latest item must be the one which says that a server ignored this message.
-    pub(crate) fn note_staleness(&mut self, staleness: Staleness) {
-        let oldest = self.routine.front().map_or(0, |item| item.number);
-        self.stale.retain(|(number, _)| *number >= oldest);
-        self.stale.push((self.count, staleness));
-    }
-
-    /// Adds a remark to the latest item. Items with remarks are never routine.
-    pub(crate) fn note_remark(&mut self, remark: Remark) {
-        let oldest = self.notable.front().map_or(0, |item| item.number);
-        self.remarks.retain(|(number, _)| *number >= oldest);
-        self.remarks.push((self.count, remark));
-    }
-
     pub(crate) fn push(&mut self, news: News, routine: bool) {
+        self.push_with(news, None, routine);
+    }
+
+    pub(crate) fn push_with(&mut self, news: News, remark: Option<Remark>, routine: bool) {
         self.count += 1;
         let list = if routine { &mut self.routine } else { &mut self.notable };
         list.push_back(Item {
             number: self.count,
             news,
+            remark,
             is_of_log: self.is_of_log,
             is_scripted: self.is_scripted,
         });
@@ -241,9 +207,9 @@ mod tests {
         ))
         .unwrap();
         let mut last = None;
-        let outcome = crate::run(&scenario, &mut |now, item| {
-            if now.feed().staleness(item).is_some() {
-                last = now.feed().sentence(item);
+        let outcome = crate::run(&scenario, &mut |_, item| {
+            if matches!(item.news, crate::News::Explained(_, _, raft::Reason::IgnoredStaleReply { .. })) {
+                last = item.sentence();
             }
         });
         assert_eq!(outcome.unwrap().failures, []);

@@ -57,10 +57,7 @@ mod tests {
     /// Searches the event log (`Feed`) for the last time that `server` applied `rule`. Returns the moment and the number of the feed item.
     /// The test runs are short, so the feed hasn't discarded any items.
     fn last_in_feed(experiment: &Experiment, server: ServerId, rule: Rule) -> Option<(Moment, u64)> {
-        let fires = |item: &&crate::Item| {
-            matches!(experiment.feed().staleness(item), None | Some(scenario::Staleness::OldTerm))
-        };
-        experiment.feed().latest(true).filter(fires).find_map(|item| match item.news {
+        experiment.feed().latest(true).find_map(|item| match item.news {
             News::Explained(moment, by, _) if by == server && item.follows(rule) => {
                 Some((moment, item.number))
             }

@@ -6,7 +6,6 @@ use sim::{EventKind, Packet, Setup, Status, World};
 
 /// What a received message reveals about its sender.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Heard {
     /// When the message arrived, according to the receiver's clock.
     pub at: Time,

@@ -1,6 +1,6 @@
 //! The outcome of a scenario.
 
-use check::{Judges, Property, Verdict};
+use check::{Gap, Judges, Property, Verdict};
 use raft::Time;
 use scenario::{Director, Failure, Goal, QuizQuestion, narrate_verdict};
 use sim::World;
@@ -15,6 +15,8 @@ pub struct Outcome {
     pub warnings: Vec<Failure>,
     /// All violations.
     pub violations: Vec<Verdict>,
+    /// The parts of the run that were not checked. A report that calls the run a success must list them.
+    pub gaps: Vec<Gap>,
     /// The properties that the scenario expects to be broken.
     pub expected: Vec<Property>,
     /// The goals, and whether each was reached. A missed goal is not a failure, because goals are for the
@@ -49,6 +51,7 @@ impl Outcome {
             failures: failures(director, judges),
             warnings: director.warnings().cloned().chain(questions.iter().filter_map(misplaced)).collect(),
             violations: judges.violations().to_vec(),
+            gaps: judges.gaps(),
             expected: director.expected_violations(),
             goals: director.goals().to_vec(),
             questions,

@@ -27,7 +27,6 @@ pub struct Recent {
 /// A server lost the entries at the end of its log: they conflicted with a leader's entries, or they were lost in a crash or
 /// together with the disk. Compacting entries into a snapshot doesn't count.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Deletion {
     /// The moment just after the entries were lost.
     pub moment: Moment,
@@ -41,7 +40,6 @@ pub struct Deletion {
 
 /// A server voted, refused something, installed a snapshot, or stepped down as leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Response {
     /// The moment just after the decision.
     pub moment: Moment,

@@ -1,6 +1,5 @@
 //! Runs a scenario to its end.
 
-use check::Gap;
 use raft::Time;
 use scenario::Scenario;
 use sim::SetupError;
@@ -14,19 +13,6 @@ use crate::{Experiment, Item, Outcome};
 ///
 /// If the setup is invalid. A parsed scenario always has a valid one.
 pub fn run(scenario: &Scenario, watch: &mut dyn FnMut(&Experiment, &Item)) -> Result<Outcome, SetupError> {
-    run_with_gaps(scenario, watch).map(|(outcome, _)| outcome)
-}
-
-/// Like [`run`], but also returns the gaps: the parts of the run that were not checked. A report that calls the run a success
-/// must list these gaps.
-///
-/// # Errors
-///
-/// If the setup is invalid.
-pub fn run_with_gaps(
-    scenario: &Scenario,
-    watch: &mut dyn FnMut(&Experiment, &Item),
-) -> Result<(Outcome, Vec<Gap>), SetupError> {
     let mut experiment = Experiment::new(scenario.clone())?;
     let mut reported = 0;
     let mut has_ended = |now: &Experiment| {
@@ -39,5 +25,5 @@ pub fn run_with_gaps(
     }
     let mut outcome = experiment.outcome();
     outcome.failures.extend(experiment.failures_of_asides());
-    Ok((outcome, experiment.judges().gaps()))
+    Ok(outcome)
 }

@@ -214,11 +214,6 @@ impl SpaceTime {
         self.messages.iter()
     }
 
-    /// The messages sent at or after `time`, in the order in which they were sent. Some earlier messages may be included.
-    pub fn messages_since(&self, time: Time) -> impl DoubleEndedIterator<Item = &Passage> {
-        self.messages.range(self.messages.partition_point(|message| message.sent < time)..)
-    }
-
     /// A message by its id.
     #[must_use]
     pub fn message(&self, id: MessageId) -> Option<&Passage> {

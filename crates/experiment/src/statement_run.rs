@@ -48,12 +48,6 @@ impl Experiment {
         StatementRun { director, acted: false, refused: None }
     }
 
-    /// The deprecated name of [`Experiment::begin_statement`].
-    #[deprecated = "renamed to `begin_statement`"]
-    pub fn errand(&self, statement: Statement) -> StatementRun {
-        self.begin_statement(statement)
-    }
-
     /// Whether a condition holds at the current moment. As in `begin_statement`, the condition can refer to earlier answers to clients, and
     /// to the servers' decisions since the last action.
     #[must_use]

@@ -24,12 +24,6 @@ impl Unchecked {
 }
 
 impl Experiment<Unchecked> {
-    /// The deprecated name of [`Experiment::unchecked`]. Returns the same errors.
-    #[deprecated = "renamed to `unchecked`"]
-    pub fn guided(scenario: Scenario) -> Result<Experiment<Unchecked>, SetupError> {
-        Experiment::unchecked(scenario)
-    }
-
     /// Creates an experiment without a history, a feed or checks, fast enough for thousands of runs. The scenario produces the
     /// same events as in a full experiment.
     ///

@@ -123,22 +123,10 @@ impl Watchers {
             is_change = is_change || is_visible(event);
             self.hearing.note(&event.kind, world);
             if let Some(weight) = scenario::weigh(event) {
-                self.feed.push(event.into(), weight == Weight::Routine);
-                if let Some(remark) = self.remarks.about(happened, place, world) {
-                    self.feed.note_remark(remark);
-                }
+                let remark = self.remarks.about(happened, place, world);
+                self.feed.push_with(event.into(), remark, weight == Weight::Routine);
             }
             match &event.kind {
-                EventKind::Explained { server, .. }
-                    if let Some(staleness) = scenario::Staleness::of(happened, place, world) =>
-                {
-                    self.feed.note_staleness(staleness);
-                    // Count a rule as applied only if the message was ignored because of its old term. For other out-of-date
-                    // messages, the cited rule only explains why the server does nothing.
-                    if staleness == scenario::Staleness::OldTerm {
-                        self.firings.note(*server, raft::Rule::StaleTerms, moment, self.feed.count());
-                    }
-                }
                 EventKind::Explained { server, reason } => {
                     for rule in reason.rules() {
                         self.firings.note(*server, rule, moment, self.feed.count());

@@ -1,7 +1,7 @@
 //! Tests that a run without a violation reports its gaps: everything that was not checked in the run.
 
 use check::{Gap, Property};
-use experiment::run_with_gaps;
+use experiment::run;
 use scenario::{Scenario, narrate_gap};
 
 const WRITTEN: &str = "servers 3\nelect S1\nrequest set x 1\nuntil all value x 1\n";
@@ -10,9 +10,9 @@ const WRITTEN: &str = "servers 3\nelect S1\nrequest set x 1\nuntil all value x 1
 #[track_caller]
 fn gaps(text: &str) -> Vec<Gap> {
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
-    let (outcome, gaps) = run_with_gaps(&scenario, &mut |_, _| {}).expect("its setup works");
+    let outcome = run(&scenario, &mut |_, _| {}).expect("its setup works");
     assert_eq!((outcome.failures, outcome.violations), (vec![], vec![]), "{text}");
-    gaps
+    outcome.gaps
 }
 
 #[test]

@@ -9,8 +9,8 @@ use scenario::Scenario;
 fn sentences(text: &str) -> String {
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
     let mut said = String::new();
-    let outcome = run(&scenario, &mut |now, item| {
-        said.extend(now.feed().sentence(item).map(|one| format!("{}. {}\n", one.headline, one.detail)));
+    let outcome = run(&scenario, &mut |_, item| {
+        said.extend(item.sentence().map(|one| format!("{}. {}\n", one.headline, one.detail)));
     });
     assert_eq!(outcome.expect("its setup works").failures, [], "{text}");
     said
@@ -78,7 +78,7 @@ fn a_server_never_changes_its_configuration_without_a_sentence() {
         let outcome = run(&scenario, &mut |now, item| {
             let News::Explained(_, server, reason) = item.news else { return };
             let told = &mut told[usize::from(server.number()) - 1];
-            match (reason, now.feed().remark(item)) {
+            match (reason, item.remark) {
                 (_, Some(scenario::Remark::ConfigurationOfSnapshot(_, membership))) => {
                     assert_ne!(std::mem::replace(told, membership), membership, "seed {seed}");
                     remarks[0] += 1;

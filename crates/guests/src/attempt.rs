@@ -170,9 +170,8 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     let whole = RunExtent { faults, healed, end: now };
     let log = cluster.log_so_far();
     // Programs can log anything, such as ten names for three servers.
-    let unreadable =
-        |problem| (Findings { not_understood: vec![problem], ..Findings::default() }, Vec::new());
-    let (Findings { wrong, harmless, mut not_understood }, suspicions) =
+    let unreadable = |problem| Findings { not_understood: vec![problem], ..Findings::default() };
+    let Findings { wrong, harmless, mut not_understood, suspicions } =
         cluster.judge(&log).unwrap_or_else(unreadable);
     let has_events = cluster.log.has_events();
     // Without events, it is clear that they lack every field.
@@ -194,11 +193,12 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
         setup: setup.clone(),
         deeds,
         faults,
-        // What went wrong before needs no repair.
+        // The repair only counts if it came before the failure.
         healed: healed.filter(|healed| *healed < end),
         recovered_in: healed.filter(|_| cluster.has_answered).map(|healed| now.since(healed)),
         patience: PROGRESS_TIMEOUT,
         broken: Vec::new(),
+        gaps: Vec::new(),
         until_harm: false,
         failure,
         digest: 0,

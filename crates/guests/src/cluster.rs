@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, VecDeque};
 use raft::{ClientId, Duration, ServerId, ServerSet, Time};
 use sim::{
     Action, Answer, Ask, ClusterAction, Event, EventKind, MessageId, Operation, Packet, Refused,
-    ServerAction, Setup, Suspicion, World,
+    ServerAction, Setup, World,
 };
 use swarm::{Cluster, Watched};
 
 use crate::line::{self, GuestLine};
 use crate::log::GuestLog;
-use crate::verdict::{Findings, Wrong, findings_and_suspicions};
+use crate::verdict::{Findings, Wrong, reviewed_findings};
 
 /// A program that writes a new note in each turn must not flood the screen.
 const MAX_NOTES: usize = 10;
@@ -163,14 +163,14 @@ impl<'a> GuestCluster<'a> {
     }
 
     /// Judges a log of this run, and lets the programs [review](Programs::review) it.
-    pub(crate) fn judge(&mut self, log: &str) -> Result<(Findings, Vec<Suspicion>), String> {
-        findings_and_suspicions(log, &mut |run, wrong| self.programs.review(run, wrong))
+    pub(crate) fn judge(&mut self, log: &str) -> Result<Findings, String> {
+        reviewed_findings(log, &mut |run, wrong| self.programs.review(run, wrong))
     }
 
     /// Ends the run if its log has a mistake. The mistake may cause a storm of messages, and then the end of the run is minutes away.
     fn check_log(&mut self) {
         self.next_check = 2 * self.world.events();
-        if let Ok((found, _)) = self.judge(&self.log_so_far())
+        if let Ok(found) = self.judge(&self.log_so_far())
             && let Some(wrong) = found.wrong
         {
             // The verdict finds the mistake again, and prefers it to this error.

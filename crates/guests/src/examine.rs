@@ -26,7 +26,6 @@ const EVENTS_BEFORE_FIRST_CHECK: u64 = 10_000;
 
 /// A decision that looks wrong, although the program's output doesn't prove it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Doubt {
     /// The name of this kind of doubt, such as `IgnoredCommit`.
     pub kind: &'static str,

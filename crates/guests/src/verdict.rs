@@ -35,6 +35,8 @@ pub struct Findings {
     pub harmless: Vec<Wrong>,
     /// What isn't understood, and what to write instead. Wrong decisions may hide there.
     pub not_understood: Vec<String>,
+    /// The first suspicion of each kind, up to `wrong`.
+    pub suspicions: Vec<Suspicion>,
 }
 
 /// What went wrong first in the only run of a log. Harmless mistakes don't count.
@@ -52,14 +54,14 @@ pub fn judge(log: &str) -> Result<Option<Wrong>, String> {
 ///
 /// If the log can't be read.
 pub fn findings(log: &str) -> Result<Findings, String> {
-    findings_and_suspicions(log, &mut |_, _| {}).map(|(findings, _)| findings)
+    reviewed_findings(log, &mut |_, _| {})
 }
 
-/// Like [`findings`], with the first suspicion of each kind up to what went wrong. `review` may replace what went wrong.
-pub(crate) fn findings_and_suspicions(
+/// Like [`findings`], but `review` may replace what went wrong.
+pub(crate) fn reviewed_findings(
     log: &str,
     review: &mut dyn FnMut(&trace::Run, &mut Option<Wrong>),
-) -> Result<(Findings, Vec<Suspicion>), String> {
+) -> Result<Findings, String> {
     let file = trace::read(log.as_bytes()).map_err(|problem| problem.to_string())?;
     let run = &file.runs[0];
     let mut world = World::new(scenario::replayed(run)).map_err(|problem| problem.to_string())?;
@@ -75,7 +77,12 @@ pub(crate) fn findings_and_suspicions(
     let unread = (!run.lacks().is_empty()).then(|| run.verdict());
     let remarks = run.remarks.iter().map(|remark| format!("line {}: {remark}", remark.line));
     let not_understood = unread.into_iter().chain(remarks).collect();
-    Ok((Findings { wrong, harmless: harmless.collect(), not_understood }, world.suspicions().to_vec()))
+    Ok(Findings {
+        wrong,
+        harmless: harmless.collect(),
+        not_understood,
+        suspicions: world.suspicions().to_vec(),
+    })
 }
 
 /// The fewest operations in a log that contradict the answer at this time, and that answer's own. Empty if there are none.
@@ -160,7 +167,7 @@ mod tests {
 
     #[test]
     fn an_ignored_reply_with_a_higher_term_is_listed_once_and_hides_no_later_mistake() {
-        let Findings { wrong, harmless, not_understood } = findings(LATE).expect("it has events");
+        let Findings { wrong, harmless, not_understood, .. } = findings(LATE).expect("it has events");
         assert_eq!((wrong, not_understood), (None, Vec::new()));
         let found: Vec<_> = harmless.iter().map(|wrong| (wrong.line, &*wrong.headline)).collect();
         assert_eq!(found, [(Some(2), "n1 stays in term 1, but n2's reply has term 2")]);

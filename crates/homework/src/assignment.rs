@@ -131,7 +131,7 @@ mod tests {
     fn class_with(task: &str) -> Class {
         let code = Code::of_written(task, &Number::read("4711").unwrap(), "code");
         let mut class = Class::check(format!("4711,{code}").as_bytes());
-        class.take_results([true]);
+        class.take_verdicts([crate::RunVerdict::Passes]);
         class
     }
 

@@ -130,13 +130,7 @@ impl Class {
         self.rows.iter().filter(|row| row.is_not_run()).filter_map(|row| row.code.as_ref().ok()?.written())
     }
 
-    /// Records whether each text of [`Class::to_run`] passes its check, in the same order.
-    pub fn take_results(&mut self, results: impl IntoIterator<Item = bool>) {
-        let verdict = |passes| if passes { RunVerdict::Passes } else { RunVerdict::Fails };
-        self.take_verdicts(results.into_iter().map(verdict));
-    }
-
-    /// Like [`Class::take_results`], also for texts that pass only the check of earlier versions.
+    /// Records the verdict on each text of [`Class::to_run`], in the same order.
     pub fn take_verdicts(&mut self, verdicts: impl IntoIterator<Item = RunVerdict>) {
         for (row, verdict) in self.rows.iter_mut().filter(|row| row.is_not_run()).zip(verdicts) {
             let text = row.code.as_ref().ok().and_then(Code::written).unwrap_or_default().1;

@@ -10,7 +10,7 @@ use scenario::{Instruction, QuizAnswer, QuizLine, Statement};
 use sim::Moment;
 
 use crate::hash::short_hash;
-use crate::saved::{DRAWN_MARK, SHOWN};
+use crate::saved::SHOWN;
 use crate::{Number, SavedAnswers, Task, Variant, digest, own_name};
 
 /// A completion code.
@@ -114,17 +114,7 @@ impl Code {
         })
     }
 
-    /// The code for a lesson that isn't finished, with the first answers so far in today's variant. `lesson` is its name or its text.
-    #[must_use]
-    pub fn of_unfinished<'a>(
-        lesson: &str,
-        number: &Number,
-        answers: impl IntoIterator<Item = &'a str>,
-    ) -> Code {
-        Code::of_saved(lesson, number, &answers.into_iter().chain([DRAWN_MARK]).collect::<Vec<_>>().join(";"))
-    }
-
-    /// Like [`Code::of_unfinished`], in the variant that the text of the [`SavedAnswers`] belongs to.
+    /// The code for a lesson that isn't finished. `lesson` is its name or its text, and `saved` is the text of the [`SavedAnswers`].
     #[must_use]
     pub fn of_saved(lesson: &str, number: &Number, saved: &str) -> Code {
         let (name, text, saved) = match Lesson::named(lesson).or_else(|| Lesson::with_text(lesson)) {
@@ -157,12 +147,6 @@ impl Code {
         let keeps_solution = self.actions.is_empty() || !saved.has_seen_solution;
         keeps_solution
             && saved.agree_with(self.answers.iter().map(|answer| answer.as_deref().unwrap_or(SHOWN)))
-    }
-
-    /// Whether two students did the same at the same moments, or handed in the same scenarios.
-    #[must_use]
-    pub fn has_actions_of(&self, other: &Code) -> bool {
-        (!self.actions.is_empty() || self.has_text()) && self.content() == other.content()
     }
 
     /// What a copy has in common with this code: the actions, the text, or else everything.

@@ -10,7 +10,7 @@ const SEPARATOR: &str = ";";
 /// Stands for the answer after *Show answer*, here and in codes.
 pub(crate) const SHOWN: &str = "shown";
 /// Marks answers to a variant with [`Naming::Drawn`].
-pub(crate) const DRAWN_MARK: &str = "v2";
+const DRAWN_MARK: &str = "v2";
 /// Marks answers to a variant with [`Naming::Original`].
 const ORIGINAL_MARK: &str = "v3";
 /// Marks that the student has chosen *Show me how*.
@@ -31,7 +31,6 @@ const SOLUTION_MARK: &str = "solution";
 /// assert!(SavedAnswers::read("v2;solution").has_seen_solution);
 /// ```
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub struct SavedAnswers {
     /// The variant that the answers belong to.
     pub naming: Naming,

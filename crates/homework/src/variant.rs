@@ -20,7 +20,6 @@ const IN_ORDER: [&str; 2] = ["election-figure-7", "log-figure-7"];
 
 /// How the servers of a variant get their names.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub enum Naming {
     /// The names follow from the seed. With three or five servers, nearly all students get the same names. Only homework that was
     /// begun or finished with an earlier release has such a variant.

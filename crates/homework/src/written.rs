@@ -81,7 +81,7 @@ mod tests {
         let mut class = Class::check(table.as_bytes());
         assert_eq!(class.grades()[1], ["1", "0", "0", "write-7: not run"]);
         assert_eq!(class.to_run().map(|(_, text)| text).collect::<Vec<_>>(), [TEXT, "return true"]);
-        class.take_results([true, false]);
+        class.take_verdicts([crate::RunVerdict::Passes, crate::RunVerdict::Fails]);
         let fails = "with a program that fails when it is run again";
         assert_eq!(class.grades()[1..], [["1", "1", "1", ""], ["2", "0", "0", &format!("write-7: {fails}")]]);
         assert_eq!(class.summary(), format!("2 codes, 1 valid, 1 {fails}"));

@@ -4,7 +4,7 @@ use crate::state::ElectionTimer;
 use crate::turn::Turn;
 use crate::{
     Asked, Body, Corner, ElectionCause, Follower, Mark, Reason, RequestVote, RequestVoteReply, ServerId,
-    ServerSet, State, Term, Time, VotePurpose, quorum,
+    ServerSet, Staleness, State, Term, Time, VotePurpose, quorum,
 };
 
 /// A server that asks the others for their votes.
@@ -124,7 +124,11 @@ impl Candidate {
         // (thesis 9.6).
         let is_late = asked != self.asked && !(pre_vote && state.config.late_pre_votes);
         if pre_vote != self.pre_vote || is_late {
-            turn.explain(Reason::IgnoredStaleReply { from, term: state.current_term });
+            turn.explain(Reason::IgnoredStaleReply {
+                from,
+                term: state.current_term,
+                because: Staleness::LateVote,
+            });
             return None;
         }
         if vote_granted {

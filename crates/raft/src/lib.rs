@@ -167,7 +167,7 @@ pub use message::{
     InstallSnapshotReply, Message, RequestVote, RequestVoteReply, Round, VotePurpose,
 };
 pub use quorum::{is_quorum, majority};
-pub use reason::Reason;
+pub use reason::{Reason, Staleness};
 pub use rule::Rule;
 pub use server::{Observed, ObservedRole, Role, Server};
 pub use session::{Admission, Sessions};

@@ -41,6 +41,7 @@ pub enum Reason {
         from: ServerId,
         /// The term of the reply.
         term: Term,
+        because: Staleness,
     },
 
     // ── Elections ──
@@ -514,4 +515,17 @@ pub enum Reason {
         /// The term in which the server was leader.
         term: Term,
     },
+}
+
+/// What makes a message out of date.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Staleness {
+    /// The message is from an earlier term (§5.1).
+    OldTerm,
+    /// The message answers a vote request, but the server is no longer counting those votes (§5.2).
+    LateVote,
+    /// The message rejects an AppendEntries, but the leader has already retried or has received a newer reply (§5.3).
+    LateRefusal,
+    /// The server is no longer waiting for the message. No rule of the paper covers this case.
+    Unawaited,
 }

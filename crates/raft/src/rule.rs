@@ -1,7 +1,7 @@
 //! The rules that reasons refer to, as numbered in the figures of the paper and the thesis.
 
 use crate::translatable;
-use crate::{Change, ChangeRefusal, ElectionCause, ReadProof, Reason, Refusal};
+use crate::{Change, ChangeRefusal, ElectionCause, ReadProof, Reason, Refusal, Staleness};
 
 /// A rule of Raft: a numbered line of Figure 2 or 13 or of the thesis' figures 4.1 or 6.1, or a rule stated
 /// only in the text.
@@ -273,14 +273,19 @@ impl Rule {
 }
 
 impl Reason {
-    /// The rule behind the decision.
+    /// The rule behind the decision, if the paper or the thesis has one.
     #[must_use]
-    pub const fn rule(&self) -> Rule {
-        match self {
+    pub const fn rule(&self) -> Option<Rule> {
+        Some(match self {
             Reason::Started { .. } => Rule::PersistentState,
             Reason::HigherTerm { .. } => Rule::AllServers2,
             Reason::Applied { .. } => Rule::AllServers1,
-            Reason::IgnoredStaleReply { .. } => Rule::StaleTerms,
+            Reason::IgnoredStaleReply { because, .. } => match because {
+                Staleness::OldTerm => Rule::StaleTerms,
+                Staleness::LateVote => Rule::Candidates2,
+                Staleness::LateRefusal => Rule::Leaders3,
+                Staleness::Unawaited => return None,
+            },
             Reason::StartedPreVote { .. } => Rule::PreVote,
             Reason::StartedElection { cause, .. } => cause.rule(),
             Reason::MayNotCampaign { .. } => Rule::MayCampaign,
@@ -346,25 +351,28 @@ impl Reason {
             | Reason::PrefersLeader { .. }
             | Reason::Resigned { .. }
             | Reason::AbortedTransfer { .. } => Rule::Transfer,
-        }
+        })
     }
 
     /// All rules that the decision follows. The start of an election always follows *Candidates 1*, in addition to the
-    /// rule for the election's cause.
+    /// rule for the election's cause. Ignoring a late reply follows no rule: the cited one only explains why nothing is left to do.
     pub fn rules(&self) -> impl Iterator<Item = Rule> + use<> {
-        let (rule, is_election) = (self.rule(), matches!(self, Reason::StartedElection { .. }));
-        let election = Some(Rule::Candidates1).filter(|election| is_election && *election != rule);
-        core::iter::once(rule).chain(election)
+        let is_late =
+            matches!(self, Reason::IgnoredStaleReply { because, .. } if *because != Staleness::OldTerm);
+        let (rule, is_election) =
+            (self.rule().filter(|_| !is_late), matches!(self, Reason::StartedElection { .. }));
+        let election = Some(Rule::Candidates1).filter(|election| is_election && Some(*election) != rule);
+        rule.into_iter().chain(election)
     }
 
     /// The section of the paper or thesis that states the rule.
     #[must_use]
-    pub const fn section(&self) -> &'static str {
+    pub fn section(&self) -> Option<&'static str> {
         match self {
             Reason::RefusedVote { because: Refusal::LogBehind { .. }, pre_vote: false, .. } => {
-                translatable("§5.4.1")
+                Some(translatable("§5.4.1"))
             }
-            _ => self.rule().section(),
+            _ => self.rule().map(Rule::section),
         }
     }
 }

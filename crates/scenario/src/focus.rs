@@ -3,8 +3,8 @@
 //!
 //! Because they are comments, older versions can still read the scenario, and they don't affect a lesson's completion code. A
 //! mistake in a `# focus` comment only causes a warning. [`Comments::parse`] reads the comments, and [`Names::in_sentence`]
-//! finds names such as *S3* in a step's own text. Nothing else in that text affects the picture, so a scenario has the same
-//! pictures in every language.
+//! finds names such as *S3* in a step's own text. Nothing else in that text affects the picture. Some names are English, such
+//! as *entry 4*, so an author who writes in another language needs a comment for them.
 
 mod group;
 mod keywords;
@@ -34,7 +34,6 @@ pub const MAX_LABEL: usize = 30;
 
 /// All `# focus` comments of a scenario.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub struct Comments {
     /// The comments that follow a step (a `say`, `ask` or `decide` line), in the order of the text.
     pub of_steps: Vec<Comment>,
@@ -48,7 +47,6 @@ pub struct Comments {
 
 /// A `# focus` comment that follows a step (a `say`, `ask` or `decide` line).
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Comment {
     /// The comment's line number, starting at 1.
     pub line: u32,
@@ -60,7 +58,6 @@ pub struct Comment {
 
 /// What a single `# focus` comment asks the picture to show.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Focus {
     /// `S2 entry 1, vote`: what to emphasize. This overrides the names in the step's text.
     Subjects(Names, Vec<Keyword>),
@@ -75,7 +72,6 @@ pub enum Focus {
 
 /// A label: the text after the colon of a `# focus` comment.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Label {
     /// `Some(true)` if the label starts with ✓, and `Some(false)` if it starts with ✕.
     pub sign: Option<bool>,
@@ -85,7 +81,6 @@ pub struct Label {
 
 /// What a label points at.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Target {
     /// `S3`: a single server or client.
     One(Actor),
@@ -99,7 +94,6 @@ pub enum Target {
 
 /// A server or a client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Actor {
     /// `S3`: the server with this ID.
     Server(ServerId),
@@ -113,7 +107,6 @@ pub enum Actor {
 
 /// A drawing that illustrates the reasoning of a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Mark {
     /// `group voted S3`: an outline around servers.
     Group(Group),
@@ -129,7 +122,6 @@ pub enum Mark {
 
 /// What a comparison looks at in each server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Compared {
     /// `last`: the last entry of the server's log (§5.4.1).
     Last,

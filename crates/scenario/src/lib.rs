@@ -74,10 +74,10 @@ pub use goal::{Failure, Goal};
 pub use history::scenario_of;
 pub use holders::{Holders, holders};
 pub use narrate::{
-    Remark, Remarks, Sentence, Source, Staleness, Topic, Weight, client_name, entry_range, flaw_does,
-    narrate, narrate_change_refusal, narrate_contradiction, narrate_exchange, narrate_excuse,
-    narrate_failure, narrate_gap, narrate_line, narrate_misplaced, narrate_mistake, narrate_refusal,
-    narrate_suspicion, narrate_transfer_refusal, narrate_verdict, requested_change, rule_broken_by, weigh,
+    Remark, Remarks, Sentence, Source, Topic, Weight, client_name, entry_range, flaw_does, narrate,
+    narrate_change_refusal, narrate_contradiction, narrate_exchange, narrate_failure, narrate_gap,
+    narrate_line, narrate_misplaced, narrate_mistake, narrate_refusal, narrate_suspicion,
+    narrate_transfer_refusal, narrate_verdict, requested_change, rule_broken_by, weigh,
 };
 pub use nearest::nearest;
 pub use parse::is_annotation;

@@ -6,7 +6,6 @@ use trace::Run;
 
 /// How thoroughly a run that was imported from a log file was checked. `Run::remarks` may list further things that weren't checked.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TraceCoverage {
     /// The result to show if the check found no mistake, such as *every decision follows Raft*.
     pub verdict: String,

@@ -112,12 +112,6 @@ impl Client {
         self.waiting.len()
     }
 
-    /// The last operation in the queue.
-    #[must_use]
-    pub fn last_waiting(&self) -> Option<Operation> {
-        self.waiting.last().map(|(_, operation)| *operation)
-    }
-
     pub(crate) fn enqueue(&mut self, via: Option<ServerId>, operation: Operation) {
         self.waiting.push((via, operation));
     }

@@ -21,6 +21,8 @@ pub struct TrialOutcome {
     pub patience: Duration,
     /// All violated properties.
     pub broken: Vec<Property>,
+    /// What was not checked.
+    pub gaps: Vec<check::Gap>,
     /// [`Plan::until_harm`](crate::Plan::until_harm).
     pub until_harm: bool,
     /// The first failure, which ends the run.

@@ -1,6 +1,6 @@
 //! A run, which injects faults, then repairs everything and expects progress.
 
-use check::{Gap, Property};
+use check::Property;
 use experiment::Experiment;
 use raft::{Config, Duration, Server, ServerId, ServerSet, Time};
 use sim::{
@@ -60,16 +60,9 @@ impl Plan {
     /// Runs the plan and checks every property throughout.
     #[must_use]
     pub fn run(&self) -> TrialOutcome {
-        self.run_with_gaps().0
-    }
-
-    /// Like [`Plan::run`], and also returns what was not checked.
-    #[must_use]
-    pub fn run_with_gaps(&self) -> (TrialOutcome, Vec<Gap>) {
         let mut trial = ClusterTrial::new(self.setup.clone(), self.until_harm);
         let faults = trial.inject_faults(&mut ActionGenerator::new(self), Time::ZERO + self.length);
-        let outcome = trial.finish(faults.is_ok().then_some(Time::ZERO + self.length));
-        (outcome, trial.cluster.judges().gaps())
+        trial.finish(faults.is_ok().then_some(Time::ZERO + self.length))
     }
 }
 
@@ -126,6 +119,7 @@ impl ClusterTrial {
             recovered_in,
             patience,
             broken: Property::ALL.into_iter().filter(is_broken).collect(),
+            gaps: self.cluster.judges().gaps(),
             until_harm: observer.until_harm(),
             failure: violation.or(in_vain).or(late).or(stuck).or(behind),
             digest: world.digest(),

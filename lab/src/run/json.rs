@@ -153,9 +153,9 @@ fn run_report<'a>(
 ) -> FileJson<'a> {
     let title = scenario.title.as_ref().map(ToString::to_string);
     let mut happenings = Vec::new();
-    let Played { outcome, gaps, why } = play(scenario, text, |now, item| {
+    let Played { outcome, why } = play(scenario, text, |_, item| {
         if options.prints_events() && matches!(item.news, News::Explained(..) | News::Happened(_)) {
-            happenings.extend(sentence_json(now.feed(), item, options.all));
+            happenings.extend(sentence_json(item, options.all));
         }
     });
     let to_json = |failures: &[scenario::Failure]| -> Vec<FailureJson> {
@@ -171,7 +171,7 @@ fn run_report<'a>(
         passed: outcome.is_success(),
         failures,
         warnings: to_json(&outcome.warnings),
-        outcome: Some(OutcomeJson::of(&outcome, &gaps, answers)),
+        outcome: Some(OutcomeJson::of(&outcome, answers)),
         happenings: options.prints_events().then_some(happenings),
     }
 }
@@ -190,7 +190,7 @@ impl From<Sentence> for ReasonJson {
 }
 
 impl OutcomeJson {
-    fn of(outcome: &Outcome, gaps: &[Gap], answers: &mut AnswerInput<'_>) -> OutcomeJson {
+    fn of(outcome: &Outcome, answers: &mut AnswerInput<'_>) -> OutcomeJson {
         let goal = |goal: &scenario::Goal| GoalJson {
             line: goal.line,
             goal: goal.condition.to_string(),
@@ -198,7 +198,7 @@ impl OutcomeJson {
         };
         OutcomeJson {
             violations: outcome.violations.iter().map(|verdict| violation(verdict, outcome)).collect(),
-            unchecked: gaps.iter().map(unchecked).collect(),
+            unchecked: outcome.gaps.iter().map(unchecked).collect(),
             goals: outcome.goals.iter().map(goal).collect(),
             questions: outcome.questions.iter().map(|asked| question(asked, answers.next_given())).collect(),
             digest: format!("{:016x}", outcome.digest),
@@ -248,8 +248,8 @@ fn question(asked: &QuizQuestion, given: Option<String>) -> QuestionJson {
     }
 }
 
-fn sentence_json(feed: &experiment::Feed, item: &Item, all: bool) -> Option<SentenceJson> {
-    let sentence = feed.sentence(item).filter(|sentence| all || !sentence.is_routine())?;
+fn sentence_json(item: &Item, all: bool) -> Option<SentenceJson> {
+    let sentence = item.sentence().filter(|sentence| all || !sentence.is_routine())?;
     let moment = item.moment();
     Some(SentenceJson {
         at_us: moment.at.as_micros(),

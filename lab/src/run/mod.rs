@@ -7,7 +7,6 @@ mod text;
 use std::fs::File;
 use std::io::{self, BufRead, ErrorKind, Read};
 
-use check::Gap;
 use clap::Args;
 use experiment::{Experiment, Item, News, Outcome};
 use lessons::{Chapter, Lesson, chapters};
@@ -166,8 +165,6 @@ fn parse(text: &str) -> Result<Scenario, Vec<FileProblem>> {
 /// A scenario that has run to its end.
 struct Played {
     outcome: Outcome,
-    /// What was not checked.
-    gaps: Vec<Gap>,
     /// Why the first failure of the outcome happened.
     why: Option<(Question, Vec<Sentence>)>,
 }
@@ -175,18 +172,18 @@ struct Played {
 /// Runs a scenario to its end, and passes on each item of its feed. Its `text` has the comments, which can get warnings.
 fn play(scenario: &Scenario, text: &str, mut on_item: impl FnMut(&Experiment, &Item)) -> Played {
     let mut why = None;
-    let result = experiment::run_with_gaps(scenario, &mut |now, item| {
+    let result = experiment::run(scenario, &mut |now, item| {
         if let News::Failed(..) = item.news {
             why = now.director().why(now.world(), now.judges());
         }
         on_item(now, item);
     });
-    let (mut outcome, gaps) = result.expect("what was parsed has a setup that works");
+    let mut outcome = result.expect("what was parsed has a setup that works");
     // Otherwise an empty file, or a pipe from a program that has failed, would pass a script's check.
     if scenario.lines.is_empty() {
         let message = "this scenario has no statements, so nothing ran: add one, such as “until a leader”";
         outcome.failures.push(Failure { line: 0, message: message.to_owned() });
     }
     outcome.warnings.extend(experiment::focus_warnings(text));
-    Played { outcome, gaps, why }
+    Played { outcome, why }
 }

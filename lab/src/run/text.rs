@@ -65,7 +65,7 @@ fn play_and_print(
             }
         }
         News::Explained(..) | News::Happened(_) if options.prints_events() => {
-            print_item(now.feed(), item, options.all, terminal)
+            print_item(item, options.all, terminal)
         }
         News::Violated(_, verdict) => print_violation(verdict, terminal),
         // Failures are printed at the end.
@@ -121,8 +121,8 @@ fn print_answer(question: &QuizQuestion, given: Option<&str>, now: Time, termina
     terminal.print(&format!("{INDENT}{decided_by}"));
 }
 
-fn print_item(feed: &experiment::Feed, item: &Item, all: bool, terminal: &mut Terminal<'_>) {
-    if let Some(sentence) = feed.sentence(item).filter(|sentence| all || !sentence.is_routine()) {
+fn print_item(item: &Item, all: bool, terminal: &mut Terminal<'_>) {
+    if let Some(sentence) = item.sentence().filter(|sentence| all || !sentence.is_routine()) {
         print_sentence(&format!("{}    ", timestamp(item.moment().at)), &sentence, terminal);
     }
 }
@@ -145,7 +145,7 @@ fn print_violation(verdict: &Verdict, terminal: &mut Terminal<'_>) {
 }
 
 fn print_outcome(played: &Played, name: &str, text: &str, terminal: &mut Terminal<'_>) {
-    let Played { outcome, gaps, why } = played;
+    let Played { outcome, why } = played;
     for goal in &outcome.goals {
         let reached = if goal.reached { "reached" } else { "not reached" };
         terminal.print(&format!("goal {reached}: {}", goal.condition));
@@ -161,6 +161,7 @@ fn print_outcome(played: &Played, name: &str, text: &str, terminal: &mut Termina
             answer.iter().for_each(|sentence| print_sentence("  - ", sentence, terminal));
         }
     }
+    let gaps = &outcome.gaps;
     if !gaps.is_empty() {
         let names: Vec<&str> = Gap::properties(gaps).into_iter().map(Property::name).collect();
         terminal.print(&format!("not fully checked: {}", names.join(", ")));

@@ -51,7 +51,7 @@ pub(super) fn find_all(options: &Options, terminal: &mut Terminal<'_>) -> bool {
 fn first_failure(flaw: Flaw, options: &Options) -> Option<(u64, TrialOutcome)> {
     let hunt = Hunt { flaw };
     let seeds = options.from..=options.from + (options.seeds() - 1);
-    let mut runs = seeds.map(|seed| (seed, options.run(hunt.plan(seed)).0));
+    let mut runs = seeds.map(|seed| (seed, options.run(hunt.plan(seed))));
     runs.find(|(_, outcome)| outcome.failure.is_some())
 }
 

@@ -82,9 +82,9 @@ impl Options {
     }
 
     /// Runs a seed's plan.
-    fn run(&self, mut plan: Plan) -> (TrialOutcome, Vec<check::Gap>) {
+    fn run(&self, mut plan: Plan) -> TrialOutcome {
         plan.length = self.seconds.map_or(plan.length, |seconds| Duration::from_millis(1_000 * seconds));
-        plan.run_with_gaps()
+        plan.run()
     }
 }
 

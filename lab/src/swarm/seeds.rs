@@ -69,7 +69,7 @@ pub(super) fn run(options: &Options, terminal: &mut Terminal<'_>) -> bool {
 }
 
 fn run_seed(seed: u64, options: &Options) -> SeedResult {
-    let (outcome, gaps) = options.run(Plan::new(seed));
+    let outcome = options.run(Plan::new(seed));
     let (events, micros) = (outcome.events, outcome.end.as_micros());
     let recovery_permille = outcome
         .recovered_in
@@ -79,7 +79,7 @@ fn run_seed(seed: u64, options: &Options) -> SeedResult {
         events,
         micros,
         recovery_permille,
-        partly_checked: Gap::properties(&gaps),
+        partly_checked: Gap::properties(&outcome.gaps),
         failed: outcome.failure.is_some().then(|| outcome.shrink()),
     }
 }

@@ -31,8 +31,6 @@ pub struct Decision {
     pub rulings: Vec<Ruling>,
     /// The server's variables that changed in the step.
     pub changes: Vec<Change>,
-    /// If the server ignored the message as out of date, why the message is out of date.
-    pub staleness: Option<scenario::Staleness>,
 }
 
 /// One application of a Raft rule by a server.
@@ -72,9 +70,7 @@ impl Decision {
         let step = checks::Step { before: old, after: new, received: received.as_ref(), is_resumed };
         let rulings =
             (0..reasons.len()).map(|place| step.ruling(reasons[place], &reasons[..place])).collect();
-        let staleness = (0..happened.len()).find_map(|place| scenario::Staleness::of(happened, place, after));
         Some(Decision {
-            staleness,
             moment: Moment::of(after),
             server,
             received,
@@ -115,14 +111,6 @@ impl Decision {
             _ => 1,
         };
         self.rulings.iter().rev().max_by_key(rank).expect("a decision has a reason")
-    }
-
-    /// The Raft rule that explains one of this decision's rulings.
-    pub fn rule_of(&self, ruling: &Ruling) -> Option<raft::Rule> {
-        match ruling.reason {
-            Reason::IgnoredStaleReply { .. } => self.staleness?.rule(),
-            reason => Some(reason.rule()),
-        }
     }
 
     /// The flaw (a deliberate bug) that disabled a check in this step, if any.

@@ -176,7 +176,6 @@ impl Player {
                 let ever = Marks::since(&self.run, Moment { events: 0, ..self.run.moment() });
                 argument.ghosts.extend(self.deleted(Actor::servers(actors, world), ever, words));
             }
-            _ => {}
         }
     }
 

@@ -44,8 +44,8 @@ impl State {
         let numbers = typed.split([' ', ',']).filter(|word| !word.is_empty()).map(|word| word.parse().ok());
         // The class's votes are counted per answer button. A question that is answered by typing, or by selecting several servers, has no
         // such buttons.
-        let labels = labels_of_answers().map(|labels| labels(player, &question));
-        let answers = labels.filter(|labels| 1 < labels.len()).unwrap_or_default();
+        let answers =
+            Some(question::labels(player, &question)).filter(|labels| 1 < labels.len()).unwrap_or_default();
         let numbers = numbers.collect::<Option<Vec<u32>>>().filter(|numbers| numbers.len() <= answers.len());
         let counted = answers.into_iter().zip(numbers.unwrap_or_default()).collect();
         self.votes = Votes { line: question.line, typed, counted };
@@ -55,13 +55,6 @@ impl State {
     fn votes(&self, player: &Player) -> Option<&Votes> {
         player.quiz().filter(|quiz| quiz.question.line == self.votes.line).map(|_| &self.votes)
     }
-}
-
-player::linked! {
-    static LABELS: fn(&Player, &scenario::QuizQuestion) -> Vec<String> = question::labels;
-    fn labels_of_answers();
-    /// Registers the code that lets a lecturer count the votes for each answer. Free play has no questions, so it doesn't need this code.
-    pub(crate) fn link_answers();
 }
 
 /// Whether there is a question or a task for the class.

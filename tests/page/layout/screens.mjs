@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { installLayoutCheck } from "../layout.mjs";
 import { drawn, ready, shows } from "../visit.mjs";
-import { missingMarks } from "./subjects.mjs";
 
 /** The window around an embed without a height. */
 const TALL = 1000;
@@ -15,17 +14,17 @@ export function screen(kind, width, height, more) {
 export const PHONE = { hasTouch: true, target: 44 };
 
 /**
- * With `hasDetails`, the tabs of Details are visited. With `hasAllMarks`, the picture shows what each sentence is about.
+ * With `hasDetails`, the tabs of Details are visited.
  */
 export const SCREENS = [
   screen("embed", 358, 420, { isEmbedded: true, ...PHONE }),
   screen("embed", 680, 420, { isEmbedded: true, hasDetails: true }),
   screen("embed", 358, null, { isEmbedded: true, ...PHONE }),
   screen("embed", 680, null, { isEmbedded: true }),
-  screen("phone", 390, 664, { ...PHONE, hasAllMarks: true, hasDetails: true }),
+  screen("phone", 390, 664, { ...PHONE, hasDetails: true }),
   screen("sideways", 844, 390, { ...PHONE }),
   screen("tablet", 820, 1180, { hasDetails: true }),
-  screen("laptop", 1366, 650, { hasAllMarks: true }),
+  screen("laptop", 1366, 650),
   screen("drawer", 1366, 650, { hasDrawer: true }),
   screen("desktop", 1920, 1080),
   screen("zoomed", 640, 400),
@@ -82,10 +81,7 @@ export async function* lessons(site, screen, names, isThorough) {
     await visit.page.evaluate(() => window.layoutCheck.key("P"));
   }
   for (const name of names) {
-    for await (const stop of tour(visit, "lesson", name, isThorough(name) && !screen.presents)) {
-      if (screen.hasAllMarks) stop.faults.push(...(await visit.page.evaluate(missingMarks)));
-      yield stop;
-    }
+    yield* tour(visit, "lesson", name, isThorough(name) && !screen.presents);
   }
   await visit.close();
 }

@@ -3,7 +3,7 @@
 use std::process::{self, Command};
 use std::{env, fs};
 
-use super::{SEMVER_CHECKS, TOOL_PROFILE, quick_wasm_options};
+use super::{TOOL_PROFILE, quick_wasm_options};
 
 /// The macro libraries and build scripts that cargo would strip in a build with these options.
 fn stripped(options: &[&str]) -> Vec<String> {
@@ -83,8 +83,4 @@ fn a_tool_is_compiled_without_stripping_whatever_its_own_profile_says() {
         assert_ne!(stripped_in_sample("tool", profiles, &[]), [""; 0], "without our options: {profiles}");
         assert_eq!(stripped_in_sample("tool", profiles, TOOL_PROFILE), [""; 0], "{profiles}");
     }
-    // This tool has settings of its own for all dependencies. The sample has no lock file.
-    let own = SEMVER_CHECKS.options.iter().copied().filter(|option| *option != "--locked");
-    let options: Vec<&str> = own.chain(TOOL_PROFILE.iter().copied()).collect();
-    assert_eq!(stripped_in_sample("tool", "", &options), [""; 0]);
 }

@@ -41,7 +41,7 @@ const RECORDINGS: Input = Paths("crates/incident/tests/");
 const WORKSPACE_TESTS: Input = NativeTests("Cargo.toml bench/ crates/ lab/ player/ tests/");
 
 /// What each part of `test full` depends on, besides [`BUILD`].
-const INPUTS: [(&str, &[Input]); 13] = [
+const INPUTS: [(&str, &[Input]); 10] = [
     ("go", &[Paths("lab/adapters/go/ lab/examples/go/ tests/trace/loggers/ xtask/vet.sh")]),
     ("doc", &[Code(ALL_PACKAGES)]),
     ("adapters", &[NativeTests("lab/"), Paths("package www/write/")]),
@@ -61,20 +61,9 @@ const INPUTS: [(&str, &[Input]); 13] = [
         ],
     ),
     ("systems", &[Code(ALL_PACKAGES), NativeTests("lab/"), Paths("clippy.toml tests/Cargo.toml")]),
-    ("wine", &[WORKSPACE_TESTS]),
     (
         "oldest-node",
         &[PROGRAM, SCRIPTS, MANUAL, Paths("biome.jsonc tsconfig.json"), ScriptTests(suites::FIRST_GROUP)],
-    ),
-    ("public-items", &[Code("crates/"), Paths("tests/released/releases.txt")]),
-    (
-        "clone",
-        &[
-            NativeTests("Cargo.toml tests/"),
-            SCRIPTS,
-            Paths(".gitattributes .gitignore Trunk.toml webdriver.json"),
-            ScriptTests(&["tests/clone/"]),
-        ],
     ),
 ];
 
@@ -159,16 +148,15 @@ mod tests {
             let parts = Group::Full.parts().map(|part| part.name);
             Vec::from_iter(parts.filter(|part| !affecting(part, &[file], &workspace).is_empty())).join(" ")
         };
-        let all_but_go =
-            "doc adapters sweeps lessons site mutants tools systems wine oldest-node public-items clone";
+        let all_but_go = "doc adapters sweeps lessons site mutants tools systems oldest-node";
         for (file, parts) in [
             ("crates/raft/src/lib.rs", all_but_go),
             ("scenarios/log-figure-8.raft", all_but_go),
-            ("player/src/lib.rs", "doc sweeps lessons site mutants tools systems wine oldest-node clone"),
-            ("lab/adapters/rust/src/rules.rs", "doc adapters sweeps site mutants tools systems wine"),
-            ("tests/language/completion.rs", "sweeps wine clone"),
-            ("crates/exam/tests/reachable.rs", "sweeps wine"),
-            ("tests/page/clock.mjs", "lessons site mutants tools oldest-node clone"),
+            ("player/src/lib.rs", "doc sweeps lessons site mutants tools systems oldest-node"),
+            ("lab/adapters/rust/src/rules.rs", "doc adapters sweeps site mutants tools systems"),
+            ("tests/language/completion.rs", "sweeps"),
+            ("crates/exam/tests/reachable.rs", "sweeps"),
+            ("tests/page/clock.mjs", "lessons site mutants tools oldest-node"),
             ("tests/page/layout.test.mjs", "lessons"),
             ("tests/page/crash.test.mjs", ""),
             ("docs/hosting.md", "site tools oldest-node"),

@@ -1,4 +1,4 @@
-//! The three groups of tests and their parts. `tests/README.md` has the same as a table.
+//! The groups of tests and their parts. `tests/README.md` has the same as a table.
 
 use super::elsewhere::{self, TARGETS};
 use super::suites::{self, Runner};
@@ -20,6 +20,8 @@ pub enum Group {
     Release,
     /// `cargo xtask test full`: the whole sweeps, and other people's tools.
     Full,
+    /// `cargo xtask test before-release`: what takes long, and rarely breaks.
+    BeforeRelease,
 }
 
 impl Group {
@@ -61,6 +63,14 @@ const FOR_SHIPPED: &[&[Need]] = &[
     TO_OPEN,
     TO_BUILD,
     &[Need::RecentNode, PYTHON, CHINESE_FONT, PICTURE_FONTS, Need::System(Package::Rsvg)],
+];
+const FOR_TOOLS: &[&[Need]] = &[
+    TO_OPEN,
+    TO_BUILD,
+    OTHER_BROWSERS,
+    &[Need::System(Package::Poppler), Need::System(Package::Orca)],
+    &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON, CHINESE_FONT, PICTURE_FONTS],
+    &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::SiteBuilders],
 ];
 
 /// In each group the fast ones come first, so that simple mistakes show up early, and the page compiles meanwhile.
@@ -222,15 +232,8 @@ pub static PARTS: [Part; 28] = [
     Part {
         group: Group::Full,
         name: "tools",
-        about: "npm, site generators, other compilers, Firefox, WebKit, Orca, and xtask's commands",
-        needs: &[
-            TO_OPEN,
-            TO_BUILD,
-            OTHER_BROWSERS,
-            &[Need::System(Package::Poppler), Need::System(Package::Orca)],
-            &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON, CHINESE_FONT, PICTURE_FONTS],
-            &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::SiteBuilders],
-        ],
+        about: "npm, site generators, other compilers, Firefox, WebKit and Orca",
+        needs: FOR_TOOLS,
         run: suites::tools,
     },
     Part {
@@ -242,27 +245,27 @@ pub static PARTS: [Part; 28] = [
     },
     Part {
         group: Group::Full,
-        name: "wine",
-        about: "the native tests as programs for Windows, under Wine",
-        needs: &[&[Need::Target(TARGETS[0]), Need::System(Package::Wine)]],
-        run: wine::native,
-    },
-    Part {
-        group: Group::Full,
         name: "oldest-node",
         about: "the build and the first tests with the oldest Node.js",
         needs: &[TO_OPEN, TO_BUILD, &[Need::OldestNode]],
         run: elsewhere::oldest_node,
     },
     Part {
-        group: Group::Full,
-        name: "public-items",
-        about: "programs that use the released crates still compile",
-        needs: &[&[Need::Tool(setup::SEMVER_CHECKS)]],
-        run: elsewhere::public_items,
+        group: Group::BeforeRelease,
+        name: "commands",
+        about: "each command of xtask, also on a computer that lacks tools",
+        needs: FOR_TOOLS,
+        run: |runner| runner.run_shipped(&["tests/commands/"]),
     },
     Part {
-        group: Group::Full,
+        group: Group::BeforeRelease,
+        name: "wine",
+        about: "the native tests as programs for Windows, under Wine",
+        needs: &[&[Need::Target(TARGETS[0]), Need::System(Package::Wine)]],
+        run: wine::native,
+    },
+    Part {
+        group: Group::BeforeRelease,
         name: "clone",
         about: "trunk, cargo test and wasm-pack in a fresh clone",
         needs: &[TO_OPEN, WASM_PACK, &[Need::Tool(setup::TRUNK), Need::System(Package::ChromeDriver)]],

@@ -7,7 +7,6 @@ use super::feat::{Feat, Feats};
 
 /// The most recent election outcome of each kind (a win, a split vote and so on), with the moment when it happened.
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct Elections {
     /// The election win in the highest term that has a winner: the moment, the winner and the term.
     pub win: Option<(Moment, ServerId, Term)>,
@@ -30,7 +29,6 @@ pub struct Elections {
 /// A disruptive election (thesis 9.6): a leader that could still reach a majority stepped down, because a candidate that can't
 /// receive the leader's messages started a higher term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Disruption {
     /// When the leader stepped down.
     pub moment: Moment,

@@ -2,7 +2,6 @@
 
 /// A classic Raft situation that a visitor can try to bring about. Each variant describes what must happen to achieve it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Feat {
     /// A client receives the confirmation of a write.
     Commit,

@@ -8,7 +8,6 @@ use super::feat::{Feat, Feats};
 
 /// The current outcome of a client request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Fate {
     /// The client may still get an answer.
     Waiting,
@@ -37,7 +36,6 @@ impl Fate {
 /// The record of a client request and its outcome. [`Asked`](crate::Asked) is a similar record, but it doesn't track log
 /// entries. An `Asked` is also discarded quickly if the background load sends many requests.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Receipt {
     /// The sequence number of this record in the run, starting at 1.
     pub number: u64,
@@ -71,7 +69,6 @@ pub struct Receipt {
 
 /// A log entry that was created for a client request.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub struct RequestEntry {
     /// The entry's log index.
     pub index: LogIndex,

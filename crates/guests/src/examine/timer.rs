@@ -18,7 +18,6 @@ const RULE: &str = "The timer restarts for a granted vote and for each AppendEnt
 
 /// A kind of request whose effect on the election timer is tested.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum TimerTest {
     /// An AppendEntries of an older term must not restart it.
     DeposedLeader,

@@ -14,7 +14,7 @@ fn number(student: &str) -> Number {
 }
 
 fn unfinished(text: &str, student: &str) -> Code {
-    Code::of_unfinished(text, &number(student), ["yes"])
+    Code::of_saved(text, &number(student), "yes;v2")
 }
 
 fn finished(text: &str, student: &str) -> Code {
@@ -151,7 +151,7 @@ fn a_damaged_code_is_not_blamed_for_more_lessons_than_it_can_be_for() {
     let notes_with = |table: String| {
         let mut class = check(&table);
         class.set_assignment(Assignment::of_link("#do=write-1&do=write-2").unwrap());
-        class.take_results([true, true]);
+        class.take_verdicts([crate::RunVerdict::Passes, crate::RunVerdict::Passes]);
         notes(&class).concat()
     };
     let damaged = damaged("1001");
@@ -193,7 +193,7 @@ fn the_summary_names_valid_codes_for_lessons_that_were_not_set() {
 
 #[test]
 fn a_code_without_answers_stays_unfinished_although_its_lesson_may_never_have_been_opened() {
-    let code = Code::of_unfinished(QUESTION, &number("1001"), []);
+    let code = Code::of_saved(QUESTION, &number("1001"), "v2");
     assert!(code.to_string().contains(".shown.unfinished."));
     let class = check(&format!("1001,{code}"));
     assert_eq!(overview(&class), "1 code, 0 valid, 1 unfinished");

@@ -8,7 +8,6 @@ use crate::{connected_with, holders, latest_membership};
 
 /// A group of servers as a `# focus` comment describes it, such as `group has entry 2 of S1 old`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Group {
     /// Which servers are in the group.
     pub members: Members,
@@ -21,7 +20,6 @@ pub struct Group {
 
 /// Which servers are in a group.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Members {
     /// `S1 S2`: the servers that are listed by name.
     Named(Vec<Actor>),
@@ -41,7 +39,6 @@ pub enum Members {
 
 /// The old or the new voters of a joint configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Half {
     /// `old`: the voters of the old configuration.
     Old,
@@ -51,7 +48,6 @@ pub enum Half {
 
 /// The servers that are in a group at one moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Count {
     /// The servers in the group, including non-voters.
     pub servers: ServerSet,

@@ -5,7 +5,6 @@ macro_rules! keywords {
     ($(#[$doc:meta])* $name:ident { $($(#[$about:meta])* $variant:ident = $word:literal,)* }) => {
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-        #[non_exhaustive]
         pub enum $name {
             $($(#[$about])* $variant,)*
         }

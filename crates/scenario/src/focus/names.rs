@@ -7,7 +7,6 @@ use super::Variable;
 
 /// The servers, entries and other things that a sentence or a `# focus` comment mentions by name.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub struct Names {
     /// The servers, as in *S7*.
     pub servers: ServerSet,
@@ -27,7 +26,6 @@ pub struct Names {
 
 /// A Raft variable that a text mentions, together with the server that it belongs to, if the text says so.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct NamedVariable {
     /// The variable that is named.
     pub variable: Variable,
@@ -39,7 +37,6 @@ pub struct NamedVariable {
 
 /// The servers that a mentioned variable or log entry belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub enum Owner {
     /// The text names no owner.
     #[default]

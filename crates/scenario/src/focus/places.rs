@@ -5,7 +5,6 @@ use super::PREFIX;
 
 /// A comment, with the step that it belongs to.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Placed {
     /// The number of the comment's step, counted from 1 in the order of the text. 0 if the comment doesn't follow a step.
     pub step: usize,

@@ -46,7 +46,6 @@ pub fn narrate_gap(gap: &Gap) -> String {
         Gap::Replay => tr!(
             "In a replayed log, only the servers' decisions and their answers to clients are checked. A log doesn't show enough to check the other guarantees."
         ),
-        _ => tr!("A part of this run was not checked."),
     }
 }
 

@@ -1,7 +1,7 @@
 //! A headline and a detail for every [`Reason`].
 
 use language::{tr, translated};
-use raft::{LogIndex, Reason, ServerId, Term};
+use raft::{LogIndex, Reason, ServerId, Staleness, Term};
 
 use super::weight::weigh_reason;
 use super::words::{client_name, configuration, list, range, share};
@@ -10,13 +10,13 @@ use super::{Sentence, Source, elections, membership, reads, replication, snapsho
 /// A server's decision, in words.
 pub(crate) fn narrate_reason(server: ServerId, reason: &Reason) -> Sentence {
     let ReasonText { term, headline, detail } = reason_text(server, reason);
-    // `IgnoredStaleReply` doesn't say which Raft rule made the server ignore the message, so no rule is cited here. `Staleness`
-    // finds the rule later, from the other events of the same step.
-    let has_rule = !matches!(reason, Reason::IgnoredStaleReply { .. });
     Sentence {
         headline,
         detail,
-        source: has_rule.then(|| Source { section: reason.section(), rule: reason.rule().name() }),
+        source: reason
+            .section()
+            .zip(reason.rule())
+            .map(|(section, rule)| Source { section, rule: rule.name() }),
         server: Some(server),
         term,
         weight: weigh_reason(reason),
@@ -59,8 +59,18 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
             tr!("{s} applies entry {index}"),
             translated("The entry is committed, and all entries before it are applied."),
         ),
-        Reason::IgnoredStaleReply { from, term } => {
-            in_term(term, tr!("{s} ignores a message from {from}"), translated("The message is out of date."))
+        Reason::IgnoredStaleReply { from, term, because } => {
+            let why = match because {
+                Staleness::OldTerm => translated("The message is from an earlier term."),
+                Staleness::LateVote => {
+                    translated("The answer is late: the server is no longer counting these votes.")
+                }
+                Staleness::LateRefusal => {
+                    translated("It has already retried after this refusal, or has received a newer answer.")
+                }
+                Staleness::Unawaited => translated("It is no longer waiting for this message."),
+            };
+            in_term(term, tr!("{s} ignores a message from {from}"), why)
         }
 
         // ── Elections ──

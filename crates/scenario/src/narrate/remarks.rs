@@ -11,7 +11,6 @@ use super::words::configuration;
 
 /// An addition to the sentence about an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Remark {
     /// A server installs a snapshot whose configuration differs from the server's previous configuration (§7).
     ConfigurationOfSnapshot(ServerId, Membership),

@@ -21,13 +21,6 @@ pub fn narrate_suspicion(excuse: Excuse, line: impl Fn(u32) -> String) -> (Strin
     (unless(excuse, &line), format!("To settle it, {} (docs/trace.md).", changes.join("; ")))
 }
 
-/// Like [`narrate_suspicion`], but with general advice that is the same for every log.
-#[must_use]
-pub fn narrate_excuse(excuse: Excuse, line: impl Fn(u32) -> String) -> (String, &'static str) {
-    const ALL: &str = "To settle it, save before you log, and log every request and every reply from term 0 on, with “number” and the whole state (docs/trace.md).";
-    (unless(excuse, &line), ALL)
-}
-
 fn unless(excuse: Excuse, line: &dyn Fn(u32) -> String) -> String {
     match excuse {
         Excuse::UnsentReply { line: number } => format!("unless the reply in {} never left", line(number)),

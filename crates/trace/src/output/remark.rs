@@ -17,7 +17,6 @@ pub struct Remark {
 
 /// The kinds of warnings. [`Display`](fmt::Display) also says what to write instead.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Unclear {
     /// An event has this unknown name, so only the state after it counts.
     Event(String),

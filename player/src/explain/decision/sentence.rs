@@ -14,10 +14,7 @@ use crate::text;
 impl Decision {
     /// Returns `(headline, detail)`: what the server does, and why.
     pub fn sentence(&self) -> (String, String) {
-        let mut usual = text::reason(self.server, self.main().reason);
-        if let (Reason::IgnoredStaleReply { .. }, Some(staleness)) = (self.main().reason, self.staleness) {
-            usual = staleness.explain(usual);
-        }
+        let usual = text::reason(self.server, self.main().reason);
         let headline = self.headline().unwrap_or(usual.headline);
         (tr!("{}.", headline), self.detail().unwrap_or(usual.detail))
     }

@@ -9,7 +9,6 @@ mod episodes;
 use experiment::{Item, News};
 use player::servers::all_servers;
 use scenario::Topic;
-use scenario::{Remark, Staleness};
 use sim::BranchId;
 use web_sys::{Element, HtmlElement};
 
@@ -91,8 +90,6 @@ struct EventRow {
     /// The run number and the branch. An item's number is only unique within one run and branch.
     run: (u64, BranchId),
     item: Item,
-    staleness: Option<Staleness>,
-    remark: Option<Remark>,
 }
 
 impl PartialEq for EventRow {
@@ -110,22 +107,11 @@ const MAX_VISIBLE: usize = 12;
 fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     let (run, filter) = ((cx.player.runs(), cx.player.run.branch().id()), cx.screen.filter);
     let feed = cx.player.run.feed();
-    let to_row = |item: &Item| EventRow {
-        run,
-        item: item.clone(),
-        staleness: feed.staleness(item),
-        remark: feed.remark(item),
-    };
+    let to_row = |item: &Item| EventRow { run, item: item.clone() };
     let items = feed.latest(filter.has_routine());
     // Leave out the current lesson step, which is already shown above the cluster, and the steps that haven't been read yet.
     let is_listed = |item: &Item| has_sentence(item) && !cx.player.is_current_or_unread(item);
-    // A server ignores a message from an old term, and also a reply that is merely late. Only the first case applies a Raft rule. So when
-    // the list is filtered by rule, leave out the ignored messages of the second kind.
-    let fits_rule = |item: &Item| {
-        filter.rule.is_none()
-            || cx.player.run.feed().staleness(item).is_none_or(|why| why == Staleness::OldTerm)
-    };
-    let items = items.filter(|item| filter.admits(item) && fits_rule(item) && is_listed(item));
+    let items = items.filter(|item| filter.admits(item) && is_listed(item));
     let limit = if extent == Extent::Whole { MAX_EVENTS } else { MAX_VISIBLE };
     let items: Vec<EventRow> = items.take(limit).map(to_row).collect();
     let is_headline = |line: &&EventRow| text::sentence(&line.item).as_ref() == cx.player.headline();
@@ -398,11 +384,6 @@ struct EntryProps {
 fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }: &EntryProps) -> Html {
     let Some(sentence) = text::sentence(&row.item) else {
         return Html::default();
-    };
-    let sentence = match (row.staleness, row.remark) {
-        (Some(staleness), _) => staleness.explain(sentence),
-        (None, Some(remark)) => remark.add_to(sentence),
-        (None, None) => sentence,
     };
     let is = |class: &'static str, condition: bool| condition.then_some(class);
     let class = classes!(

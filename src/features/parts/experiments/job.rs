@@ -197,8 +197,8 @@ fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
     let mut events = 0;
     let mut partly_checked = 0;
     for seed in from.. {
-        let (outcome, gaps) = plan(flaw, seed).run_with_gaps();
-        partly_checked += u64::from(!gaps.is_empty());
+        let outcome = plan(flaw, seed).run();
+        partly_checked += u64::from(!outcome.gaps.is_empty());
         events += outcome.events;
         if outcome.failure.is_some() {
             let replays = MAX_REPLAYED_EVENTS / outcome.events.max(1);

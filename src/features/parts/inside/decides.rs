@@ -153,9 +153,13 @@ fn rule(decision: &Decision) -> Html {
     // acknowledgement.
     let counts_copies =
         ruling.checks.iter().any(|check| matches!(check.comparison, Comparison::Copies { .. }));
-    let rule = if counts_copies { Some(raft::Rule::Leaders4) } else { decision.rule_of(ruling) };
+    let rule = if counts_copies { Some(raft::Rule::Leaders4) } else { ruling.reason.rule() };
     let Some(rule) = rule else { return Html::default() };
     let (words, is_in_figure) = rules::words_of(rule);
-    let section = if is_in_figure { translatable("Figure 2") } else { ruling.reason.section() };
+    let section = if is_in_figure {
+        translatable("Figure 2")
+    } else {
+        ruling.reason.section().unwrap_or(rule.section())
+    };
     html! { <p class="by-rule">{ source(Some(Source { section, rule: rule.name() })) }{ " " }<span>{ translated(words) }</span></p> }
 }

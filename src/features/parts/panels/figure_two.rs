@@ -378,7 +378,7 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
         };
         // A decision can involve two rules: for example, one rule starts an election and another says how to hold it. Show the comparisons
         // under the first rule and the result under the second.
-        let Some(first) = decision.as_ref().and_then(|decision| decision.rule_of(ruling)) else { continue };
+        let Some(first) = ruling.reason.rule() else { continue };
         let last = ruling.reason.rules().nth(1).unwrap_or(first);
         add(first, ruling.deciding_checks().iter().map(|check| check.comparison.numbers()).collect());
         add(last, vec![format!("→ {}", ruling.verdict().1)]);

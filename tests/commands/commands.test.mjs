@@ -10,13 +10,13 @@ import { launch } from "../page/serve.mjs";
 import { test } from "../page/test.mjs";
 import { aLeader, newPage } from "../page/visit.mjs";
 
-/** `cargo xtask test release` builds dist/, `release`, `serve` and `translate` have tests of their own, and `fmt` and `pictures` change files. */
-const NOT_RUN_HERE = ["test", "dist", "release", "record", "serve", "translate", "fmt", "pictures"];
+/** `cargo xtask test release` builds dist/, `release`, `serve`, `translate` and `browsers` have tests of their own, and `fmt` and `pictures` change files. */
+const NOT_RUN_HERE = ["test", "dist", "release", "record", "serve", "translate", "browsers", "fmt", "pictures"];
 
 /** What `-` reads. */
 const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";
 
-/** Beside other tests, the journeys in WebKit come close to the usual limit of ten minutes. */
+/** Some commands compile a program first. */
 const COMMAND_LIMIT_MS = 20 * 60_000;
 
 /** Each command with the options that make it brief, what it prints, and its exit status. */
@@ -37,8 +37,6 @@ const COMMANDS = [
   ["catch -", /^caught +vote-twice /m],
   ["check-codes tests/released/codes.txt", /\tbasics-1-crash\tvalid\t/],
   ["measure --brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],
-  ["browsers firefox", /^\d\d passed, 0 failed$/m],
-  ["browsers webkit", /^\d\d passed, 0 failed$/m],
   ["walk --seeds 1 --steps 5", /: 1 walks, \d+ steps, 0 failed/],
   ["bench --brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
 ];
