@@ -48,6 +48,8 @@ pub(super) fn write(title: &str, pages: &[Page]) -> Vec<u8> {
 
         let mut figure = pdf.struct_element(figure_id);
         figure.kind(StructRole::Figure).parent(document).page(page_id).alt(TextStr(description));
+        // ISO 32000-1 requires the bounding box of a figure that lies on one page.
+        figure.attributes().push().layout().bbox(Rect::new(0.0, 0.0, width, height));
         figure.children().marked_content_id(0);
         figure.finish();
         figures.push(figure_id);
