@@ -91,7 +91,7 @@ pub(crate) fn parser<C: Subcommand>() -> clap::Command {
     C::augment_subcommands(clap::Command::new("raft-lab"))
         .bin_name("raft-lab")
         .no_binary_name(true)
-        .version(env!("CARGO_PKG_VERSION"))
+        .version(concat!(env!("CARGO_PKG_VERSION"), " (", env!("VERSION_DATE"), ")"))
         .about("Raft Playground in a terminal")
         .subcommand_required(true)
         .arg_required_else_help(true)

@@ -317,8 +317,13 @@ fn help_goes_to_standard_output_and_errors_to_standard_error() {
 }
 
 #[test]
-fn the_version_is_that_of_the_package() {
-    check("--version", "", 0, concat!("raft-lab ", env!("CARGO_PKG_VERSION"), "\n"));
+fn the_version_is_that_of_the_package_with_its_date() {
+    check(
+        "--version",
+        "",
+        0,
+        concat!("raft-lab ", env!("CARGO_PKG_VERSION"), " (", env!("VERSION_DATE"), ")\n"),
+    );
 }
 
 #[test]

@@ -170,7 +170,7 @@ test("its command raft-lab tries a Raft in Python, and finds its mistake", async
     "judge",
     "help",
   ]);
-  assert.match(lab("--version").said, /^raft-lab \d+\.\d+\.\d+\n$/);
+  assert.match(lab("--version").said, /^raft-lab \d+\.\d+\.\d+ \(\d{4}-\d\d-\d\d\)\n$/);
   assert.equal(lab("run", "log-figure-8").status, 2);
   const save = (language) => lab("adapter", language, "--save", "raft_lab.py").status;
   assert.deepEqual(["python", "python", "java"].map(save), [0, 0, 1]);

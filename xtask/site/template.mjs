@@ -4,6 +4,7 @@ import { SETTINGS_WITH_LANG } from "../../www/element/setting-names.js";
 import { MARK } from "../../www/site/mark.js";
 import { bundleStyle, minifyScript } from "../esbuild.mjs";
 import { LANGUAGE_TAGS, translatorFor } from "../language/po.mjs";
+import { VERSION_DATE } from "../version.mjs";
 import { digestOf, escaped, part, read, rootOf } from "./html.mjs";
 import { previewOf } from "./previews.mjs";
 
@@ -123,6 +124,7 @@ export function render(site, { language = LANGUAGES[0], ...page }, source) {
   const html = liquid.renderSync(source ? liquid.parse(source) : PARSED, {
     program: site.version ? `${site.version}/` : "",
     hasFolders: true,
+    versionDate: VERSION_DATE,
     policy: policyOf(),
     ...site,
     styles: page.playground ? PAGE_STYLES : [],
