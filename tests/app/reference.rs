@@ -20,6 +20,7 @@ use scenario::{QuizLine, Scenario, Statement};
 const EMBEDDING: &str = "docs/embedding.md";
 const CONTROLS: &str = "docs/controls.md";
 const TEACHING: &str = "docs/teaching.md";
+const ANSWERS: &str = "docs/answers.md";
 const GLOSSARY: &str = "docs/glossary.md";
 const FIRST_PICTURE: &str = "www/site/first-picture.html";
 
@@ -33,14 +34,14 @@ fn tables() -> Vec<(&'static str, &'static str, String)> {
         (EMBEDDING, "values", values()),
         (EMBEDDING, "events", events()),
         (TEACHING, "paths", paths()),
-        (TEACHING, "questions", questions()),
+        (ANSWERS, "questions", questions()),
         (GLOSSARY, "words", glossary()),
     ]
 }
 
 #[test]
 fn the_generated_tables_match_the_code() {
-    for file in [EMBEDDING, CONTROLS, TEACHING, GLOSSARY] {
+    for file in [EMBEDDING, CONTROLS, TEACHING, ANSWERS, GLOSSARY] {
         let tables = tables().into_iter().filter(|(table_file, ..)| *table_file == file);
         renew(file, tables.fold(read(file), |text, (_, name, table)| put(file, &text, name, &table)));
     }
@@ -154,7 +155,7 @@ fn questions() -> String {
             ]
         });
         let head = ["lesson", "minutes", "question", "answer", "replies to wrong answers"];
-        format!("### {}\n\n{}\n", lessons[0].topic, table(&head, rows))
+        format!("## {}\n\n{}\n", lessons[0].topic, table(&head, rows))
     };
     chapters().map(|chapter| chapter.lessons).map(section).collect()
 }

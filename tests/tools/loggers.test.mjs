@@ -1,4 +1,4 @@
-// The logging functions in docs/trace.md, compiled and run as a student would use them. They need no browser.
+// The logging functions that docs/trace.md links to, compiled and run as a student would use them. They need no browser.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
@@ -55,7 +55,8 @@ describe("the logging function prints whole, valid events", { concurrency: true 
 
 /** Puts the logging function and its calls, as they are in the docs, into the language's driver. */
 async function writeProgram(language, driver, cwd) {
-  const [logger, calls] = [...PAGE.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, "gm"))].map(([, code]) => code);
+  const logger = await readFile(new URL(`../../docs/trace-${language}.txt`, import.meta.url), "utf8");
+  const [, calls] = PAGE.match(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, "m"));
   assert.ok(logger.split("\n").length <= 40, "a logging function has less than 40 lines");
   const [, friend] = PAGE.match(/^`(template .* friend .*;)`$/m);
   const indented = (code, indent) => code.trimEnd().replaceAll(/^(?=.)/gm, indent);

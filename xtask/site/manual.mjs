@@ -25,7 +25,7 @@ export function addManual(dist, site) {
   const pages = files.filter((file) => file.endsWith(".md")).map((file) => [pathOf(file.slice(0, -3)), read(`docs/${file}`)]);
   const all = [["manual/", overview(groups)], ...pages];
   for (const [path, markdown] of all) write(join(dist, path, "index.html"), render(site, page(path, markdown, groups)));
-  for (const file of files.filter((file) => file.endsWith(".png"))) copyFileSync(`docs/${file}`, join(dist, "manual", file));
+  for (const file of files.filter((file) => /\.(png|txt)$/.test(file))) copyFileSync(`docs/${file}`, join(dist, "manual", file));
   write(join(dist, SECTIONS), all.flatMap(([path, markdown]) => searchable(path, markdown)).join("\n"));
 }
 

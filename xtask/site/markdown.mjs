@@ -27,6 +27,7 @@ function onSite(href, root) {
   // A translation is a folder below the English texts, in docs/ as on the site.
   const [, english] = href.match(/^\.\.\/([a-z-]+)\.md$/) ?? [];
   const [, lesson] = href.match(/^(?:\.\.\/)+scenarios\/([\w-]+)\.raft$/) ?? [];
+  if (/^[\w-]+\.txt$/.test(href)) return `${root}manual/${href}`;
   if (doc) return root + pathOf(doc) + anchor;
   if (english) return `${root}../${pathOf(english)}`;
   if (lesson) return `${root}learn/${lesson}/`;
