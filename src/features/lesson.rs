@@ -37,8 +37,6 @@ struct Votes {
     /// The scenario line of the question that the votes are for.
     line: u32,
     typed: String,
-    /// Each possible answer with its number of votes from the class. Empty unless the presenter typed numbers.
-    counted: Vec<(String, u32)>,
 }
 
 impl Feature for State {

@@ -38,22 +38,29 @@ impl State {
         }
     }
 
-    /// Parses the typed votes: one number for each answer, in the order of the answers. Any other text is shown as it was typed.
     pub(super) fn take_votes(&mut self, typed: String, player: &Player) {
-        let Some(Quiz { question, .. }) = player.quiz() else { return };
-        let numbers = typed.split([' ', ',']).filter(|word| !word.is_empty()).map(|word| word.parse().ok());
-        // The class's votes are counted per answer button. A question that is answered by typing, or by selecting several servers, has no
-        // such buttons.
-        let answers =
-            Some(question::labels(player, &question)).filter(|labels| 1 < labels.len()).unwrap_or_default();
-        let numbers = numbers.collect::<Option<Vec<u32>>>().filter(|numbers| numbers.len() <= answers.len());
-        let counted = answers.into_iter().zip(numbers.unwrap_or_default()).collect();
-        self.votes = Votes { line: question.line, typed, counted };
+        if let Some(Quiz { question, .. }) = player.quiz() {
+            self.votes = Votes { line: question.line, typed };
+        }
     }
 
     /// The votes of the class, if they belong to the current question.
     fn votes(&self, player: &Player) -> Option<&Votes> {
         player.quiz().filter(|quiz| quiz.question.line == self.votes.line).map(|_| &self.votes)
+    }
+}
+
+impl Votes {
+    /// Each possible answer with its number of votes. Empty unless the presenter has typed numbers, in the order of the answers.
+    fn counted(&self, player: &Player) -> Vec<(String, u32)> {
+        let numbers =
+            self.typed.split([' ', ',']).filter(|word| !word.is_empty()).map(|word| word.parse().ok());
+        // The class's votes are counted per answer button. A question that is answered by typing, or by selecting several servers, has no
+        // such buttons.
+        let labels = player.quiz().map(|quiz| question::labels(player, &quiz.question));
+        let answers = labels.filter(|labels| 1 < labels.len()).unwrap_or_default();
+        let numbers = numbers.collect::<Option<Vec<u32>>>().filter(|numbers| numbers.len() <= answers.len());
+        answers.into_iter().zip(numbers.unwrap_or_default()).collect()
     }
 }
 
@@ -64,8 +71,8 @@ fn waits_for_class(player: &Player) -> bool {
 
 /// The answers to the open question, with the votes of the class.
 pub(crate) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
-    let counted = cx.state.votes(cx.player).map_or(&[][..], |votes| &votes.counted);
-    Some(question::answers(cx.player, &cx.player.open_question()?, counted, on))
+    let counted = cx.state.votes(cx.player).map(|votes| votes.counted(cx.player)).unwrap_or_default();
+    Some(question::answers(cx.player, &cx.player.open_question()?, &counted, on))
 }
 
 /// While a question is open, draws the *Count hands* button, or the input field for the votes once that button was pressed.
@@ -81,7 +88,8 @@ pub(crate) fn hands(cx: &FeatureContext<State>, on: &Callback<Command>) -> Optio
 
 /// The votes of the class, once the question is closed.
 pub(crate) fn votes(cx: &FeatureContext<State>) -> Html {
-    let Some(Votes { typed, counted, .. }) = cx.state.votes(cx.player) else { return Html::default() };
+    let Some(votes @ Votes { typed, .. }) = cx.state.votes(cx.player) else { return Html::default() };
+    let counted = votes.counted(cx.player);
     let right = cx.player.quiz().and_then(|quiz| question::right_answer(cx.player, &quiz));
     let one = |(answer, votes): &(String, u32)| {
         let is_right = Some(answer) == right.as_ref();
@@ -149,7 +157,7 @@ mod tests {
             press(&mut page, "PageDown");
         }
         let counted =
-            |page: &Page| page.features.lesson.votes(&page.player).map(|votes| votes.counted.clone());
+            |page: &Page| page.features.lesson.votes(&page.player).map(|votes| votes.counted(&page.player));
         for words in ["12 yes, 31 no", "1 2 3 4"] {
             update(&mut page, Command::Lesson(lesson::Command::Vote(words.to_owned())));
             assert_eq!(counted(&page), Some(Vec::new()), "it is shown as it was typed");
