@@ -27,7 +27,7 @@ const SYMPTOMS: &str = include_str!("search/symptoms.txt");
 const MAX_RESULTS: usize = 8;
 
 thread_local! {
-    /// The index of the lessons, with the language whose translations it has. The first search builds it.
+    /// The index of the lessons, with the language whose translations it has. It may lack the later lessons.
     static INDEX: RefCell<Option<(&'static str, Index)>> = const { RefCell::new(None) };
 }
 
@@ -38,10 +38,9 @@ pub fn search(phrase: &str) -> Vec<&'static Lesson> {
     if phrase.is_empty() {
         return LESSONS.iter().collect();
     }
-    let ranked = INDEX.with_borrow_mut(|index| {
-        index.take_if(|(tag, _)| *tag != language::tag());
-        index.get_or_insert_with(|| (language::tag(), index_of_lessons())).1.find(phrase)
-    });
+    while !prepare_search() {}
+    let ranked =
+        INDEX.with_borrow(|index| index.as_ref().map(|(_, index)| index.find(phrase)).unwrap_or_default());
     let named = Lesson::named(phrase);
     let others = ranked.into_iter().map(|at| &LESSONS[at]).filter(|lesson| Some(*lesson) != named);
     let found: Vec<_> = named.into_iter().chain(others).take(MAX_RESULTS).collect();
@@ -50,6 +49,16 @@ pub fn search(phrase: &str) -> Vec<&'static Lesson> {
     }
     // The first letters of a question, or its first words, have no term yet.
     LESSONS.iter().filter(|lesson| lesson.fits(phrase)).take(MAX_RESULTS).collect()
+}
+
+/// Adds the next lesson to the index. Returns whether the index is complete. Otherwise [`search`] would have to complete it, which takes
+/// too long for one frame.
+pub fn prepare_search() -> bool {
+    INDEX.with_borrow_mut(|index| {
+        index.take_if(|(tag, _)| *tag != language::tag());
+        let (_, index) = index.get_or_insert_with(|| (language::tag(), Index::new()));
+        LESSONS.get(index.document_count()).inspect(|lesson| add_lesson(index, lesson)).is_none()
+    })
 }
 
 /// Whether a search is for a place to enter logs of one's own.
@@ -64,27 +73,19 @@ pub fn asks_for_own_logs(phrase: &str) -> bool {
     has(&["log", "日志"]) && has(&wishes)
 }
 
-fn index_of_lessons() -> Index {
-    let mut index = Index::new();
-    for lesson in LESSONS {
-        let title = lesson_line(lesson.title());
-        let sentences: Vec<String> = sentences(lesson.text()).map(in_both_languages).collect();
-        let known = [lesson.known(), translated_known(lesson.text())];
-        let fields = &[
-            (3, &*[lesson.title(), &title].join("\n")),
-            (6, lesson.subject()),
-            // A whole question has incidental words, so it counts less than the subject.
-            (4, lesson.symptoms()),
-            (
-                2,
-                &[in_both_languages(lesson.about()), known.join("\n"), lesson.questions_of_others()]
-                    .join("\n"),
-            ),
-            (1, &[lesson.name, lesson.topic].join("\n")),
-        ];
-        index.add(&Document { title: &title, fields, body: &sentences.join("\n") });
-    }
-    index
+fn add_lesson(index: &mut Index, lesson: &Lesson) {
+    let title = lesson_line(lesson.title());
+    let sentences: Vec<String> = sentences(lesson.text()).map(in_both_languages).collect();
+    let known = [lesson.known(), translated_known(lesson.text())];
+    let fields = &[
+        (3, &*[lesson.title(), &title].join("\n")),
+        (6, lesson.subject()),
+        // A whole question has incidental words, so it counts less than the subject.
+        (4, lesson.symptoms()),
+        (2, &[in_both_languages(lesson.about()), known.join("\n"), lesson.questions_of_others()].join("\n")),
+        (1, &[lesson.name, lesson.topic].join("\n")),
+    ];
+    index.add(&Document { title: &title, fields, body: &sentences.join("\n") });
 }
 
 /// What the steps of a lesson say.

@@ -11,8 +11,9 @@ use crate::reading::OpenScenario;
 const MAX_EVENTS: u64 = 30_000;
 const MAX_STOPS: usize = 200;
 
-/// The work of one slice, in events. Every built-in lesson fits into one slice, so its layout is complete when it is first drawn.
-const SLICE_EVENTS: u64 = 6_000;
+/// The work of the first slice, in events. Every built-in lesson fits into it, so its layout is complete when it is first drawn.
+const FIRST_SLICE_EVENTS: u64 = 6_000;
+const LATER_SLICE_EVENTS: u64 = 2_000;
 /// No built-in lesson has more lines.
 const MAX_LINES_OF_LESSON: usize = 200;
 /// Visiting a step takes as long as this many events.
@@ -26,8 +27,8 @@ pub struct Rehearsal {
     /// How many more events and steps the rehearsal may process.
     events: u64,
     stops: usize,
-    /// The work that the next slice has to leave room for, in events.
-    other_work: u64,
+    /// The work of the next slice, in events.
+    slice: u64,
 }
 
 impl Player {
@@ -42,9 +43,9 @@ impl Player {
         let mut understudy = Player::new(scenario.setup.clone());
         understudy.begin_full_scenario(scenario, opened);
         // A long scenario needs several slices anyway. The first one shares its task with the parser and the first drawing, so it is short.
-        let other_work =
-            if whole.lines.len() > MAX_LINES_OF_LESSON { SLICE_EVENTS - EVENTS_PER_STOP } else { 0 };
-        Some(Rehearsal { understudy, asides: None, events: MAX_EVENTS, stops: MAX_STOPS, other_work })
+        let slice =
+            if whole.lines.len() > MAX_LINES_OF_LESSON { EVENTS_PER_STOP } else { FIRST_SLICE_EVENTS };
+        Some(Rehearsal { understudy, asides: None, events: MAX_EVENTS, stops: MAX_STOPS, slice })
     }
 }
 
@@ -53,8 +54,9 @@ impl Rehearsal {
     /// rehearsal has ended.
     pub fn go_on(&mut self, visit: &mut dyn FnMut(&Player)) -> bool {
         let player = &mut self.understudy;
-        let mut work = std::mem::take(&mut self.other_work);
-        while work < SLICE_EVENTS {
+        let slice = std::mem::replace(&mut self.slice, LATER_SLICE_EVENTS);
+        let mut work = 0;
+        while work < slice {
             if let Some(first) = player.first_stop_here()
                 && let Some(last) = player.last_stop()
             {

@@ -112,7 +112,7 @@ fn an_order_waits_for_jumps_and_links() {
     frames(&mut page);
     update(&mut page, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(far))));
     let mut told = request(&mut page, 2, "wait 1s\nexpect S1 is running");
-    while page.player.is_moving() {
+    while page.wants_frames() {
         told.extend(answers(update(&mut page, FRAME)));
     }
     assert_eq!(told.len(), 1);

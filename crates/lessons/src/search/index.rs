@@ -39,6 +39,10 @@ impl Index {
         Index { vocabulary: Vocabulary::new(), documents: Vec::new() }
     }
 
+    pub(super) fn document_count(&self) -> usize {
+        self.documents.len()
+    }
+
     pub(super) fn add(&mut self, document: &Document) {
         let body = self.vocabulary.learn(document.body);
         let occurrence =

@@ -181,6 +181,7 @@ impl FileSet {
             }
             return Opened { names: named(&self.files), file };
         }
+        drop(self.file);
         let mut reader = Reader::with_names(names.clone());
         for index in &self.files {
             let (name, bytes) = files[*index];

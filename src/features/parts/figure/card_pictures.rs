@@ -27,16 +27,22 @@ impl CardPictures {
         let drawn: Vec<Option<Drawn>> = stills.iter().map(old).collect();
         let (mut due, stale): (Vec<usize>, Vec<usize>) =
             (0..stills.len()).partition(|step| drawn[*step].is_none());
+        // The pictures that are only out of date can wait, because an edit has enough to do in its own task.
+        let missing = due.len();
         due.extend(stale);
         *self = CardPictures { stills, show: Some(show), drawn, due };
-        self.draw_some();
+        self.draw_at_most(missing.max(1));
     }
 
     /// Draws as many of the due pictures as fit into one frame.
     pub(super) fn draw_some(&mut self) {
+        self.draw_at_most(self.due.len());
+    }
+
+    fn draw_at_most(&mut self, count: usize) {
         let Some(show) = self.show.filter(|_| self.is_busy()) else { return };
         let weight = self.stills.iter().map(Still::weight).max().unwrap_or(1);
-        let count = self.due.len().min((WEIGHT_PER_FRAME / weight).max(1));
+        let count = count.min((WEIGHT_PER_FRAME / weight).max(1));
         let steps: Vec<usize> = self.due.drain(..count).collect();
         for (step, picture) in steps.iter().zip(pictures::draw_some(&self.stills, &steps, show)) {
             self.drawn[*step] = Some(Drawn::new(picture));

@@ -14,6 +14,7 @@ mod way;
 use scenario::{Failure, ScenarioError};
 
 use crate::features::prelude::*;
+use crate::features::shared::job::Job;
 
 pub use command::Command;
 
@@ -24,6 +25,8 @@ pub struct State {
     searched: Option<LibraryPage>,
     /// The text in the library's search field.
     search: String,
+    /// Builds the index for the first search. The results wait for it.
+    indexing: Option<Job<()>>,
     /// Whether the visitor has chosen *Reset*, and not confirmed it yet.
     asks_to_reset: bool,
     /// The scenario text with the visitor's edits, or `None` if it is unchanged.
@@ -41,6 +44,18 @@ pub struct State {
     typed_us: Option<u64>,
     /// The summary of the errors that screen readers announce.
     pub(in crate::features) announcement: String,
+}
+
+impl State {
+    fn set_search(&mut self, words: String, screen: &Screen) {
+        (self.search, self.searched) = (words, Some(screen.location.library_page));
+        self.indexing = Some(Job::new(async |_| {
+            while !lessons::prepare_search() {
+                pauses::pause().await;
+            }
+        }));
+        Job::go_on(&mut self.indexing);
+    }
 }
 
 impl Feature for State {
@@ -66,12 +81,13 @@ impl Feature for State {
     }
 
     fn tick(&mut self, elapsed_us: u64, _: &mut Player, _: &mut Screen) {
+        Job::go_on(&mut self.indexing);
         self.check_errors();
         self.announce_errors(elapsed_us);
     }
 
     fn is_busy(&self) -> bool {
-        self.typed_us.is_some()
+        self.typed_us.is_some() || self.indexing.is_some()
     }
 }
 

@@ -118,9 +118,7 @@ impl CommandHandler<State> for Command {
                 player.rewind_task();
                 screen.then(share::Command::Open);
             }
-            Command::Search(words) => {
-                (state.search, state.searched) = (words, Some(screen.location.library_page))
-            }
+            Command::Search(words) => state.set_search(words, screen),
             Command::Type(text) => state.type_text(&text, player, screen),
             Command::Write(text) => state.write(&text, player, screen),
             Command::Correct(text) => {

@@ -14,7 +14,7 @@ use crate::ui::input_value;
 /// The library, with its heading and its search field.
 pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(input_value(event)).into());
-    let words = cx.state.search.trim();
+    let words = if cx.state.indexing.is_some() { "" } else { cx.state.search.trim() };
     let page = cx.screen.location.library_page;
     let found = (!words.is_empty()).then(|| lessons::search(words));
     let count = found.as_ref().map(|found| text::lessons(found.len() as u64));
