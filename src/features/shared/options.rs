@@ -208,7 +208,7 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .read(|options, value| set(&mut options.autoplay, read_switch(value, "autoplay").map(Some))),
     attribute("paused", "boolean", "false")
         .allowed(SWITCH)
-        .describe("The older name for autoplay=\"false\".")
+        .describe("The same as autoplay=\"false\".")
         .read(|options, value| {
             let is_paused = read_switch(value, "paused")?;
             options.autoplay = if is_paused { Some(false) } else { options.autoplay };
