@@ -41,7 +41,9 @@ export function bundleStyle(path) {
   const imports = [`${path}.css`, ...features.sort().map((file) => `${path}/${file}`)].map((sheet) => `@import "./${sheet}";`);
   const stdin = { contents: imports.join("\n"), resolveDir: WWW, loader: /** @type {const} */ ("css") };
   const { text } = esbuild.buildSync({ ...COMMON, stdin, bundle: true, write: false }).outputFiles[0];
-  return Object.entries(SIZES).reduce((style, [name, condition]) => style.replaceAll(`(--${name})`, `(${condition})`), text);
+  // esbuild keeps the space before the value of a custom property.
+  const minified = text.replace(/(?<=[{;]--[\w-]+:) (?=[^;}])/g, "");
+  return Object.entries(SIZES).reduce((style, [name, condition]) => style.replaceAll(`(--${name})`, `(${condition})`), minified);
 }
 
 /**
@@ -83,6 +85,8 @@ export async function bundle(entry, how = {}) {
   const { outputFiles } = await esbuild.build({
     ...COMMON,
     format: "esm",
+    // Browsers always read a module as UTF-8, so it needs no escapes.
+    charset: how.options?.format ? "ascii" : "utf8",
     logOverride: QUIET,
     ...how.options,
     absWorkingDir: WWW,

@@ -14,7 +14,7 @@ export const KIT = "raft-playground-kit.zip";
 const UNUSED_PARTS = /sandbox|homework/;
 
 /** Zopfli makes a file 5 % smaller than zlib does, but takes two seconds for each megabyte. So only the largest files get it. */
-const MIN_ZOPFLI_BYTES = 400_000;
+const MIN_ZOPFLI_BYTES = 300_000;
 
 /** The pages of the site that the program links to. */
 const MISSING = [...Object.keys(FOR_TEACHERS), "manual/translating/index.html"];

@@ -42,7 +42,8 @@ export async function programIn(split) {
       export const initSync = (modules) => startWithParts(init, modules);`,
   };
   const [forPages, inline, forSandbox] = await Promise.all([
-    bundle("playground.js", { modules }),
+    // wasm-bindgen's warnings are about ways of starting that we don't use, and about a content type that docs/hosting.md covers.
+    bundle("playground.js", { modules, options: { pure: ["console.warn"] } }),
     bundle("playground.js", { modules, options: asScript("program") }),
     bundle("sandbox.js", { modules, options: asScript("glue") }),
   ]);
