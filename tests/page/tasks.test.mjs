@@ -14,6 +14,8 @@ const PHONE = { viewport: { width: 390, height: 844 }, firstVisit: true };
 async function find(page, words) {
   await inHeader(page, "lessons");
   await page.getByRole("searchbox").fill(words);
+  // The map stays until the index of the first search is complete.
+  await page.getByRole("heading", { name: "Search", exact: true }).waitFor();
   await page.locator("[data-lesson]").first().click();
 }
 
