@@ -176,6 +176,8 @@ test("the editor draws only the lines of a long text that are in sight, each beh
     field.value = text;
     field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
   }, lines.join("\n"));
+  // The errors of a long text are drawn once the visitor has stopped typing.
+  await shows(page, (root) => root.querySelector(".errors button"));
   await page.locator(".errors button", { hasText: "line 700" }).click();
   await shows(page, (root) => root.querySelector(".drawn .wrong u")?.textContent === "crahs");
   const { drawn, offset, isInSight } = await look(page, (root) => {
