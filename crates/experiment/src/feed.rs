@@ -171,11 +171,7 @@ impl Feed {
         items
     }
 
-    pub(crate) fn push(&mut self, news: News, routine: bool) {
-        self.push_with(news, None, routine);
-    }
-
-    pub(crate) fn push_with(&mut self, news: News, remark: Option<Remark>, routine: bool) {
+    pub(crate) fn push(&mut self, news: News, remark: Option<Remark>, routine: bool) {
         self.count += 1;
         let list = if routine { &mut self.routine } else { &mut self.notable };
         list.push_back(Item {

@@ -124,7 +124,7 @@ impl Watchers {
             self.hearing.note(&event.kind, world);
             if let Some(weight) = scenario::weigh(event) {
                 let remark = self.remarks.about(happened, place, world);
-                self.feed.push_with(event.into(), remark, weight == Weight::Routine);
+                self.feed.push(event.into(), remark, weight == Weight::Routine);
             }
             match &event.kind {
                 EventKind::Explained { server, reason } => {
@@ -213,7 +213,7 @@ impl Watchers {
             if let Some(misplaced) = &verdict.misplaced {
                 self.operations.contradict(misplaced, moment);
             }
-            self.feed.push(News::Violated(moment, Arc::new(verdict.clone())), false);
+            self.feed.push(News::Violated(moment, Arc::new(verdict.clone())), None, false);
             self.timeline.mark(MarkKind::Violation(verdict.property), moment);
             self.landmarks.note(Landmark::Violation, moment);
         }
@@ -255,7 +255,7 @@ impl Watchers {
 
     fn report_failure(&mut self, world: &World) {
         if let Some(failure) = self.director().failure() {
-            self.feed.push(News::Failed(Moment::of(world), Arc::new(failure.clone())), false);
+            self.feed.push(News::Failed(Moment::of(world), Arc::new(failure.clone())), None, false);
         }
     }
 
@@ -268,7 +268,7 @@ impl Watchers {
         if line.statement.prose().is_some() {
             self.landmarks.note(Waypoint::Prose, moment);
         }
-        self.feed.push(News::Line(moment, line), false);
+        self.feed.push(News::Line(moment, line), None, false);
     }
 }
 
