@@ -31,7 +31,7 @@ let checking = new AbortController();
 /** Whether a table was chosen after the last change to the pasted text. */
 let isFileNewer = false;
 
-const pointsTable = new LongTable(byId("points"), 400);
+const pointsTable = new LongTable(byId("points"), 200);
 const codesTable = new LongTable(byId("each"), 100);
 
 function cancel() {
