@@ -120,6 +120,8 @@ export class Picture {
     const shown = { ...update.replay, isAborted: update.isAborted };
     this.#replay = shown;
     const playground = await this.#options.programOf(this.element).catch(() => null);
+    // Together with showing the verdict, the replay would block the page for too long.
+    await new Promise((resolve) => setTimeout(resolve));
     if (shown !== this.#replay) return;
     if (!playground) {
       // The element reports its failed download itself, and offers to try again.
