@@ -144,7 +144,10 @@ impl Editor {
         self.cursor = change.min(self.recording.changes.len() - 1);
         let moment = self.recording.changes[self.cursor].moment;
         let before = self.steps().filter(|(step, _)| step.moment < moment).last().map(|(_, facts)| facts);
-        self.preview = Some(Facts::of(Basis::of(before, &Step::at(moment), None), &mut self.recording));
+        let basis = Basis::of(before, &Step::at(moment), None);
+        if self.preview.as_ref().is_none_or(|preview| preview.basis != basis) {
+            self.preview = Some(Facts::of(basis, &mut self.recording));
+        }
     }
 
     /// The reason why the moment at the cursor can't become a step, or `None` if it can.

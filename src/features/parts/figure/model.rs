@@ -44,7 +44,7 @@ pub(super) struct Step {
 
 /// The data that is derived from the run for one step.
 pub(super) struct Facts {
-    basis: Basis,
+    pub(super) basis: Basis,
     pub(super) still: Still,
     pub(super) caption: String,
     /// The server that makes a decision at this moment, if any.
