@@ -33,8 +33,6 @@ pub struct State {
     pub(in crate::features) edited: Option<Rc<str>>,
     /// The parse errors in the edited text.
     errors: Vec<ScenarioError>,
-    /// Whether `errors` still belongs to an earlier text.
-    is_unchecked: bool,
     /// The text whose `# focus` comments were checked most recently. `warnings` holds the result of that check.
     checked: Option<Rc<str>>,
     warnings: Vec<Failure>,
@@ -82,7 +80,6 @@ impl Feature for State {
 
     fn tick(&mut self, elapsed_us: u64, _: &mut Player, _: &mut Screen) {
         Job::go_on(&mut self.indexing);
-        self.check_errors();
         self.announce_errors(elapsed_us);
     }
 

@@ -33,7 +33,7 @@ const INITIAL_LINES: [&str; 4] = translatable([
     "The others elect a new leader.",
 ]);
 
-/// A longer text is checked in the next frame, because the browser already takes long to lay it out.
+/// A longer text is checked only when the visitor stops typing, because the browser already takes long to lay it out.
 const MAX_BYTES_CHECKED_AT_ONCE: usize = 20_000;
 
 /// Errors are announced to screen readers after the visitor has stopped typing for this long.
@@ -59,6 +59,7 @@ impl State {
     pub(super) fn announce_errors(&mut self, elapsed_us: u64) {
         self.typed_us = self.typed_us.map(|passed_us| passed_us + elapsed_us);
         if self.typed_us.take_if(|passed_us| ANNOUNCE_DELAY_US <= *passed_us).is_some() {
+            self.check_errors();
             self.announcement = match &self.errors[..] {
                 [] => self.warnings.first().map(ToString::to_string).unwrap_or_default(),
                 [error] => error.to_string(),
@@ -99,15 +100,11 @@ impl State {
     fn take_draft(&mut self, player: &Player, screen: &Screen) {
         self.edited =
             screen.drafts.text(EDITOR).filter(|text| **text != *original_text(player)).map(Rc::from);
-        self.is_unchecked = true;
     }
 
-    /// Finds the errors in the edited text, if it has changed.
-    pub(super) fn check_errors(&mut self) {
-        if std::mem::take(&mut self.is_unchecked) {
-            let errors = self.edited.as_deref().and_then(|text| Scenario::parse(text).err());
-            self.errors = errors.map(|errors| errors.0).unwrap_or_default();
-        }
+    fn check_errors(&mut self) {
+        let errors = self.edited.as_deref().and_then(|text| Scenario::parse(text).err());
+        self.errors = errors.map(|errors| errors.0).unwrap_or_default();
     }
 
     pub(super) fn type_text(&mut self, text: &str, player: &Player, screen: &mut Screen) {
@@ -160,6 +157,7 @@ impl State {
                 if let Some(first) = errors.0.first() {
                     player.notify(tr!("The text has an error in {first}"));
                 }
+                self.check_errors();
                 self.go_to_error(0, player, screen);
             }
         }
