@@ -104,8 +104,8 @@ impl Player {
     /// Updates all state that depends on the run, and continues the host page's requests. Call this method after each change.
     pub fn settle(&mut self) {
         self.sync_selection();
-        // All statements share one frame's events. Otherwise a long request would block the page.
-        let last_event = self.world().events() + MAX_EVENTS_PER_FRAME;
+        // All statements share these events, or a long request would block the page. The frame may have just ended another statement.
+        let last_event = self.world().events() + MAX_EVENTS_PER_FRAME / 2;
         while !self.is_under_way()
             && !self.is_opening()
             && let Some(statement) = self.host_requests.next_statement()
