@@ -100,6 +100,11 @@ impl Reader {
         }
     }
 
+    /// Makes room for so many reports. A list that grows by doubling leaves gaps, and wasm memory never shrinks.
+    pub(crate) fn reserve(&mut self, reports: usize) {
+        self.runs.current.reports.reserve_exact(reports);
+    }
+
     /// Whether it has read any event.
     #[must_use]
     pub fn has_events(&self) -> bool {

@@ -23,6 +23,7 @@ struct FileSet {
     servers: Vec<String>,
     /// Whether lines say where runs begin.
     has_runs: bool,
+    report_count: usize,
     /// What is in them, if it is only one file.
     file: Result<File, Problem>,
     why: &'static str,
@@ -142,7 +143,8 @@ impl FileSet {
         let runs = file.as_ref().map_or(&[][..], |file| &file.runs);
         let servers = runs.iter().flat_map(|run| run.servers.iter().cloned()).collect();
         let has_runs = runs.iter().any(|run| run.name.is_some());
-        FileSet { files: vec![index], outline, servers, has_runs, file, why: "" }
+        let report_count = runs.iter().map(|run| run.trace.reports().len()).sum();
+        FileSet { files: vec![index], outline, servers, has_runs, report_count, file, why: "" }
     }
 
     /// Whether two parts have different servers of one cluster at the same time.
@@ -166,6 +168,7 @@ impl FileSet {
         self.outline.add(&later.outline);
         self.servers.extend(later.servers);
         self.has_runs |= later.has_runs;
+        self.report_count += later.report_count;
         self.why = why;
     }
 
@@ -183,6 +186,7 @@ impl FileSet {
         }
         drop(self.file);
         let mut reader = Reader::with_names(names.clone());
+        reader.reserve(self.report_count);
         for index in &self.files {
             let (name, bytes) = files[*index];
             reader.begin_file(name);
