@@ -1,5 +1,6 @@
 // The page for lecturers that checks completion codes (docs/homework.md).
 import { newerVersion, renewPage } from "../element/program/version.js";
+import { nextTask } from "../site/next-task.js";
 import { byId } from "./by-id.js";
 import { checkInBackground } from "./check-in-background.js";
 import { asPastLesson, fetchPastLessons } from "./checker.js";
@@ -41,8 +42,6 @@ function cancel() {
 
 /** @param {number} done @param {number} all */
 const showProgress = (done, all) => Object.assign(byId("progress"), { max: all, value: done });
-
-const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
 /** Lays the page out in a task of its own. Filling both tables and laying them out would block the page for too long. */
 async function layOut() {

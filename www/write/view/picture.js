@@ -1,5 +1,6 @@
 // The picture: an inner playground that shows a replay of the learner's servers. When the learner acts in it, the action is added to the
 // replay, and the sandbox simulates the whole run again. Runs are deterministic, so the picture continues from the same moment.
+import { nextTask } from "../../site/next-task.js";
 import { withFailedCall } from "../judge/run-log.js";
 /** @import { RaftPlaygroundElement } from "../../element/raft-playground.js" */
 /** @import { Chart, Failure, Replay, JobUpdate } from "../types.js" */
@@ -121,7 +122,7 @@ export class Picture {
     this.#replay = shown;
     const playground = await this.#options.programOf(this.element).catch(() => null);
     // Together with showing the verdict, the replay would block the page for too long.
-    await new Promise((resolve) => setTimeout(resolve));
+    await nextTask();
     if (shown !== this.#replay) return;
     if (!playground) {
       // The element reports its failed download itself, and offers to try again.

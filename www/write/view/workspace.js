@@ -8,6 +8,7 @@ import { Editor } from "../editor/editor.js";
 import { ERROR_KINDS, explain, unsupportedIn } from "./explain.js";
 import { foreignCodeNote, hintOf, instructionOf, keysOf, needsOf, quotationOf, whyOf } from "./instructions.js";
 import { menuOf } from "./menu.js";
+import { nextTask } from "../../site/next-task.js";
 import { passes } from "../sandbox/grading.js";
 import { tr } from "../../language/tr.js";
 import { isSameCode, joined } from "../tasks/raft-file.js";
@@ -298,10 +299,6 @@ export class Workspace {
     const run = { text: this.#draft.text, file: this.#file(), onlyTest };
     this.#latestRun = run;
     clearTimeout(this.#typingTimer);
-    // Code from a link or a file gets an interpreter that no other code has changed.
-    const hasSameAuthor = this.#mayRun;
-    if (!this.#mayRun && !this.#draft.isLinked) store.allowToRun(this.#name, [run.text, ...this.#inheritedTexts]);
-    this.#mayRun = true;
     fill(this.#note);
     this.#setRunning(true, tr("Running …"));
     const onUpdate = (/** @type {JobUpdate} */ update) => {
@@ -329,6 +326,13 @@ export class Workspace {
       fill(this.#note, download.message);
       fill(this.#progress, download.bar);
     }
+    // The sandbox parses the code again, and long code would block the page for too long.
+    await nextTask();
+    if (run !== this.#latestRun) return;
+    // Code from a link or a file gets an interpreter that no other code has changed.
+    const hasSameAuthor = this.#mayRun;
+    if (!this.#mayRun && !this.#draft.isLinked) store.allowToRun(this.#name, [run.text, ...this.#inheritedTexts]);
+    this.#mayRun = true;
     if (unsupported) sandbox.stop();
     else sandbox.load(run.file, hasSameAuthor);
     const lastUpdate = unsupported
