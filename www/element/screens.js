@@ -9,18 +9,24 @@ const SVG = "http://www.w3.org/2000/svg";
 /** @type {CSSStyleSheet | undefined} */
 let base;
 
-/** The style of these screens. It also gives the element its size before any other style sheet has loaded. */
+/**
+ * The style of these screens. It also gives the element its size before any other style sheet has loaded. Comments in this string would
+ * be downloaded, so its reasons are here:
+ *
+ * - `all: initial` lets only the color scheme, the visibility and the pointer events of the host page in.
+ * - Unless the host page sets a height, the height is what each lesson needs at this width. It is set inside the element, because many
+ *   pages make the element a block.
+ * - `--window` fits the playground into the window. That is left out in an iframe, which may take its height from the playground, and
+ *   would then keep shrinking.
+ * - A screen with a `theme` has its own background, because the host page may have the other theme.
+ */
 export function baseSheet() {
   base ??= sheetOf(`
     :host { display: flex; flex-direction: column; container-type: inline-size; direction: ltr; text-align: start; }
     :host([hidden]), .mount[hidden] { display: none; }
-    /* Only the colour scheme, the visibility and the pointer events of the host page apply in here. */
     .mount, .waiting, .screen, .printed { all: initial; color-scheme: inherit; visibility: inherit; pointer-events: inherit; }
-    /* Unless the host page sets a height, it is what each lesson needs at this width. Many pages make the element a block. */
-    .mount, .waiting { flex: 1 1 auto; height: min(42.5em, var(--window)); min-height: 100%; max-height: 100%; }
+    .mount, .waiting { --window: 100em; flex: 1 1 auto; height: min(42.5em, var(--window)); min-height: 100%; max-height: 100%; }
     @container (42.5em <= width) { .mount, .waiting { height: min(37.5em, var(--window)); } }
-    /* It also fits the window. In an iframe that takes its height from this, the window would only shrink. */
-    .mount, .waiting { --window: 100em; }
     @media screen { .mount, .waiting { --window: ${window === parent ? "max(420px, 100svh)" : "100em"}; } }
     :host([theme="dark"]) { color-scheme: dark; }
     :host([theme="light"]) { color-scheme: light; }
@@ -35,12 +41,12 @@ export function baseSheet() {
     .waiting .first-step { max-width: 34em; text-align: start; }
     .waiting progress { flex: none; accent-color: GrayText; }
     @media (prefers-reduced-motion) { .waiting progress { display: none; } }
-    .waiting strong { overflow-wrap: anywhere; }
+    .waiting strong, .screen pre, .printed { overflow-wrap: anywhere; }
     .waiting button, .screen button {
       min-height: 44px; padding: .4em 1.4em; border: 1px solid; border-radius: 99px; cursor: pointer;
       font: inherit; font-weight: 600; color: ButtonText; background: ButtonFace;
     }
-    .printed { display: none; margin: .4em 0 0; font: small/1.4 system-ui, sans-serif; overflow-wrap: anywhere; }
+    .printed { display: none; margin: .4em 0 0; font: small/1.4 system-ui, sans-serif; }
     @media print {
       :host { break-inside: avoid; }
       .waiting { flex: none; height: auto; border: 1px solid; }
@@ -51,9 +57,8 @@ export function baseSheet() {
     }
     .mistake { margin: 0; padding: .5em .8em; border: 2px solid #c33; font: small/1.4 system-ui, sans-serif; }
     .screen { margin: auto; padding: 2em 1.2em; max-width: 44em; }
-    /* The host page may have the other theme. */
     :host([theme]) .screen { background: Canvas; }
-    .screen pre { white-space: pre-wrap; overflow-wrap: anywhere; }
+    .screen pre { white-space: pre-wrap; }
     .screen p { margin: .6em 0; }
     .screen .choices { display: flex; flex-wrap: wrap; gap: .6em; margin: 1em 0; }
   `);

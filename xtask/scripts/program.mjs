@@ -7,6 +7,16 @@ import { read } from "../site/html.mjs";
 import { digestOfFiles } from "../version.mjs";
 
 /**
+ * Pages don't need all of wasm-bindgen's glue code. Its warnings are about ways of starting that we don't use, and about a content type
+ * that docs/hosting.md covers. No script of ours has a `using` declaration, or reads the glue's private members.
+ */
+const FOR_PAGES = {
+  pure: ["console.warn"],
+  define: { "Symbol.dispose": "undefined" },
+  mangleProps: /^(__wbg_ptr|__wrap|__destroy_into_raw|_wbg_cb_unref)$/,
+};
+
+/**
  * @param {string} split the folder with the output of xtask/split, and with what wasm-bindgen has made of the main bundle
  * @returns the wasm files by their names, the names of those that the sandbox runs, and the glue code for each place
  */
@@ -25,13 +35,16 @@ export async function programIn(split) {
     ([part, stems]) =>
       `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))}${unstyled.includes(part) ? ", false" : ""});`,
   );
+  const bindgen = read(join(split, "playground.js"));
+  // Pages construct no class, and start the program asynchronously.
+  const functions = bindgen.match(/(?<=^export function )\w+/gm);
   const modules = {
-    "bindgen.js": read(join(split, "playground.js")),
+    "bindgen.js": bindgen,
     "__wasm_split.js": `import { loaderOf } from "./element/program/parts.js";\n${loaders.join("\n")}`,
     "playground.js": `
       import init, { set_downloads } from "./bindgen.js";
       import { startProgram } from "./element/program/parts.js";
-      export * from "./bindgen.js";
+      export { ${functions} } from "./bindgen.js";
       export { toolSheet } from "./element/program/parts.js";
       export default init;
       export const start = (first, files) => startProgram({ default: init, set_downloads }, first, files);`,
@@ -42,8 +55,7 @@ export async function programIn(split) {
       export const initSync = (modules) => startWithParts(init, modules);`,
   };
   const [forPages, inline, forSandbox] = await Promise.all([
-    // wasm-bindgen's warnings are about ways of starting that we don't use, and about a content type that docs/hosting.md covers.
-    bundle("playground.js", { modules, options: { pure: ["console.warn"] } }),
+    bundle("playground.js", { modules, options: FOR_PAGES }),
     bundle("playground.js", { modules, options: asScript("program") }),
     bundle("sandbox.js", { modules, options: asScript("glue") }),
   ]);
