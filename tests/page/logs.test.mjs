@@ -110,3 +110,17 @@ test("the rows keep their names in sight when all servers have a snapshot", asyn
     return left(".logs .log-grid") <= left(".logs tbody th") && left(".logs tbody th") < left(".logs td.snapshot");
   });
 });
+
+test("beside a server's card in a lesson, matchIndex and nextIndex get a column unless the logs are full", async () => {
+  for (const [lesson, hasColumn] of [
+    ["log-replication", true],
+    ["log-three-of-five", false],
+  ]) {
+    const { page, close } = await open(`?scenario=${lesson}`, { firstVisit: true, viewport: { width: 1366, height: 650 } });
+    await page.locator(".app").press("1");
+    await shows(page, (root) => root.querySelector(".with-card .logs.as-known thead .kv"));
+    const width = await look(page, (root) => root.querySelector(".logs thead .kv").offsetWidth);
+    assert.equal(50 < width, hasColumn, `${lesson}: ${width} px`);
+    await close();
+  }
+});
