@@ -268,7 +268,7 @@ fn typed_text_is_never_lost() {
 
 #[test]
 fn a_long_text_is_checked_when_the_typing_stops_or_when_it_is_run() {
-    let ways: [fn(&mut Page); 2] = [|page| frames(page, 2), |page| act(page, scenarios::Command::Run)];
+    let ways: [fn(&mut Page); 2] = [|page| frames(page, 1), |page| act(page, scenarios::Command::Run)];
     for go_on in ways {
         let mut page = page("scenario=election-first");
         act(&mut page, scenarios::Command::Type("wait 1ms\n".repeat(3_000) + "crahs S1"));

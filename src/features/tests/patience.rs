@@ -9,7 +9,7 @@ use crate::features::{cluster, lesson, server, time};
 
 const FRAME_US: u64 = 50_000;
 const MAX_WAIT_US: u64 = 6_000_000;
-/// The limit for a step that *Next* begins, including the times at which it stands still.
+/// The limit for a step outside a task's solution, including the times at which it stands still.
 const MAX_STEP_US: u64 = 20_000_000;
 
 /// Reads a lesson with its solution, and returns the longest playback between two steps, in wall-clock time.
@@ -22,7 +22,7 @@ fn longest_wait_us(lesson: &Lesson) -> u64 {
             Mode::Lesson(Phase::Task | Phase::Asked) => lesson::Command::ShowMe,
             _ => lesson::Command::Next,
         };
-        let is_next = matches!(command, lesson::Command::Next);
+        let is_solution = page.screen.mode(&page.player) == Mode::Lesson(Phase::Task);
         update(&mut page, command);
         let mut waited = 0;
         let mut step_us = 0;
@@ -30,7 +30,7 @@ fn longest_wait_us(lesson: &Lesson) -> u64 {
             update(&mut page, time::Command::Pass(FRAME_US));
             longest = longest.max(waited + FRAME_US);
             step_us += FRAME_US;
-            assert!(!is_next || step_us <= MAX_STEP_US, "{} has a very long step", lesson.name);
+            assert!(is_solution || step_us <= MAX_STEP_US, "{} has a very long step", lesson.name);
             // A solution plays on by itself, and stands still while a sentence is read.
             waited = if page.player.time_passes() == Some(false) { 0 } else { waited + FRAME_US };
         }
