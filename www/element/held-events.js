@@ -1,5 +1,6 @@
 // What a visitor does before the playground is ready is held back, and replayed afterwards.
 /** @import { Early } from "../site/types.js" */
+import { nextTask } from "../site/next-task.js";
 
 /** The events that are replayed: those of www/site/poster.js, which has no forms, and "submit". */
 const REPLAYED = ["click", "input", "change", "keydown", "submit"];
@@ -89,7 +90,7 @@ export function holdEvents(root, container, signal) {
       const SameEvent = /** @type {typeof Event} */ (event.constructor);
       (target?.isConnected ? target : app()).dispatchEvent(new SameEvent(event.type, event));
       // What one event changes is visible before the next one.
-      await new Promise((resolve) => setTimeout(resolve));
+      await nextTask();
     }
   }
 

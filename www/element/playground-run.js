@@ -1,4 +1,5 @@
 // A run that shows a playground: it loads the program, mounts it, and passes on its events.
+import { nextTask } from "../site/next-task.js";
 import { panicScreen } from "./failure-screens.js";
 import { withFirstAnswers } from "./first-answers.js";
 import { holdEvents } from "./held-events.js";
@@ -249,7 +250,7 @@ export class PlaygroundRun extends Run {
       this.signal.throwIfAborted();
       const app = this.container.querySelector(".app");
       if (app instanceof HTMLElement) return app;
-      await new Promise((resolve) => setTimeout(resolve));
+      await nextTask();
     }
   }
 
