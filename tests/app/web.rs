@@ -16,7 +16,7 @@ macro_rules! modules {
 
 /// The element's controller with all that it imports. Each module follows those that it imports.
 const MODULES: &[(&str, &str)] = modules! {
-    "site": "protocol.js",
+    "site": "protocol.js" "next-task.js",
     "element/program": "addresses.js" "import.js" "version.js" "stalls.js",
     "language": "translated.js" "languages.js",
     "site": "copy.js" "font-faces.js" "fonts.js" "mark.js" "overlays.js" "navigation.js",
