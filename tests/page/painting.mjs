@@ -6,17 +6,10 @@ export function stopPainting() {
   // An iframe is hidden together with its page.
   if (window !== window.top) return;
   const sheet = new CSSStyleSheet({ media: "screen" });
+  // Chromium draws nothing that is this faint. With 0, it would report no first paint, and a playground would pause as if hidden.
+  sheet.replaceSync(":root { opacity: 0.0001 }");
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   window.testHidingSheet = sheet;
-  // The element waits for the first paint.
-  new PerformanceObserver(() => sheet.replaceSync(":root { opacity: 0 }")).observe({ type: "paint" });
-
-  const { checkVisibility } = Element.prototype;
-  Element.prototype.checkVisibility = function (options) {
-    // For good, because a test asks this of many elements.
-    if (options?.opacityProperty || options?.checkOpacity) sheet.disabled = true;
-    return checkVisibility.call(this, options);
-  };
 }
 
 /** The result of `look`, during which the page is painted. */

@@ -2,20 +2,26 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { axeFindings, newPage, ONLY_COLOURS, start, until } from "./visit.mjs";
+import { aLeader, axeFindings, newPage, ONLY_COLOURS, start } from "./visit.mjs";
 
-const { browser, site, stop } = await start();
+const { browser, open, site, stop } = await start();
 after(stop);
 
 site.pages.set("/faint.html", "<!doctype html><link rel=icon href=data:,><p style='color: #ddd'>Faint words</p>");
-const isUnpainted = () => getComputedStyle(document.documentElement).opacity === "0";
+const isUnpainted = () => getComputedStyle(document.documentElement).opacity < 0.001;
 
 async function unpaintedPage() {
   const { page } = await newPage(browser);
   await page.goto(`${site.url}faint.html`);
-  await until(page, isUnpainted);
+  assert.ok(await page.evaluate(isUnpainted));
   return page;
 }
+
+test("a playground plays without being painted", async () => {
+  const { page } = await open();
+  await aLeader(page);
+  assert.ok(await page.evaluate(isUnpainted));
+});
 
 test("a screenshot shows the page", async () => {
   const page = await unpaintedPage();
