@@ -110,7 +110,7 @@ test("a slider or a handle has no effect before it is released", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("the verdict of §5.6 follows the settings, and matches the run", async () => {
+test("the verdict of §5.6 follows the settings", async () => {
   const { page, errors, field, fieldIs } = await world();
   const verdict = (is) => page.locator(`.world [data-timing="${is}"]`).waitFor();
   const leaderOnlyStays = () => page.locator(".timing .pill", { hasText: "no second leader" }).waitFor();
@@ -129,16 +129,6 @@ test("the verdict of §5.6 follows the settings, and matches the run", async () 
   await setTo(field("election-timeout"), "150–300");
   await fieldIs("election-timeout", "150–300 ms");
   await leaderOnlyStays();
-  const {
-    leader,
-    servers: [{ term }],
-  } = await state(page);
-  await page.keyboard.press("Escape");
-  // The current leader can stay, because its heartbeats are already in flight, but no new one can be elected.
-  await page.locator(`[data-server='${leader}']`).click();
-  await page.locator(".action-menu [data-control='crash']").click();
-  await page.locator(".bottom [data-control='play']").click();
-  await holds(page, (state, term) => state.servers.some((server) => term + 10 < server.term), term);
   assert.deepEqual(errors, []);
 });
 

@@ -160,6 +160,20 @@ fn a_majority_decides_whether_a_leader_can_stay() {
     }
 }
 
+/// The heartbeats of the current leader are already on their way, but no vote can arrive within an election timeout.
+#[test]
+fn on_a_network_that_became_too_slow_elections_fail_once_the_leader_has_crashed() {
+    let mut world = World::new(Setup { seed: 1, ..Setup::default() }).expect("it can work");
+    world.run_until(Time::from_micros(2_000_000), &mut Vec::new());
+    let slow = Action::Links(Links::ALL, LinkAction::SetLatency(Span::millis(150, 200)));
+    world.act(slow, &mut Vec::new()).expect("it is possible");
+    assert_eq!(Timing::of(&world).verdict(), TimingVerdict::OnlyThisOne);
+    let (leader, term) = (world.leader().expect("a leader"), world.highest_term().0);
+    world.act(Action::Server(leader, ServerAction::Crash), &mut Vec::new()).expect("it runs");
+    let (led, last_term) = led(world);
+    assert!(led == 0 && term + 10 < last_term, "{led} {last_term}");
+}
+
 #[test]
 fn a_leader_stays_where_no_other_could_be_elected() {
     let mut world = three(1, false, &[]);
