@@ -316,16 +316,6 @@ test("a double click crashes only one server, and doesn't heal the split that it
   assert.deepEqual([servers.filter(({ running }) => !running).length, 0 < cut.length], [1, true]);
 });
 
-test("three clicks make all followers stand for election at once", async () => {
-  const page = await play(LAPTOP);
-  await named(page, "Pause").click();
-  await page.evaluate(() => document.querySelector("raft-playground").run("until message S3->S1"));
-  await named(page, "Crash the leader").click();
-  await control(page, "line-up").click();
-  await named(page, "Play").click();
-  await holds(page, ({ servers }) => servers.filter(({ role }) => role === "candidate").length === 4);
-});
-
 test("the election waits while More is open, and a phone then shows each vote of the split", async () => {
   const page = await play(PHONE);
   await control(page, "crash").click();

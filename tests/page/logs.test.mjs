@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, holds, LONG_FRAMES, look, shows, start, state } from "./visit.mjs";
+import { aLeader, drawn, holds, look, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -10,16 +10,16 @@ after(stop);
 const indexes = (page) => page.locator(".logs thead th[aria-colindex]").allInnerTexts();
 
 test("thousands of entries are a few folds, and a click opens one", async () => {
-  const { page, errors } = await open("?seed=3&servers=9&load=100&speed=10");
-  const runUntil = (us) => holds(page, (state, us) => us <= state.now_us, us, LONG_FRAMES);
+  const { page, errors } = await open("?seed=3&servers=9&load=100&paused");
+  const wait = (time) => page.evaluate((time) => document.querySelector("raft-playground").run(`wait ${time}`), time);
   // A crashed server compacts nothing, so its entries keep their columns.
-  await runUntil(3_000_000);
+  await wait("3s");
   const { leader } = await state(page);
   await page.keyboard.press(String(leader === 1 ? 2 : 1));
   await page.keyboard.press("c");
   await page.keyboard.press("Escape");
-  await runUntil(215_000_000);
-  await page.keyboard.press("Space");
+  await wait("212s");
+  await drawn(page);
   const last = (await state(page)).servers[leader - 1].log.at(-1).index;
   assert.ok(1_500 < last, `${last} entries`);
   assert.ok((await page.locator(".logs *").count()) < 600);

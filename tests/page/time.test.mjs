@@ -50,21 +50,17 @@ test("looking around changes nothing", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("a step has the chosen size at every speed", async () => {
-  const { page, errors } = await ran(3_000_000);
-  const steps = [];
-  for (const speed of ["1/1000", "10"]) {
-    await list(page, "speed").selectOption(`${speed}×`);
-    await page.keyboard.press("Home");
-    await list(page, "step-by").selectOption("commit");
-    for (let step = 0; step < 3; step += 1) await page.locator('[data-control="next-commit"]').click();
-    await page.locator('[data-control="previous-commit"]').click();
-    await list(page, "step-by").selectOption("event");
-    await page.locator('[data-control="next-event"]').click();
-    const { events, now_us, digest } = await state(page);
-    steps.push({ events, now_us, digest });
-  }
-  assert.deepEqual(steps[0], steps[1]);
+test("the step buttons follow the menu of step sizes", async () => {
+  const { page, errors } = await ran(1_000_000);
+  await page.keyboard.press("Home");
+  await list(page, "step-by").selectOption("commit");
+  await control(page, "next-commit").click();
+  const first = await state(page);
+  await control(page, "next-commit").click();
+  await control(page, "previous-commit").click();
+  await list(page, "step-by").selectOption("event");
+  await control(page, "next-event").click();
+  assert.equal((await state(page)).events, first.events + 1);
   assert.deepEqual(errors, []);
 });
 

@@ -208,9 +208,6 @@ export const pass = (page, ms) => page.evaluate((ms) => window.testClock.pass(ms
 /** Ends the timers of this many milliseconds in a page or an iframe, without any frames. */
 export const elapse = (place, ms) => place.evaluate((ms) => window.testTimers.pass(ms), ms);
 
-/** For minutes of time: long frames, and fewer checks of the state, which cost more. */
-export const LONG_FRAMES = { frameMs: 100, framesPerLook: 30 };
-
 /** Hides or shows the tab. */
 export const hide = (page, isHidden) =>
   page.evaluate((isHidden) => {
