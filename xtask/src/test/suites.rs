@@ -270,7 +270,7 @@ pub fn page(runner: &mut Runner) -> Result<Tally> {
 /// Lints and tests the program that splits the page, and runs all tests of the page and of the judge.
 pub fn shipped(runner: &mut Runner) -> Result<Tally> {
     // Clippy sees all the code when it compiles the tests. Only the plain build, which splits the page, can find unused code.
-    let lints = lint(dist::splitter(&runner.tools, "build").arg("--tests"))?
+    let lints = lint(dist::splitter(&runner.tools, "test").arg("--no-run"))?
         + check_without_warnings(&mut dist::splitter(&runner.tools, "build"))?;
     let unit_tests = count(setup::with_clippy(&mut dist::splitter(&runner.tools, "test")))?;
     Ok(lints + unit_tests + runner.run_shipped(&["tests/page/", "tests/judge/"])?)
