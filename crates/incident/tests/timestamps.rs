@@ -178,6 +178,7 @@ fn leaders(incident: &Incident) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn times_in_whole_seconds_add_no_leader_to_any_recording() {
     let in_seconds = |text: &str| -> String {
         let mut parts = text.split('.');

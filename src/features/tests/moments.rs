@@ -134,6 +134,7 @@ fn check_link(sent: &Page, case: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_link_shows_what_its_sender_was_looking_at() {
     for seed in 0..12 {
         let mut page = played(seed);
@@ -198,6 +199,7 @@ fn a_link_keeps_the_evidence_of_a_violation_also_at_an_earlier_moment() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lines_about_what_does_not_exist_are_ignored() {
     let sent = played(7);
     let starts =

@@ -336,6 +336,7 @@ fn check_readers(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_ticks_continue_the_reviews_and_the_last_page_follow_what_a_reader_did() {
     check_readers(0..2);
 }

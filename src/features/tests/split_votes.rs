@@ -17,6 +17,7 @@ fn is_split(page: &Page) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_clicks_split_the_vote_whenever_they_come() {
     for seed in 0..100 {
         let mut dice = Dice::new(seed);

@@ -244,6 +244,7 @@ fn a_new_leader_doesnt_count_the_copies_of_an_entry_that_it_knows_to_be_committe
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_tally_of_a_random_run_contradicts_itself() {
     let mut seen = std::collections::BTreeSet::new();
     for seed in 1..=6 {

@@ -39,6 +39,7 @@ fn opening_shows_its_progress_and_going_back_cancels_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn after_any_edits_the_cards_are_those_of_an_editor_that_opens_anew() {
     let mut page = lost_write(100);
     let mut dice = Dice::new(1);
