@@ -119,10 +119,12 @@ test("beside a server's card in a lesson, matchIndex and nextIndex get a column 
     const { page, close } = await open(`?scenario=${lesson}`, { firstVisit: true, viewport: { width: 1366, height: 650 } });
     await page.locator(".app").press("1");
     await shows(page, (root) => root.querySelector(".with-card .logs.as-known thead .kv"));
-    // The logs learn their room beside the card in the next frame.
-    await drawn(page);
-    const width = await look(page, (root) => root.querySelector(".logs thead .kv").offsetWidth);
-    assert.equal(50 < width, hasColumn, `${lesson}: ${width} px`);
+    // Several frames, because the width and the number of columns could change each other in turns.
+    for (let frame = 0; frame < 3; frame += 1) {
+      await drawn(page);
+      const width = await look(page, (root) => root.querySelector(".logs thead .kv").offsetWidth);
+      assert.equal(50 < width, hasColumn, `${lesson}: ${width} px`);
+    }
     await close();
   }
 });
