@@ -111,7 +111,7 @@ test("the rows keep their names in sight when all servers have a snapshot", asyn
   });
 });
 
-test("beside a server's card in a lesson, matchIndex and nextIndex get a column unless the logs are full", async () => {
+test("beside a server's card in a lesson, matchIndex and nextIndex get a column while the logs are short", async () => {
   for (const [lesson, hasColumn] of [
     ["log-replication", true],
     ["log-three-of-five", false],
